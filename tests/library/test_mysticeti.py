@@ -97,7 +97,7 @@ def test_a_traitor_can_vote_for_its_second_block_and_certify_it():
     later = (f"{to}.Block.{lie}" for to in "bcd" for lie in ("2:extends=b", "3:extends=a"))
     run = lying("c.Block:payload=b", "d.Block:payload=b", *later)
     assert outcome(run, "bcd") == ({1: "A1′"}, "A1′")
-    assert "A3*, B3, C3 and D3 are certificates" in final_situation(run)
+    assert "3 votes in round 2 and 4 certificates" in final_situation(run)
 
 
 def test_blocks_that_differ_only_in_their_parents_have_different_names():
@@ -183,7 +183,8 @@ def check_random_dag(seed, authors, rounds=10):
     for number, author in product(range(2, rounds + 1), authors):
         likely = authors + authors[(number - 2) % n]  # the leader twice
         omitted[f"{author}{number}"] = sorted(set(rng.sample(likely, n // 3)) - {author})
-    run, model = run_omitting(omitted, rounds, n), Model(authors, rounds, omitted)
+    fault = rng.choice(("delay:{}:5", "delay:{}:20", "drop:{}"))
+    run, model = run_omitting(omitted, rounds, n, fault), Model(authors, rounds, omitted)
     assert state(run, "a")["dag"] == {
         model.name(block): sorted(map(model.name, model.parents(block)))
         for block in product(range(1, rounds + 1), authors)
@@ -200,14 +201,9 @@ def check_random_dag(seed, authors, rounds=10):
         pytest.param("ABCDEFG", 40, marks=pytest.mark.soak),
     ],
 )
-def test_delays_build_any_dag_and_the_validators_decide_as_the_model(authors, count):
+def test_faults_build_any_dag_and_the_validators_decide_as_the_model(authors, count):
     kinds = set().union(*(check_random_dag(seed, authors) for seed in range(count)))
     assert len(kinds) == 4
-
-
-def test_drops_build_the_same_dag_as_delays():
-    dropped = run_omitting(ONE_CERTIFICATE, 6, fault="drop:{}")
-    assert state(dropped, "b")["dag"] == state(run_omitting(ONE_CERTIFICATE, 6), "b")["dag"]
 
 
 def test_deleting_old_rounds_does_not_change_the_order():
@@ -234,7 +230,7 @@ def test_a_validator_catches_up_and_leads_again_with_a_bounded_state(faults, nee
     assert abs(late["next_slot"] - other["next_slot"]) <= 1
     assert {block[0] for block in late["final"][-4:]} == set("ABCD")
     assert bool(sent(run, "Snapshot")) == needs_snapshot
-    assert sent(run, "Fetch") <= 15
+    assert sent(run, "Fetch") <= 6
     assert len(late["dag"]) + len(late["waiting"]) <= 40
 
 
@@ -244,3 +240,8 @@ def test_a_validator_catches_up_and_leads_again_with_a_bounded_state(faults, nee
 def test_the_situation_says_when_a_silent_traitor_prevents_the_quorum(fault, word):
     run = run_of(f"endless=1&live=1&until=20&do=traitor:a:silent&do={fault}")
     assert run.situation_at(len(run.events) - 1)["word"] == word
+
+
+def test_the_others_do_not_wait_for_a_validator_that_only_listens():
+    run = run_of("endless=1&live=1&until=60&do=cut:a~b,c,d@5")
+    assert {run.situation_at(number)["word"] for number in range(40, len(run.events))} == {""}

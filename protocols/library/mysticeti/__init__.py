@@ -154,6 +154,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
     faults = frozenset(Fault)
     roles = (Validator,)
     layout = "clique"
+    horizon = 150
     messages = (Block, Fetch, Ancestors, Snapshot)
     own_strategies = (equivocate,)
 
@@ -166,7 +167,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
         help="Without “Go on and catch up”, the run ends after this many rounds.",
     )  # fmt: skip
     round_ticks: int = param(
-        4, lo=1, hi=20, label="Ticks per round", varied=(1,),
+        4, lo=1, hi=9, label="Ticks per round", varied=(1,),
         help="A validator tries to make its next block at intervals of this many ticks.",
     )  # fmt: skip
     leader_timeout: int = param(

@@ -177,7 +177,17 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
         if decision and not dag.blocks_by(leader, number):
             name = protocol.slot_name(number)
             rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
-    return Dag(rows, related=related, caption="Numbers give the order; ? means undecided.")
+    return Dag(rows, related=related, caption=_caption(view, dag, ahead))
+
+
+def _caption(view: View, dag: Rounds, ahead: Validator) -> str:
+    """The view has the certificates of all validators, also if none has received enough of them."""
+    slot = ahead.next_slot
+    blocks = dag.blocks_by(ahead.protocol.leader(slot), slot)
+    is_decided = any(slot in one.decided for one in view.honest(Validator))
+    if not is_decided and any(dag.is_quorum(dag.certificates(one)) for one in blocks):
+        return f"{ahead.protocol.slot_name(slot)} waits for its certificates to arrive."
+    return "Numbers give the order; ? means undecided."
 
 
 def _leader_colour(block: str, decision: tuple[str, str] | None) -> str:

@@ -55,6 +55,7 @@ class Validator(BlockStore):
     @timeout("round", title="Round timer")
     def on_round_timer(self) -> None:
         """{self} waits for the leader's block of round {round}."""
+        self.asked.clear()
         self.catch_up()
         if self.has_finished:
             return

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 
 from .._shared.finality import cut_off, has_stalled, nothing_final
-from .blocks import Decision, shown
+from .blocks import Decision, Rounds, count_authors, round_of, shown
 from .display import furthest
 from .narration import grounds
 from .rules import STALLED_REPEATS, Validator
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
     if protocol.endless:
-        blocked = view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
-        problem = blocked or _without_quorum(protocol, view) or cut_off(view) or _stalled(view)
+        blocked = _too_few_connected(protocol, view) or _without_quorum(protocol, view)
+        problem = blocked or _left_behind(view) or _stalled(view)
         return problem or _order_in_words(protocol, view)
     if view.idle and (missing := nothing_final(view, verb="ordered")):
         go_on = WayOut("Go on and catch up", parameters="endless=1")
@@ -28,8 +28,22 @@ def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
     return _order_in_words(protocol, view)
 
 
+def _too_few_connected(protocol: Mysticeti, view: NetworkView) -> Problem | None:
+    """Rounds can also go on over links that work in one direction only."""
+    senders = (sum(view.reaches(one, to) for one in view.nodes) for to in view.nodes)
+    if min(senders) >= protocol.quorum:
+        return None
+    return view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
+
+
+def _left_behind(view: NetworkView) -> Problem | None:
+    """One leader block is no lead: the other validators may commit it in the same tick."""
+    counts = [one.final_count for one in view.up(Validator)]
+    return cut_off(view) if counts and max(counts) - min(counts) > 1 else None
+
+
 def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
-    """Enough validators run, but the honest ones need blocks that traitors do not send."""
+    """Enough validators run, but traitors withhold blocks, or parents cannot be fetched."""
     honest = view.up(Validator)
     is_short = view.blocked("", None, view.honest(Validator), protocol.quorum) if honest else None
     if not (is_short and all(one.repeats == STALLED_REPEATS for one in honest)):
@@ -50,19 +64,40 @@ def _until_repaired(view: NetworkView, said: str) -> Problem:
 
 def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
     ahead = furthest(view)
-    first = protocol.slot_name(ahead.next_slot)
     if not ahead.decided:
-        needs = f"needs votes in round 2, and {protocol.quorum} certificates in round 3"
-        return f"Nothing is ordered yet. The leader block {first} {needs}."
+        needs = f"needs {protocol.quorum} certificates in round 3"
+        return f"The leader block A1 {needs}: blocks that refer to {protocol.quorum} votes for it."
     if max(ahead.decided) > ahead.next_slot:
-        anchor = protocol.slot_name(ahead.anchor_slot(ahead.next_slot))
-        return f"{first} is undecided, so the order waits until its anchor {anchor} is decided."
-    slot = _latest_decided(ahead)
-    decision = Decision(*ahead.decided[slot])
-    name = shown(decision.block) or protocol.slot_name(slot)
-    verdict = f"{name} is {'committed' if decision.block else 'skipped'}"
+        return _undecided_in_words(ahead, ahead.next_slot)
     count = quantity(ahead.output_start - 1 + len(ahead.output), "block")
-    return f"{verdict}: {grounds(ahead, ahead.by_round(), slot, decision)}. The order has {count}."
+    return f"{_decided_in_words(ahead, _latest_decided(ahead))} The order has {count}."
+
+
+def _undecided_in_words(me: Validator, slot: int) -> str:
+    dag, said = me.by_round(), f"{me.protocol.slot_name(slot)} is undecided"
+    if blocks := dag.blocks_by(me.protocol.leader(slot), slot):
+        said = f"{shown(blocks[0])} is undecided, with {_support(dag, blocks[0])}"
+    anchor = me.protocol.slot_name(me.anchor_slot(slot))
+    return f"{said}. The order waits for its anchor {anchor}."
+
+
+def _decided_in_words(me: Validator, slot: int) -> str:
+    dag, decision = me.by_round(), Decision(*me.decided[slot])
+    if not decision.block:
+        return f"{me.protocol.slot_name(slot)} is skipped: {grounds(me, dag, slot, decision)}."
+    said = f"{shown(decision.block)} is committed"
+    if decision.anchor:
+        return f"{said}: {grounds(me, dag, slot, decision)}."
+    others = [one for one in dag.blocks_by(me.protocol.leader(slot), slot) if one != decision.block]
+    rival = f"; its rival {shown(others[0])} is not" if others else ""
+    return f"{said}, with {_support(dag, decision.block)}{rival}."
+
+
+def _support(dag: Rounds, block: str) -> str:
+    votes = quantity(count_authors(dag.votes(block)), "vote")
+    certificates = quantity(count_authors(dag.certificates(block)), "certificate")
+    slot = round_of(block)
+    return f"{votes} in round {slot + 1} and {certificates} in round {slot + 2}"
 
 
 def _latest_decided(me: Validator) -> int:

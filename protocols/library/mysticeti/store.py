@@ -9,7 +9,7 @@ from protocols.kernel import durable, upon
 
 from .._shared.finality import Finaliser
 from . import narration
-from .blocks import Parents, Rounds, author_of, history, in_order, round_of
+from .blocks import Parents, Rounds, history, in_order, round_of
 from .messages import Ancestors, Fetch, Snapshot
 
 if TYPE_CHECKING:
@@ -23,6 +23,7 @@ class BlockStore(Finaliser["Mysticeti"]):
 
     dag: dict[str, tuple[str, ...]] = durable({})  # each block with its parents
     waiting: dict[str, tuple[str, ...]] = {}  # blocks of which a parent is missing
+    asked: set[str] = set()  # for ancestors, since the round timer last fired
     decided: dict[int, tuple[str, str]] = durable({})  # the Decision for each slot
     next_slot: int = durable(1)  # the output covers all slots before it
     output: list[str] = durable([])
@@ -59,9 +60,10 @@ class BlockStore(Finaliser["Mysticeti"]):
 
     def fetch(self, sender: str, block: str, wanted: tuple[str, ...]) -> None:
         self.because(why := narration.why_fetch(self, block, wanted))
-        newer = (one for one in self.waiting if round_of(one) > round_of(block))
-        if sender in map(author_of, newer):
-            return  # it has asked this sender for the ancestors of a newer block
+        if self.protocol.endless:  # after a long pause, hundreds of blocks arrive at once
+            if sender in self.asked:
+                return
+            self.asked.add(sender)
         oldest = self.oldest_round(self.next_slot)
         self.send(sender, Fetch(wanted, tuple(self.dag), oldest, self.final_count), why)
 
