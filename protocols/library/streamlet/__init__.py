@@ -169,7 +169,7 @@ class Streamlet(Protocol, parts=(display, situation)):
                 if (other, its_parent) != (block, parent):
                     both = f"{other} after {its_parent}, and {block} after {parent}"
                     said = f"Two blocks of epoch {epoch_of(block)} are notarised: {both}."
-                    return Violation(said, cells=dict.fromkeys((other, block), "notarised"))
+                    return Violation(said, f"{one.id}.notarised")
         return None
 
     @liveness("Every honest validator that does not crash finalises a block")

@@ -23,19 +23,18 @@ from protocols.kernel import (
     display_of,
     listed,
     message_phase,
-    quantity,
     state_view,
     step_label,
 )
 
-from .._shared.finality import newest_final
+from .._shared.finality import conflict, newest_final
 from .rules import GENESIS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
     from . import Streamlet
 
 GRID_EPOCHS = 7
-FAILED_BLOCKS = 3  # the newest ones without a quorum, which the tree shows
+FAILED_BLOCKS = 2  # the newest ones without a quorum, which the tree shows
 
 
 def _colour(block: str) -> str:
@@ -75,7 +74,8 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
         lacks = f"lacks votes for {message.parent}" if was.has_missed(message.parent) else ""
         return None if was.ends_longest_chain(message.parent) else lacks or "knows a longer chain"
     if step.timer and _had_no_proposal(was) and me.epoch == was.epoch + 1:
-        return Cell(note=f"gets no proposal in epoch {was.epoch}")
+        leader = me.name_of(protocol.leader(was.epoch))
+        return Cell(note=f"ends epoch {was.epoch} without {leader}'s block")
     return "" if step.timer else None
 
 
@@ -140,13 +140,13 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
         if block in notarised:
             state, notes = HELD, [] if block == GENESIS else [f"{protocol.quorum}+ votes"]
         else:
-            state, notes = MISSING, [quantity(votes[block, parent], "vote")]
+            state, notes = MISSING, [f"{votes[block, parent]} arrived"]
         state = FINAL if block in final else state if block in extensible else GONE
         notes += [("first", "second", "third")[three.index(block)]] if block in three else []
         cell = Cell(block, _colour(block), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
-    if three:
+    if three and not conflict(view):
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
     return Tree(rows, caption=caption)

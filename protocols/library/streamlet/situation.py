@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 
-from .._shared.finality import cut_off, has_stalled, newest_final, nothing_final
+from .._shared.finality import conflict, cut_off, has_stalled, newest_final, nothing_final
 from .display import furthest
 from .rules import EPOCH_MAX_TICKS, GENESIS, Validator, Vote, are_consecutive, epoch_of
 
@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: Streamlet, view: NetworkView) -> str | Problem:
+    if "consistency" in view.broken and (worst := conflict(view)):
+        return Problem("Broken", str(worst), kind="conflict")
     running = view.up(Validator)
     if running and all(protocol.is_over(one.epoch) for one in running):
         if view.idle and (missing := nothing_final(view)):
@@ -53,8 +55,9 @@ def _chain_in_words(view: NetworkView) -> str:
         return f"The conflicting blocks {rivals[0]} and {tip} are both notarised. Neither is final."
     three = ahead.chain_to(tip)[-3:]
     if not are_consecutive(three) and three[-2] not in ahead.final:
-        gap = epoch_of(three[-2] if are_consecutive(three[-2:]) else tip) - 1
-        return f"Block {tip} is notarised, but finalises nothing: its chain skips epoch {gap}."
+        before, after = map(epoch_of, three[:2] if are_consecutive(three[-2:]) else three[-2:])
+        gap = f"epoch {after - 1}" if after == before + 2 else f"epochs {before + 1} to {after - 1}"
+        return f"Block {tip} is notarised, but finalises nothing: its chain skips {gap}."
     return f"{final} Block {tip} is notarised, but not final."
 
 
