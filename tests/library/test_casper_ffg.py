@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 
 import protocols
+from protocols.kernel.reporting.folds import folds
 from tests.support.library.casper_attacks import Judge, attack, offences
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status
@@ -168,7 +169,9 @@ def test_free_play_stays_small_in_a_long_outage_and_catches_up(fault):
     assert "violated" not in status(player.run).values()
 
 
-def test_a_fold_does_not_call_new_blocks_retries():
+def test_only_epochs_without_progress_are_folded():
+    run = Player("casper-ffg").wait(40).run
+    assert folds(run.events, run.beside, len(run.events)) == []
     assert (
         Player("casper-ffg").do("crash:v0", "crash:v1").wait(30).latest("quiet") == "similar epochs"
     )

@@ -221,6 +221,9 @@ class QuietTicks:
             # Every miner finds a block sooner or later, but a late commit matters.
             is_timed = event.kind == "timer-fired"
             yield self._is_new_at(event, step) if is_timed else self._is_new((node, step))
+            # Epochs need no request, so each new block is an outcome that the user waits for.
+            if self._has_epochs:
+                yield self._is_new((node, mark["label"]))
             if self._apart:
                 yield self._is_new_apart(node, mark["label"])
         if "status" in news:
