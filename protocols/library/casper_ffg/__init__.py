@@ -285,7 +285,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
         who = f"Only a stake of {stake} of {self.total_deposit}" if stake else "Nobody"
         return Violation(f"{fork} {who} can be slashed.", *fork.subjects, cells=fork.cells)
 
-    @safety("No honest validator breaks a slashing condition", title="No honest slashing")
+    @safety("No honest validator breaks a slashing condition", title="Fair slashing")
     def no_honest_slashed(self, view: View) -> str | None:
         for voter, proof in convicted(self, view.honest(Validator)).items():
             if voter not in view.traitors:
