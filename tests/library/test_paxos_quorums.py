@@ -7,6 +7,7 @@ import pytest
 
 from protocols import Refused, explore, parse
 from protocols.search.bug_parameters import offer_for_bug
+from protocols.search.guided.variants import Variants
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, final_situation
@@ -122,3 +123,8 @@ def test_a_bug_that_the_sizes_turn_off_offers_another_size(bug):
 def test_a_quorum_larger_than_the_acceptors_is_refused(query):
     with pytest.raises(Refused, match=r"needs at least \d acceptors, not \d"):
         parse(f"paxos/?{query}")
+
+
+def test_a_widened_search_does_not_make_unsafe_sizes_safe_by_removing_acceptors():
+    variants = Variants(parse("paxos/?acceptors=7&q1=3&q2=2").protocol, None)
+    assert sorted(variants.options["acceptors"]) == [5, 6, 7]

@@ -102,6 +102,8 @@ class Variants:
 
     def _has_fewer_nodes(self, name: str, value: int) -> bool:
         made = self._changed({name: value})
+        if made and self.given.tolerates().nothing and not made.tolerates().nothing:
+            return False  # quorums that are too small become safe among fewer nodes
         return made is not None and 1 < len(made.places) < len(self.given.places)
 
 
