@@ -21,6 +21,10 @@ from playground.features.sandbox.frame_page import digest_of, script_sources
 from playground.features.sandbox.without_server import frame_template
 from playground.features.static_site.assets import asset_files, inline_text
 from playground.features.static_site.relative_addresses import way_to_root, with_relative_addresses
+from playground.features.static_site.shared_description import (
+    with_first_script,
+    with_shared_description,
+)
 from playground.features.web_page.recorded_runs import recordings
 from playground.infrastructure.static_files.bundles import module_script
 from protocols import Refused, own_slugs, parse
@@ -34,7 +38,6 @@ _CHARSET: Final = '<meta charset="utf-8">'
 _STYLE, _CHECK = "css/published.css", "js/pages/published-check.js"
 _SERVER_FRAME: Final = re.compile(r'<template id="sandbox-frame">.*?</template>', re.DOTALL)
 _JSON: Final = re.compile(r'<script id="([\w-]+)" type="application/json">(.*?)</script>')
-_FIRST_MODULE: Final = re.compile(r'<link rel="modulepreload"|<script type="module"')
 
 
 def served(address: str) -> bytes:
@@ -96,15 +99,16 @@ class Site:
         if texts:
             end += json_script(self._data(texts) | dict(data or {}), "published")
             if entry:
-                script = module_script(entry)
-                html = _FIRST_MODULE.sub(lambda found: script + found[0], html, count=1)
+                html = with_first_script(html, module_script(entry))
         html, assets = with_relative_addresses(html, file)
         self._assets |= assets
         attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
         html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
         html = html.replace(_CHARSET, _CHARSET + _policy() + _check_script(), 1)
         html = html.replace("</head>", f"{_inline_style()}</head>", 1)
-        self._pages[file] = _compact(html.replace("</body>", f"{end}</body>", 1))
+        html = _compact(html.replace("</body>", f"{end}</body>", 1))
+        self._pages[file], shared = with_shared_description(html, way_to_root(file))
+        self._files |= shared
         self._progress(f"Pages: {len(self._pages)}. Recorded runs: {len(self._recorded)}.")
 
     def files(self) -> dict[str, bytes]:

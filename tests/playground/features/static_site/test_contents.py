@@ -100,6 +100,12 @@ def test_it_is_small_and_has_nothing_of_the_server_or_of_this_machine(files: dic
         assert b"sourceMappingURL" not in plain, path
 
 
+def test_the_pages_of_a_protocol_share_its_description(files: dict[str, bytes]):
+    pages = [files[f"{one}/index.html"].decode() for one in ("raft", "embed/raft", "raft/edit")]
+    (path,) = {re.search(r"static/descriptions/\w+\.js", page)[0] for page in pages}
+    assert describe("raft")["free_play"].partition("&")[0].encode() in files[path]
+
+
 def test_the_front_page_links_to_the_licences(files: dict[str, bytes]):
     assert b'href="./licences.txt"' in files["index.html"]
     vendored = (ROOT / "static/vendor" / one for one in ("pyodide", "codemirror", "fflate"))
