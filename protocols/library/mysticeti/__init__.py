@@ -144,6 +144,17 @@ def _different_outputs(view: View) -> Violation | None:
     return None
 
 
+def _different_leaders(view: View) -> Violation | None:
+    for one, two in combinations(view.honest(Validator), 2):
+        start = min(len(one.archive), len(two.archive)) * finality.PAGE_BLOCKS + 1
+        for a, b in zip(one.final_from(start), two.final_from(start), strict=False):
+            if a != b:
+                both = f"{one.title} has {a} where {two.title} has {b}"
+                said = f"The sequences of committed leader blocks differ: {both}."
+                return Violation(said, f"{one.id}.final", f"{two.id}.final")
+    return None
+
+
 class Mysticeti(Protocol, parts=(display, situation)):
     """Mysticeti with one leader in each round."""
 
@@ -214,7 +225,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
         title="Total order",
     )
     def total_order(self, view: View) -> str | None:
-        return _different_outputs(view) or finality.conflict(view, "leader block", "ordered")
+        return _different_outputs(view) or _different_leaders(view)
 
     @liveness("Every honest validator that does not crash orders a block")
     def progress(self, view: View) -> str | None:

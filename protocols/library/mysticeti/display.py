@@ -115,7 +115,7 @@ def _decision_label(me: Validator, new: dict[int, Decision]) -> Cell:
 
 @display_of(Validator).shown_as
 def validator_shown_as(me: Validator) -> Status:
-    leads = me.round > 0 and me.protocol.leader(me.round) == me.id and not me.has_finished
+    leads = me.round > 0 and me.protocol.leader(me.round) == me.id and not me.has_finished()
     return Status("leader" if leads else "validator", f"round {me.round}", filled=leads)
 
 
@@ -208,8 +208,8 @@ def _decisions(me: Validator) -> dict[int, Cell]:
 
 
 @state_view(
-    "What has each validator decided?", columns="slot", final="committed and ordered",
-    held="committed", gone="skipped",
+    "What has each validator decided?", columns="slot", final="ordered",
+    held="not ordered yet", gone="orders nothing",
 )  # fmt: skip
 def decisions(protocol: Mysticeti, view: Scene) -> Grid:
     slots = _shown_rounds(protocol, view)

@@ -48,7 +48,7 @@ class Validator(BlockStore):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with its DAG, and listens for newer blocks before it makes its own."""
-        if not self.has_finished:
+        if not self.has_finished():
             self.awaits = "quorum"
             self.set_timer("round", 2 * self.protocol.round_ticks, why=narration.LISTEN)
 
@@ -57,7 +57,7 @@ class Validator(BlockStore):
         """{self} waits for the leader's block of round {round}."""
         self.asked.clear()
         self.catch_up()
-        if self.has_finished:
+        if self.has_finished():
             return
         if not self.has_quorum():
             self.wait_for_quorum()
@@ -67,7 +67,7 @@ class Validator(BlockStore):
             self.awaits = "leader"
             self.because(why := narration.why_wait_for_leader(self))
             self.set_timer("leader", self.protocol.leader_timeout, why=why)
-        if self.protocol.endless or not (self.has_finished or self.awaits == "quorum"):
+        if self.protocol.endless or not (self.has_finished() or self.awaits == "quorum"):
             self.set_timer("round", self.protocol.round_ticks, why=narration.PACE)
 
     @timeout("leader", title="Leader timeout")
@@ -76,7 +76,6 @@ class Validator(BlockStore):
         self.leave_out_decided_rounds()
         self.make_block()
 
-    @property
     def has_finished(self) -> bool:
         return not self.protocol.endless and self.round >= self.protocol.last_round
 
@@ -117,7 +116,7 @@ class Validator(BlockStore):
         self.newest = f"{self.id.upper()}{'′' if self.is_second_copy else ''}{self.round}"
         self.awaits, self.repeats = "timer", 0
         self.cancel_timer("leader", why=narration.MADE)
-        if self.has_finished:
+        if self.has_finished():
             self.cancel_timer("round", why=narration.LAST)
         self.note_round(self.id)
         self.because(why := narration.why_make(self, parents))
