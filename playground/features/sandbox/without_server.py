@@ -52,7 +52,7 @@ class _Part(NamedTuple):
 def inline_python(*, own_code: bool) -> str:
     """HTML for the end of a file: the licences, the frame's template and Python, about 10 MB.
 
-    For a page with a person's `own_code` it is 12 MB; see `standard_library` and `compiled_sources`.
+    With a person's `own_code` it is 12 MB; see `standard_library` and `compiled_sources`.
     """
     return _end_of_file(
         _parts(own_code=own_code), lambda part: b64encode(part.file.gzipped).decode()
