@@ -39,7 +39,7 @@ messages finalise a new block.
 ## What this model chooses
 
 The leaders take turns, where Chan and Shi draw them at random. With one traitor among four or five
-validators, there are never five honest leaders in a row, so that traitor can prevent progress. A
+validators, there are never five honest leaders in a row, so progress is not guaranteed. A
 proposal also counts as the leader's vote. Of equally long chains, a leader extends the newest. A
 validator persists its notarised chains and the last epoch in which it has received a proposal.
 

@@ -41,10 +41,12 @@ def _colour(block: str) -> str:
     return "" if block == GENESIS else f"block {block}"
 
 
-@display_of(Propose).drawn_as
-@display_of(Vote).drawn_as
-def arrow_of(message: Propose | Vote, sending: Sending) -> Arrow:
+def _arrow(message: Propose | Vote, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(colour=_colour(message.block))
+
+
+display_of(Propose).drawn_as(_arrow)
+display_of(Vote).drawn_as(_arrow)
 
 
 @message_phase
