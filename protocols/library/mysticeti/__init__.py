@@ -248,10 +248,10 @@ class Mysticeti(Protocol, parts=(display, situation)):
     mutations = {
         "one-certificate": Mutation("One certificate commits a leader block directly",
             "The anchor's history may lack this certificate, so other validators skip the slot.",
-            ("agreement", "total_order")),
+            ("agreement", "total_order"), small="round_ticks=1"),
         "votes-suffice": Mutation("A quorum of votes commits a leader block",
             "The other validators may see too few of these votes, and skip the slot.",
-            ("agreement", "total_order")),
+            ("agreement", "total_order"), small="round_ticks=1"),
         "passes-undecided": Mutation("The order goes on past an undecided slot",
             "Another validator may have committed that slot, so their orders differ.",
             ("total_order",)),
