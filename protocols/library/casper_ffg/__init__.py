@@ -34,7 +34,7 @@ once in each epoch and its source never goes back, unless it loses its disk.
 Suppose that the link a1→a2 has finalised a1, and another branch finalises a later checkpoint. The
 links of that branch must get from genesis past epoch 2. One of them ends in epoch 1 or 2, where a1
 and a2 have their links, or it skips both epochs and surrounds a1→a2. Any two links share voters
-with a third of the stake, and these voters have broken a condition. This is accountable safety.
+with at least a third of the stake, who have thus broken a condition. This is accountable safety.
 
 ## The inactivity leak
 
@@ -53,16 +53,18 @@ An epoch of Ethereum has 32 slots, each with at most one block, and committees v
 Votes and stakes are recorded in the chain. From the justified checkpoint on, the head follows the
 stake of the latest votes (LMD GHOST). A link across two epochs also finalises if the checkpoint in
 between is justified. The leak is far slower, and begins only after four epochs without finality.
-Validators join, leave and earn rewards.
+A vote expires after the next epoch. Validators join, leave and earn rewards.
 
 Here, the validators take turns to propose one block per epoch, and vote after a third of the epoch.
 Of equally long chains, they take the newest. They persist all they know. The page names the guilty,
 but their stake still counts. With “Go on and catch up”, a validator asks for what it has missed
-(Fetch). It forgets old votes, so accountable safety is judged only for a recent fork.
+(Fetch). It forgets old votes, so accountable safety is judged only for a recent fork, and it
+proposes no block while 20 blocks wait for finality.
 
 ## Your own cases
 
-Add these to the link, each after an &. Vote.3 is the third vote to that receiver.
+Add these to the link, each after an &. Vote.3 is the third vote to that receiver. Only a traitor
+that runs as two copies, a twin, can propose a second block.
 
 - Other stakes: stakes=64-32-16-16
 - A late block or vote: do=delay:v0~v1.Block:3 or do=delay:v0~v1.Vote.3:3

@@ -79,7 +79,7 @@ def why_finalise(me: Validator, source: str, target: str) -> Explanation:
 def why_leak(me: Validator, absent: list[str]) -> Explanation:
     who = listed([me.name_of(one) for one in absent])
     why = f"no vote of epoch {me.epoch - 1} has arrived from {who}"
-    said = f"{me.title} now counts a stake of {me.stake_of(absent)} for {who}."
+    said = f"{me.title} now counts a total stake of {me.stake_of(absent)} for {who}."
     return Explanation(why, LEAK, said)
 
 
