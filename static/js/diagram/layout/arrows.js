@@ -63,8 +63,8 @@ export function wayOf(message, lanes, scale, partitions, floor, cellWidths) {
   const atWall = cut !== undefined && !isPartial(cut.groups, lanes.ids);
   const run = Math.abs(stop - start.x0);
   const fall = atWall ? Math.min(TO_WALL.leastPx + run * TO_WALL.slope, TO_WALL.mostPx) : ((end.y - y0) * run) / Math.abs(end.x - start.x0);
-  // No cross lies above the partition that caused it.
-  const highest = cut ? scale.y[cut.fromSeq] + BELOW_LABEL_PX : 0;
+  // No cross lies above the partition that caused it. The scale of a ghost lacks that event.
+  const highest = cut ? (scale.y[cut.fromSeq] ?? 0) + BELOW_LABEL_PX : 0;
   return { ...start, x1: stop, y1: Math.min(Math.max(y0 + fall, y0 + 1, highest), end.y), rest: end, atWall };
 }
 

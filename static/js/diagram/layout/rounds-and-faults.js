@@ -81,7 +81,8 @@ function wallLabel(marks, texts, x, y, taken) {
   // A hinted font is hardly narrower at the smaller size, and a long text would leave its plate.
   const { text, words: line } = caption(marks, texts, y, marks.settings.measure);
   const w = line.w + PLATE_PX.padding;
-  const middle = Math.max(Math.min(x, marks.lanes.width - w / 2 - 1), marks.lanes.axis + w / 2 + 1);
+  const right = x < rightEdge(marks) ? rightEdge(marks) : marks.lanes.width;
+  const middle = Math.max(Math.min(x, right - w / 2 - 1), marks.lanes.axis + w / 2 + 1);
   const words = box(middle, Math.max(y - WALL_LABEL_RAISED_PX, PLATE_PX.height / 2 + 1), w, PLATE_PX.height);
   while (taken.some((other) => meet(other, words))) words.y += PLATE_PX.height + 2;
   taken.push(words);
