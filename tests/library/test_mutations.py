@@ -18,6 +18,7 @@ SLOW = {
     ("hotstuff", "wants-both"),
     ("kafka", "last-replica-stays"),
     ("multi-paxos", "forgets-promise"),
+    ("mysticeti", "passes-undecided"),
     ("paxos", "forgets-promise"),
     ("paxos", "reuses-ballots"),
     ("raft", "longest-log"),

@@ -96,6 +96,8 @@ def cut_off(view: NetworkView) -> Problem | None:
     if not (view.partitioned and running):
         return None
     most = max(one.final_count for one in running)
+    if all(most - one.final_count <= 1 for one in running):  # they may follow in the same tick
+        return None
     informed = [one.id for one in running if one.final_count == most]
     for known in informed:  # grows, because validators pass on what they learn
         informed += [

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
     if protocol.endless:
         blocked = _too_few_connected(protocol, view) or _without_quorum(protocol, view)
-        problem = blocked or _left_behind(view) or _stalled(view)
+        problem = blocked or cut_off(view) or _stalled(view)
         return problem or _order_in_words(protocol, view)
     if view.idle and (missing := nothing_final(view, verb="ordered")):
         go_on = WayOut("Go on and catch up", parameters="endless=1")
@@ -34,12 +34,6 @@ def _too_few_connected(protocol: Mysticeti, view: NetworkView) -> Problem | None
     if min(senders) >= protocol.quorum:
         return None
     return view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
-
-
-def _left_behind(view: NetworkView) -> Problem | None:
-    """One leader block is no lead: the other validators may commit it in the same tick."""
-    counts = [one.final_count for one in view.up(Validator)]
-    return cut_off(view) if counts and max(counts) - min(counts) > 1 else None
 
 
 def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
