@@ -27,7 +27,7 @@ PASSING_TICKS: Final = 3
 """if the next moment comes sooner, all is still under way, so only a problem is a consequence"""
 REPEATED_SHARE: Final = 0.75
 """of its words that a sentence shares with its moment, from which on it says nothing new"""
-LATER_TICKS: Final = 20
+LATER_TICKS: Final = 8
 """what follows an outcome so much later names its tick, or it would seem to contradict it"""
 TITLE_MAX_CHARACTERS: Final = 80
 SUMMARY_FAULTS_MAX: Final = 3

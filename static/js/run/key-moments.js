@@ -27,7 +27,7 @@ const PASSING_TICKS = 3;
 /** Of its words that a sentence shares with its moment, from which on it says nothing new. */
 const REPEATED_SHARE = 0.75;
 /** What follows an outcome so much later names its tick, or it would seem to contradict the outcome. */
-const LATER_TICKS = 20;
+const LATER_TICKS = 8;
 const TITLE_MAX_CHARACTERS = 80;
 
 /** How many events there are up to the end of a tick. @param {WireEvent[]} events @param {number} tick */
