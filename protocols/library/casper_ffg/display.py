@@ -48,6 +48,7 @@ if TYPE_CHECKING:
 TREE_EPOCHS = 4
 UNJUSTIFIED_EPOCHS = 2  # more would push the last final checkpoint out of the tree
 GRID_EPOCHS = 4
+Rows = dict[str, tuple[str | None, Cell]]
 
 
 def _colour(checkpoint: str) -> str:
@@ -165,7 +166,7 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
     tips = {last_final(one) for one in validators}
     newest = last_final(validators[0])
     ends = {newest} | {one for one in tips | finalised if are_conflicting(parents, one, newest)}
-    rows: dict[str, tuple[str | None, Cell]] = {}
+    rows: Rows = {}
     shown = _recent_checkpoints(protocol, validators, parents) | (ends & tips)
     for one in sorted(shown, key=by_height):
         state = HELD if one in justified else MISSING
@@ -173,16 +174,29 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         if one in finalised or one in tips:
             state = FINAL
         elif any(leads_to(parents, one, end) for end in ends):
-            state, note = FINAL, note if one in justified else "final as an ancestor"
+            state, note = FINAL, note if one in justified else "ancestor"
         elif all(are_conflicting(parents, one, end) for end in ends):
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
         rows[one] = (parent, Cell(one, _colour(one), state, note, derived=True))
     # After a conflict, the panel needs the room for the guilty validators.
-    return Tree(rows, caption="" if len(ends) > 1 else _tree_caption(validators[0], rows))
+    caption = "" if len(ends) > 1 else _tree_caption(validators[0], rows)
+    return Tree(_with_gaps(rows, parents), caption=caption)
 
 
-def _tree_caption(me: Validator, rows: dict[str, tuple[str | None, Cell]]) -> str:
+def _with_gaps(rows: Rows, parents: Parents) -> Rows:
+    """An edge that passes over blocks would look as if it led to the parent."""
+    marked: Rows = {}
+    for one, (lower, cell) in rows.items():
+        if lower and block_of(lower) not in (block_of(one), parents.get(block_of(one))):
+            marked[gap := f"before {one}"] = (lower, Cell("…", state=MISSING, derived=True))
+            marked[one] = (gap, cell)
+        else:
+            marked[one] = (lower, cell)
+    return marked
+
+
+def _tree_caption(me: Validator, rows: Rows) -> str:
     said = f"Justifying needs a stake of {two_thirds_of(me.total_stake)} of {me.total_stake}."
     if reused := [one for one in rows if one != block_of(one)]:
         said += (
