@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.epochs import is_paced
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.common.errors import Refused
@@ -14,7 +15,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import legal
 from protocols.search.guided.allowance import allowance_of
 from protocols.search.guided.campaign import Campaign, Suspect
-from protocols.search.guided.paced import PacedCampaign, is_paced
+from protocols.search.guided.paced import PacedCampaign
 from protocols.search.guided.requests import REQUESTS_MAX
 from protocols.search.guided.variants import Variants
 from protocols.search.random_walk.random_stream import RandomStream

@@ -245,3 +245,12 @@ def test_the_situation_says_when_a_silent_traitor_prevents_the_quorum(fault, wor
 def test_the_others_do_not_wait_for_a_validator_that_only_listens():
     run = run_of("endless=1&live=1&until=60&do=cut:a~b,c,d@5")
     assert {run.situation_at(number)["word"] for number in range(40, len(run.events))} == {""}
+
+
+def test_rounds_with_commits_are_not_folded_as_repetitions():
+    played = Player("mysticeti").wait(40).run
+    shown = [played.beside(number) for number in range(len(played.events))]
+    quiet = None
+    for one in shown:
+        quiet = one.get("quiet", quiet)
+        assert not (quiet and one.get("marks"))

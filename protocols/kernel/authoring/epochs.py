@@ -1,11 +1,19 @@
-"""A role whose nodes read their epoch from synchronised clocks."""
+"""Protocols whose timers set the pace, and a role that reads its epoch from synchronised clocks."""
 
 from __future__ import annotations
 
 from typing import Any, cast
 
+from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import recovered, started, timeout
 from protocols.kernel.authoring.node import Node, P, SetTimer, durable
+from protocols.kernel.authoring.protocol import Protocol
+
+
+def is_paced(protocol: Protocol) -> bool:
+    """Whether timers alone keep it going, and it tolerates any behaviour of the network."""
+    by_timers = all(role.handlers.timers and not role.handlers.requests for role in protocol.roles)
+    return by_timers and protocol.budget().free >= {Fault.DROP, Fault.DELAY, Fault.PARTITION}
 
 
 class InEpochs(Node[P]):

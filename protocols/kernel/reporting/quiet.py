@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels
-from protocols.kernel.authoring.epochs import InEpochs
+from protocols.kernel.authoring.epochs import InEpochs, is_paced
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
@@ -92,6 +92,7 @@ class QuietTicks:
         self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
         self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
         self._has_epochs = any(issubclass(role, InEpochs) for role in protocol.roles)
+        self._is_paced = self._has_epochs or is_paced(protocol)
         self._pending = frozenset(
             one.name for one in protocol.properties if one.nature is Nature.LIVENESS
         )
@@ -221,8 +222,8 @@ class QuietTicks:
             # Every miner finds a block sooner or later, but a late commit matters.
             is_timed = event.kind == "timer-fired"
             yield self._is_new_at(event, step) if is_timed else self._is_new((node, step))
-            # Epochs need no request, so each new block is an outcome that the user waits for.
-            if self._has_epochs:
+            # Without requests, each new block is an outcome that the user waits for.
+            if self._is_paced:
                 yield self._is_new((node, mark["label"]))
             if self._apart:
                 yield self._is_new_apart(node, mark["label"])

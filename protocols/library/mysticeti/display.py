@@ -96,6 +96,8 @@ def labels(protocol: Mysticeti, step: Step) -> str | Cell | None:
         return f"stops waiting for {protocol.slot_name(was.round)}"
     if step.timer and me.awaits == "quorum" != was.awaits:
         return "waits for a quorum"
+    if step.timer and protocol.endless and me.repeats > was.repeats:
+        return Cell(note="repeats the last block")
     return "" if step.timer else None
 
 
@@ -115,7 +117,7 @@ def _decision_label(me: Validator, new: dict[int, Decision]) -> Cell:
 
 @display_of(Validator).shown_as
 def validator_shown_as(me: Validator) -> Status:
-    leads = me.round > 0 and me.protocol.leader(me.round) == me.id and not me.has_finished()
+    leads = me.round > 0 and me.protocol.leader(me.round) == me.id
     return Status("leader" if leads else "validator", f"round {me.round}", filled=leads)
 
 

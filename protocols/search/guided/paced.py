@@ -13,7 +13,6 @@ from typing import Final
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.property import Nature
-from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
@@ -32,12 +31,6 @@ LAG_PERCENT: Final = 25
 """runs in which all messages of one kind are late"""
 SILENCE_PERCENT: Final = 40
 """runs in which nobody hears one node after the last other fault"""
-
-
-def is_paced(protocol: Protocol) -> bool:
-    """Whether timers alone keep it going, and it tolerates any behaviour of the network."""
-    by_timers = all(role.handlers.timers and not role.handlers.requests for role in protocol.roles)
-    return by_timers and protocol.tolerates().free >= {Fault.DROP, Fault.DELAY, Fault.PARTITION}
 
 
 class PacedCampaign:
