@@ -17,7 +17,7 @@ NEXT_CONTROL = """(pressed) => {
         one.dataset.menu, one.dataset.opens, one.dataset.tab, one.dataset.drawer,
         one.dataset.key?.split(" ")[0].replace(/\\d+/, "")].join(" ");
     const controls = "button, a[href], summary, input[type=checkbox], [role=button]";
-    const isOn = ":disabled, [aria-current], [aria-selected=true], #skip, "
+    const isOn = ":disabled, [aria-disabled=true], [aria-current], [aria-selected=true], #skip, "
         + ":is(.versions, .view-switch) [aria-pressed=true]";
     const within = document.querySelector("dialog[open], .drop-menu:not([hidden])") ?? document;
     for (const one of within.querySelectorAll(controls)) {
