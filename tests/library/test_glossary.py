@@ -52,7 +52,7 @@ def test_a_protocols_own_meaning_counts():
     def meant(slug: str) -> str:
         return mentions("a quorum", terms_of(slug))[0].anchor
 
-    assert meant("paxos") == "quorum"
+    assert meant("raft") == "quorum"
     assert meant("quorum-store") == "quorum-quorum-store"
     assert [t.anchor for t in mentions("a view", terms_of("pbft"))] == ["view-pbft"]
     assert mentions("a view", terms_of("raft")) == []
