@@ -62,6 +62,8 @@ def conflict(view: View, noun: str = "block", verb: str = "finalised") -> Violat
     honest = view.honest(Finaliser)
     found = [(one, one.reverted[0], one, one.reverted[1]) for one in honest if one.reverted]
     for one, two in combinations(honest, 2):
+        if one.final == two.final and one.archive == two.archive:
+            continue
         pages = min(len(one.archive), len(two.archive))
         start = pages * PAGE_BLOCKS + 1 if one.archive[:pages] == two.archive[:pages] else 1
         pairs = zip(one.final_from(start), two.final_from(start), strict=False)

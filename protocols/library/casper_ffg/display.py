@@ -220,7 +220,7 @@ def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:
 @state_view("Who can be slashed?", columns="epoch", held="vote: source→target", final="evidence")
 def votes_by_epoch(protocol: CasperFfg, view: Scene) -> Grid:
     """The votes that honest validators have."""
-    validators = witnesses(view)
+    validators = view.honest(Validator) or view.each(Validator)
     votes, proofs = votes_known_to(validators), convicted(protocol, validators)
     epochs = {height(target) for some in votes.values() for _, target in some}
     if protocol.endless:

@@ -27,7 +27,7 @@ from protocols.kernel import (
     step_label,
 )
 
-from .._shared.finality import conflict, newest_final
+from .._shared.finality import newest_final
 from .rules import GENESIS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
@@ -101,7 +101,7 @@ def result_of(protocol: Streamlet, view: View) -> str:
 def furthest(view: View) -> Validator:
     """The honest validator with the most final blocks, and then with the longest chain."""
     validators = view.honest(Validator) or view.each(Validator)
-    return max(validators, key=lambda one: (one.final_count, one.height(one.tip), one.epoch))
+    return max(validators, key=lambda one: (one.final_count, one.height(one.tip)))
 
 
 def _most_votes(validators: list[Validator]) -> dict[tuple[str, str], int]:
@@ -133,8 +133,9 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
     votes = _most_votes(validators)
     proposed = [key for key in votes if key[0] not in notarised and key[1] in notarised]
     parents = notarised | dict(proposed[-FAILED_BLOCKS:])
-    extensible = final - {parents.get(block) for block in final}
-    three, rows = _last_three(ahead), {}
+    final &= parents.keys()
+    extensible = final - {parents[block] for block in final}
+    three, rows, is_consistent = _last_three(ahead), {}, len(extensible) == 1
     for block in sorted(parents, key=lambda one: (epoch_of(one), one)):
         parent = parents[block]
         if parent in extensible:
@@ -148,7 +149,7 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
         cell = Cell(block, _colour(block), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
-    if three and not conflict(view):
+    if three and is_consistent:
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
     return Tree(rows, caption=caption)

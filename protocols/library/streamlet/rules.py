@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 GENESIS = "genesis"
 EPOCHS_MAX = 14
 EPOCH_MAX_TICKS = 40
-KEPT_EPOCHS = EPOCHS_MAX + 1  # so only a run without a last epoch forgets blocks and votes
+KEPT_EPOCHS = 6  # in a run without a last epoch
 BLOCKS = tuple(f"{epoch}{payload}" for epoch in range(1, EPOCHS_MAX + 1) for payload in "ab")
 
 
@@ -94,7 +94,8 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
         return chain[::-1]
 
     def on_epoch(self) -> None:
-        self.forget_old_blocks()
+        if self.protocol.endless:
+            self.forget_old_blocks()
         if self.protocol.leader(self.epoch) == self.id:
             proposal = Propose(f"{self.epoch}{'b' if self.is_second_copy else 'a'}", self.tip)
             self.note_turn(self.id, self.epoch)
