@@ -6,6 +6,8 @@ from random import Random
 import pytest
 
 import protocols
+from protocols.kernel.reporting.folds import folds
+from tests.support.library.player import Player
 from tests.support.library.reading import sends, sent, state, status
 from tests.support.library.shown import final_situation
 
@@ -249,8 +251,4 @@ def test_the_others_do_not_wait_for_a_validator_that_only_listens():
 
 def test_rounds_with_commits_are_not_folded_as_repetitions():
     played = Player("mysticeti").wait(40).run
-    shown = [played.beside(number) for number in range(len(played.events))]
-    quiet = None
-    for one in shown:
-        quiet = one.get("quiet", quiet)
-        assert not (quiet and one.get("marks"))
+    assert folds(played.events, played.beside, len(played.events)) == []
