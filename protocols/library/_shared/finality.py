@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import combinations
 from typing import Final, TypeVar
 
-from protocols.kernel import NetworkView, Node, Problem, View, Violation, durable, ghost
+from protocols.kernel import NetworkView, Node, Problem, View, Violation, WayOut, durable, ghost
 from protocols.services.shortened_lists import all_or_named, named_or_counted, still_missing
 
 P = TypeVar("P")
@@ -116,6 +116,17 @@ def cut_off(view: NetworkView) -> Problem | None:
         return None
     said = f"{named_or_counted(behind)} cannot catch up, while the other validators go on."
     return Problem("Waiting", said, view.repair(heal=True), f"behind {behind[0].id}")
+
+
+def until_repaired(view: NetworkView, said: str, otherwise: WayOut | None = None) -> Problem:
+    """Nothing becomes final. `otherwise` is the way out if no fault can be repaired."""
+    repair = view.repair(view.nodes, heal=True)
+    return Problem("Waiting" if repair else "Stuck", said, repair or otherwise, "stalled")
+
+
+def cut_in_halves(view: NetworkView) -> list[str]:
+    ids, half = list(view.nodes), len(view.nodes) // 2
+    return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}"]
 
 
 def has_stalled(view: NetworkView) -> bool:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.shortened_lists import named_or_counted
 
-from .._shared.finality import cut_off, has_stalled, nothing_final
+from .._shared.finality import cut_off, has_stalled, nothing_final, until_repaired
 from .checkpoints import GENESIS, height
 from .display import highest_justified, last_final, result_of, witnesses
 from .rules import LEAK_DIVISOR, Validator, two_thirds_of
@@ -49,11 +49,8 @@ def _too_little_stake(protocol: CasperFfg, view: NetworkView) -> str | Problem |
 
 
 def _stalled(view: NetworkView) -> Problem | None:
-    if not has_stalled(view):
-        return None
     said = "Nothing more becomes final: too few equal, valid votes lead from one epoch to the next."
-    repair = view.repair(view.nodes, heal=True)
-    return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
+    return until_repaired(view, said) if has_stalled(view) else None
 
 
 def _progress(protocol: CasperFfg, view: NetworkView) -> str:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 
-from .._shared.finality import cut_off, has_stalled, nothing_final
+from .._shared.finality import cut_in_halves, cut_off, has_stalled, nothing_final, until_repaired
 from .blocks import Decision, Rounds, count_authors, round_of, shown
 from .display import furthest
 from .narration import grounds
@@ -43,17 +43,12 @@ def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
     if not (is_short and all(one.repeats == STALLED_REPEATS for one in honest)):
         return None
     needed = f"valid blocks from {protocol.quorum} of {protocol.n} validators are needed"
-    return _until_repaired(view, f"No new round can be completed: {needed}.")
+    return until_repaired(view, f"No new round can be completed: {needed}.")
 
 
 def _stalled(view: NetworkView) -> Problem | None:
     said = "The order does not grow, because too few leader blocks get enough certificates."
-    return _until_repaired(view, said) if has_stalled(view) else None
-
-
-def _until_repaired(view: NetworkView, said: str) -> Problem:
-    repair = view.repair(view.nodes, heal=True)
-    return Problem("Waiting" if repair else "Stuck", said, repair, "stalled")
+    return until_repaired(view, said) if has_stalled(view) else None
 
 
 def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
@@ -123,5 +118,4 @@ def too_few_votes(protocol: Mysticeti, view: NetworkView) -> list[str]:
 
 @try_this("A partition leaves no quorum", "situation=Waiting", when="now")
 def no_quorum(protocol: Mysticeti, view: NetworkView) -> list[str]:
-    ids, half = list(view.nodes), protocol.n // 2
-    return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}"]
+    return cut_in_halves(view)

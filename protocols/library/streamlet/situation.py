@@ -6,7 +6,15 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 
-from .._shared.finality import conflict, cut_off, has_stalled, newest_final, nothing_final
+from .._shared.finality import (
+    conflict,
+    cut_in_halves,
+    cut_off,
+    has_stalled,
+    newest_final,
+    nothing_final,
+    until_repaired,
+)
 from .display import furthest
 from .rules import EPOCH_MAX_TICKS, GENESIS, Validator, Vote, are_consecutive, epoch_of
 
@@ -33,12 +41,10 @@ def _stalled(protocol: Streamlet, view: NetworkView) -> Problem | None:
     if not has_stalled(view):
         return None
     said = "No further block becomes final: no three consecutive epochs extend a notarised chain."
-    if repair := view.repair(view.nodes, heal=True):
-        return Problem("Waiting", said, repair, "stalled")
     ticks = min(3 * protocol.epoch_ticks, EPOCH_MAX_TICKS)
     longer = WayOut("Make the epochs longer", parameters=f"epoch_ticks={ticks}")
     may_help = not (view.traitors or view.lost(Vote)) and ticks > protocol.epoch_ticks
-    return Problem("Stuck", said, longer if may_help else None, "stalled")
+    return until_repaired(view, said, longer if may_help else None)
 
 
 def _chain_in_words(view: NetworkView) -> str:
@@ -83,5 +89,4 @@ def late_votes(protocol: Streamlet, view: NetworkView) -> list[str]:
 
 @try_this("A partition leaves no quorum", "situation=Waiting", when="now")
 def no_quorum(protocol: Streamlet, view: NetworkView) -> list[str]:
-    ids, half = list(view.nodes), protocol.n // 2
-    return [f"cut:{','.join(ids[:half])}/{','.join(ids[half:])}"]
+    return cut_in_halves(view)

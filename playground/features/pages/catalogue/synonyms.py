@@ -1,6 +1,6 @@
 """What the words of a search mean: the field's terms for them, or what a protocol must declare.
 
-A new protocol is found by its texts and declarations.
+Nothing here lists protocols or scenarios. A new protocol is found by its texts and declarations.
 """
 
 from __future__ import annotations
@@ -54,9 +54,7 @@ SYNONYMS: Final = {
     "traitor, liar, lie, malicious, adversary": "traitor, lie, forge",
     "equivocate, equivocation": "two-faced, lie, two blocks",
     "twins, twin": "twin, as two copies",
-    "accountability, accountable, forensics, slashing, guilt, double signing": (
-        "guilty, pbft, tendermint"
-    ),
+    "accountability, accountable, forensics, slashing, guilt, double signing": "guilty",
     "netsplit, network split, network partition, network failure, cap, cap theorem": "partition",
     "failure, outage, downtime, dies, dead, kill, goes down, node failure": "crash, down",
     "reboot, recovery, recover": "restart",
