@@ -963,7 +963,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
  * `traitor_starts`: when that traitor begins to lie in a live run; "start" replays the run.
  * `first_scenario`: the run at an address without a query. `raw_fields`: whether the lifelines
- * show the `chips` of the roles unasked. `drawn`: the user draws its runs.
+ * show the `chips` of the roles unasked. `drawn`: the user draws its runs. `evidence`: signed
+ * messages can prove a traitor guilty.
  *
  * @typedef {object} Description
  * @property {string} slug
@@ -990,6 +991,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {ViewDescription[]} views
  * @property {boolean} raw_fields
  * @property {boolean} [drawn]
+ * @property {boolean} [evidence]
  * @property {FormulaDescription[]} formulas
  * @property {MutationDescription[]} mutations
  * @property {string} free_play

@@ -217,7 +217,8 @@ class Description(TypedDict):
     normal case; `default_strategy`: what the traitor switch applies, empty without traitors.
     `traitor_starts`: when that traitor begins to lie in a live run; "start" replays the run.
     `first_scenario`: the run at an address without a query. `raw_fields`: whether the lifelines
-    show the `chips` of the roles unasked. `drawn`: the user draws its runs.
+    show the `chips` of the roles unasked. `drawn`: the user draws its runs. `evidence`: signed
+    messages can prove a traitor guilty.
     """
 
     slug: str
@@ -244,6 +245,7 @@ class Description(TypedDict):
     views: list[ViewDescription]
     raw_fields: bool
     drawn: NotRequired[bool]
+    evidence: NotRequired[bool]
     formulas: list[FormulaDescription]
     mutations: list[MutationDescription]
     free_play: str

@@ -8,6 +8,7 @@ from typing import Any
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
+from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.fault import Fault, in_order
 from protocols.kernel.authoring.handler import Request
 from protocols.kernel.authoring.message import Message
@@ -81,6 +82,7 @@ def describe(
         ],
         "raw_fields": shows_raw_fields(protocol),
         **({"drawn": True} if declared_in(protocol, Drawn) else {}),
+        **({"evidence": True} if declared_in(protocol, DeclaredEvidence) else {}),
         "formulas": [
             {
                 "number": number,

@@ -187,6 +187,7 @@ def _protocol_texts(about: dict[str, Any]) -> tuple[tuple[int, str], ...]:
         (TITLE_POINTS, "\n".join([about["family"], *(p["title"] for p in about["properties"])])),
         (TEXT_POINTS, about["subtitle"]),
         (MENTION_POINTS, "\n".join(one["sentence"] for one in about["properties"])),
+        (MENTION_POINTS, "Who is guilty?" if about.get("evidence") else ""),
     )
 
 
