@@ -12,9 +12,7 @@ from tests.support.variants import in_soak, with_journeys
 
 LAPTOP = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
 LATER_TICKS = 200
-SCROLLED_AWAY = {("pbft", 2), ("swim", 1), ("swim", 2)} | {
-    (slug, number) for slug in ("streamlet", "mysticeti") for number in (0, 1)
-}
+SCROLLED_AWAY = {("pbft", 2), ("swim", 1), ("swim", 2)}
 """More than a screen of new events follows their last moment. Its number stays at the top."""
 ROWS = """rows => rows.map((row) => ({
     sort: row.dataset.sort, consequence: row.querySelector(".moment-consequence").textContent }))"""

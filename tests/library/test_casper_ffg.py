@@ -169,12 +169,10 @@ def test_free_play_stays_small_in_a_long_outage_and_catches_up(fault):
     assert "violated" not in status(player.run).values()
 
 
-def test_only_epochs_without_progress_are_folded():
+def test_free_play_folds_epochs_with_progress_only_after_a_fault():
     run = Player("casper-ffg").wait(40).run
     assert folds(run.events, run.beside, len(run.events)) == []
-    assert (
-        Player("casper-ffg").do("crash:v0", "crash:v1").wait(30).latest("quiet") == "similar epochs"
-    )
+    assert Player("casper-ffg").do("crash:v0").wait(60).latest("quiet") == "similar epochs"
 
 
 def outcome_of_attack(seed):

@@ -165,7 +165,7 @@ class _Reader:
         self._trials = trials if is_live else None
         self._ignored: dict[str, Shown] = {}  # by node
         self._labels = StepLabels(type(protocol))
-        self._quiet = QuietTicks(machine, delay_max)
+        self._quiet = QuietTicks(machine, delay_max, is_live=is_live)
         self._phases = declared_in(type(protocol), DeclaredPhases)
         evidence = declared_in(type(protocol), DeclaredEvidence)
         self._guilt = GuiltReader(evidence, self._past) if evidence else None

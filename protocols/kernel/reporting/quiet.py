@@ -18,6 +18,7 @@ from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels
 from protocols.kernel.authoring.epochs import InEpochs, is_paced
 from protocols.kernel.authoring.property import Nature
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.reporting.folds import FOLD_MIN_TICKS
@@ -35,9 +36,8 @@ COUNTED_ROUNDS_MAX: Final = 12
 """in a protocol with no more synchronous rounds, each round is a part of the algorithm"""
 SEEN_MAX: Final = 4_096
 NAMED_KINDS_MAX: Final = 2
-EPOCH_WORDS: Final = "similar epochs"
-"""for a quiet stretch with epochs, whose messages are new ones and no retries"""
-NUMBERED: Final = re.compile(r"(?:\w*\d\w*\*?(?:, )?)+")
+NUMBER: Final = r"\w*\d\w*(?:\.\d+)?\*?"
+NUMBERED: Final = re.compile(rf"(?:{NUMBER}(?:, )?)+")
 SENDS: Final = frozenset({"message-sent", "message-withheld"})
 ARRIVALS: Final = frozenset({"message-delivered", "message-dropped"})
 BY_ITSELF: Final = SENDS | {
@@ -83,16 +83,17 @@ class QuietTicks:
     Nor does it look at the link, because a client keeps equal events with their annotations.
     """
 
-    def __init__(self, machine: StateMachine, delay_max: int) -> None:
+    def __init__(self, machine: StateMachine, delay_max: int, *, is_live: bool) -> None:
         protocol = machine.protocol
         titles = sorted((one.seat.title for one in machine.places.values()), key=len, reverse=True)
         names = "|".join(map(re.escape, titles))
-        self._variable = re.compile(rf"(?:(?<!\w)(?:{names}|[A-Z]|\w*\d\w*\*?)(?!\w)(?:, )?)+")
+        self._variable = re.compile(rf"(?:(?<!\w)(?:{names}|[A-Z]|{NUMBER})(?!\w)(?:, )?)+")
         self._delay_max = delay_max
         self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
         self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
-        self._has_epochs = any(issubclass(role, InEpochs) for role in protocol.roles)
-        self._is_paced = self._has_epochs or is_paced(protocol)
+        self._is_live = is_live
+        self._paced_words = _paced_words(protocol)
+        self._folds_turns = False  # of a paced protocol, in which the nodes lead one after another
         self._pending = frozenset(
             one.name for one in protocol.properties if one.nature is Nature.LIVENESS
         )
@@ -135,7 +136,7 @@ class QuietTicks:
         self._summary = summary
         if summary is before:
             return None
-        words = EPOCH_WORDS if self._has_epochs else summary.words
+        words = self._paced_words or summary.words
         if words == self._words:
             return None
         self._words = words
@@ -206,6 +207,8 @@ class QuietTicks:
         self._exchanges.clear()
         if event.kind != "request-made":
             self._met = frozenset()
+        if event.kind not in ("request-made", "node-started"):
+            self._keep_fault_visible()
         if event.kind in ("network-cut", "network-held"):
             self._apart |= separated(event)
         if event.kind == "network-held":
@@ -223,7 +226,7 @@ class QuietTicks:
             is_timed = event.kind == "timer-fired"
             yield self._is_new_at(event, step) if is_timed else self._is_new((node, step))
             # Without requests, each new block is an outcome that the user waits for.
-            if self._is_paced:
+            if self._paced_words and not self._folds_turns:
                 yield self._is_new((node, mark["label"]))
             if self._apart:
                 yield self._is_new_apart(node, mark["label"])
@@ -231,7 +234,8 @@ class QuietTicks:
             name = (news["status"] or {}).get("name", "")
             if name != self._statuses.get(node, ""):
                 self._statuses = {**self._statuses, node: name}
-                yield bool(name) and self._is_new((node, "status", _shape(self._variable, name)))
+                who = None if self._folds_turns else node
+                yield bool(name) and self._is_new((who, "status", _shape(self._variable, name)))
             elif name:
                 yield self._is_new_at(event, ("detail", _shape(self._variable, name)))
         if not self._has_labels:
@@ -251,7 +255,8 @@ class QuietTicks:
     def _is_new_at(self, event: Event, what: Hashable) -> bool:
         """That one more node does what another has done does not interrupt a fold."""
         is_new_here, is_new_anywhere = self._is_new((event.node, what)), self._is_new(what)
-        return is_new_anywhere or (is_new_here and event.at - self._loud_at < FOLD_MIN_TICKS)
+        is_soon = event.at - self._loud_at < FOLD_MIN_TICKS and not self._folds_turns
+        return is_new_anywhere or (is_new_here and is_soon)
 
     def _is_new(self, sign: Hashable) -> bool:
         if sign in self._seen:
@@ -267,7 +272,19 @@ class QuietTicks:
         is_first = fault not in self._met
         if is_first:
             self._met |= {fault}
+            self._keep_fault_visible()
         return is_first
+
+    def _keep_fault_visible(self) -> None:
+        """In free play, new blocks would soon push it off the screen."""
+        self._folds_turns = self._is_live and bool(self._paced_words)
+
+
+def _paced_words(protocol: Protocol) -> str:
+    """For a quiet stretch whose messages are new ones and no retries; empty in other protocols."""
+    if any(issubclass(role, InEpochs) for role in protocol.roles):
+        return "similar epochs"
+    return "similar messages" if is_paced(protocol) else ""
 
 
 @lru_cache(4_096)
