@@ -1,6 +1,7 @@
 """Several workers with a real PostgreSQL and Redis: what may fail without anybody noticing."""
 
 import asyncio
+import os
 import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -158,5 +159,6 @@ async def test_wrong_codes_count_wherever_they_are_tried(workers: Workers, redis
     assert codes == ["NoRoom"] * room_limits.wrong_codes_per_minute + ["LimitReached"] * 2
     assert all(["welcome" in await knock(site, room["code"]) for site in sites * 5])
     redis.process.send_signal(signal.SIGSTOP)  # it listens, and says nothing
+    await asyncio.to_thread(os.waitpid, redis.process.pid, os.WUNTRACED)  # a signal takes time
     assert (await knock(sites[0], "22222222"))["refusal"]["code"] == "NoRoom", "counted here alone"
     redis.process.send_signal(signal.SIGCONT)
