@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import venv
 from pathlib import Path
 
 import pytest
@@ -96,6 +97,23 @@ def test_an_unknown_option_is_refused_before_anything_is_installed(line: str, cl
     assert done.returncode == 1
     assert f"but got: {line.split()[1]}" in done.stderr
     assert not (clone / ".venv").exists()
+
+
+@pytest.mark.slow
+def test_the_installed_command_works_from_anywhere_also_after_a_move(tmp_path: Path):
+    clone = tmp_path / "clone"
+    venv.create(clone / ".venv", symlinks=True)
+    shutil.copy(ROOT / "dev", clone)
+    shutil.copytree(ROOT / "scripts", clone / "scripts")
+    for name in ("protocols", "playground"):
+        (clone / name).symlink_to(ROOT / name)
+    (clone / "requirements.txt").touch()
+    (clone / "pip.py").touch()  # installs nothing, so the test needs no network
+    assert ". .venv/bin/activate" in dev("install", folder=clone).stdout
+    moved = clone.rename(tmp_path / "My courses")
+    (tmp_path / "parley").symlink_to(moved / ".venv/bin/parley")
+    for words in (["./parley", "new", "lock"], [moved / ".venv/bin/python", "test_lock.py"]):
+        subprocess.run(words, cwd=tmp_path, env={"PATH": os.defpath}, check=True)
 
 
 @pytest.mark.parametrize(
