@@ -1,6 +1,6 @@
 """The command `parley`: serves the playground on this machine, or runs a command of `protocols`.
 
-In a checkout it is `python -m playground`.
+`python -m playground` is the same.
 """
 
 from __future__ import annotations
@@ -15,14 +15,18 @@ from typing import Final
 import protocols
 from playground.features.static_site import command as publishing
 from playground.infrastructure.transport.listening import FIRST
-from protocols.__main__ import COMMANDS, usage
 from protocols.__main__ import main as run_command
+from protocols.frontends.cli.arguments import COMMANDS, Command, overview
 from protocols.own_file.loading import existing_file, names_file, names_folder
 
 PROGRAM: Final = "parley"
 SERVE: Final = "serve"
 PUBLISH: Final = "publish"
 DELETE_SHORT_LINK: Final = "delete-short-link"
+OTHER_COMMANDS: Final = COMMANDS | {
+    PUBLISH: Command("FOLDER [FILE …]", "writes Parley as a static site"),
+    DELETE_SHORT_LINK: Command("ID", "deletes a short link"),
+}
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -59,14 +63,11 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def parser() -> ArgumentParser:
     """The options of `parley serve`; its help also lists the other commands."""
-    lines = [*usage(PROGRAM), f"{PROGRAM} {publishing.USAGE}", f"{PROGRAM} {DELETE_SHORT_LINK} ID"]
-    others = "\n".join(f"  {line}" for line in lines)
     made = ArgumentParser(
         prog=PROGRAM,
-        usage=f"{PROGRAM} [{SERVE}] [--class] [--port PORT] [--listen ADDRESS] "
-        "[--public ADDRESS] [--no-browser] [FILE]",
+        usage=f"{PROGRAM} [{SERVE}] [FILE] [options]",
         description="Serves the playground on this machine and opens it in the browser.",
-        epilog=f"other commands:\n{others}",
+        epilog=f"other commands:\n{overview(PROGRAM, OTHER_COMMANDS)}",
         formatter_class=RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )
@@ -146,7 +147,7 @@ def _delete_short_link(arguments: list[str]) -> int:
 def _serve(text: str) -> str:
     if text == SERVE:
         return text
-    known = ", ".join([SERVE, *COMMANDS, PUBLISH, DELETE_SHORT_LINK])
+    known = ", ".join([SERVE, *OTHER_COMMANDS])
     raise ArgumentTypeError(f"the first word must be one of {known}; got {text[:40]!r}")
 
 

@@ -152,7 +152,9 @@ def main() -> None:
     parser = ArgumentParser(prog="python -m playground.server")
     place = parser.add_mutually_exclusive_group(required=True)
     place.add_argument("--fd", type=int, help="the listening socket")
-    place.add_argument("--listen", type=listening, dest="fd", metavar="HOST[:PORT]")
+    place.add_argument(
+        "--listen", type=listening, dest="fd", metavar="HOST[:PORT]", help="where to listen"
+    )
     parser.add_argument("--migrate", action="store_true", help="first create or update the tables")
     try:
         options = parser.parse_args()

@@ -1,4 +1,4 @@
-"""The command line, `python -m protocols`; where Parley is installed, also `parley`.
+"""The commands of `parley` that need no Django. `python -m protocols` runs them too.
 
 Exit status: 0; 1 if a safety property was violated or a search found a violation; 2 with one line
 if the request is not possible; 3 if a search gave up; 4 if a protocol or the kernel has a bug.
@@ -22,7 +22,7 @@ from typing import Any, Final
 import protocols
 from protocols import pictures
 from protocols.frontends.cli import run_output, search_output
-from protocols.frontends.cli.arguments import FILE_HELP, USAGE, read, scenario_text
+from protocols.frontends.cli.arguments import COMMANDS, how_to_write, overview, read, scenario_text
 from protocols.frontends.cli.export_command import SaveWebPage, export
 from protocols.frontends.cli.job_arguments import job_of_options, seconds_of
 from protocols.frontends.cli.measure_output import (
@@ -42,7 +42,6 @@ from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
 from protocols.pictures.text_diagram import draw, title_rows
 from protocols.search.jobs import Job, run_job
 
-COMMANDS: Final = tuple(USAGE)
 PROGRAM: Final = "python -m protocols"
 COLOURS: Final = {"bad": "1;31", "good": "32", "warn": "33", "faint": "2", "head": "1"}
 
@@ -73,11 +72,6 @@ def main(
         return 130
 
 
-def usage(program: str) -> list[str]:
-    """How each command is written, one line for each."""
-    return [f"{program} {line}" for line in USAGE.values()]
-
-
 def job_of_words(words: list[str]) -> Job:
     """The job of a command line that begins with `measure`, `find` or `shrink`. Raises Refused."""
     return job_of_options(*read(words[0], words[1:], "parley"))
@@ -97,11 +91,11 @@ def _complain(sentence: str, status: int, program: str = PROGRAM) -> int:
 def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
     command = words[0] if words else ""
     if command in ("-h", "--help", "help"):
-        print("\n".join(["usage:", *(f"  {line}" for line in usage(program)), FILE_HELP]))
+        print(f"usage:\n{overview(program, COMMANDS)}")
         return 0
-    if command not in USAGE:
+    if command not in COMMANDS:
         said = f"There is no command “{command[:40]}”." if command else "No command."
-        raise protocols.Refused(said, f"Commands: {', '.join(USAGE)}; --help says more.")
+        raise protocols.Refused(said, f"Commands: {', '.join(COMMANDS)}; --help says more.")
     options, plain = read(command, words[1:], program)
     if command == "new":
         return _new(plain, program)
@@ -122,7 +116,7 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
 def _new(plain: list[str], program: str) -> int:
     if len(plain) != 1:
         said = f"“{plain[1][:40]}” is too much." if plain else "Which name?"
-        raise protocols.Refused(said, f"It is written {USAGE['new']}.")
+        raise protocols.Refused(said, how_to_write("new"))
     protocol, test = (quote(str(path)) for path in create_files(plain[0]))
     serve = "./dev run" if program == PROGRAM else program
     lines = (
@@ -137,7 +131,7 @@ def _new(plain: list[str], program: str) -> int:
 
 def _lesson(files: list[str]) -> int:
     if not files:
-        raise protocols.Refused("Which file?", f"It is written {USAGE['lesson']}.")
+        raise protocols.Refused("Which file?", how_to_write("lesson"))
     try:  # the other commands need only the standard library
         from protocols.teaching.lessons.checker import check_file  # noqa: PLC0415
     except ModuleNotFoundError as error:
@@ -158,14 +152,14 @@ def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
     from protocols.frontends.cli.check_command import check_answers  # noqa: PLC0415 (only for this command)
 
     if len(plain) < 2:
-        hint = f"It is written {USAGE['check']}. Put a link in quotes: a shell cuts it at the &."
+        hint = f"{how_to_write('check')} Put a link in quotes: a shell cuts it at the &."
         raise protocols.Refused("Which file?" if plain else "Which challenge?", hint)
     *named, answers = plain  # the answers are never loaded as a protocol, whatever their name
     has_own = len(named) > 1 and (names_file(named[0]) or names_folder(named[0]))
     own = named.pop(0) if has_own else None
     challenge, *others = named
     if others:
-        hint = f"It is written {USAGE['check']}. Give one file of answers."
+        hint = f"{how_to_write('check')} Give one file of answers."
         raise protocols.Refused(f"“{others[0][:40]}” is too much.", hint)
     summary, is_decided = check_answers(
         challenge,
@@ -181,9 +175,7 @@ def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
 
 def _list(options: argparse.Namespace, plain: list[str]) -> int:
     if plain:
-        raise protocols.Refused(
-            f"“{plain[0][:40]}” is too much.", f"It is written {USAGE['list']}."
-        )
+        raise protocols.Refused(f"“{plain[0][:40]}” is too much.", how_to_write("list"))
     for mistake in protocols.mistakes().values():
         _complain(mistake.sentence, 4)
     keys = ("slug", "title", "subtitle", "family")
@@ -194,7 +186,7 @@ def _list(options: argparse.Namespace, plain: list[str]) -> int:
 
 def _show(options: argparse.Namespace, plain: list[str]) -> int:
     if len(plain) != 1:
-        raise protocols.Refused("Which protocol?", f"It is written {USAGE['show']}.")
+        raise protocols.Refused("Which protocol?", how_to_write("show"))
     found = protocols.describe(split_link(plain[0])[0])
     return _print_as(options, found, protocol_page(found, min(options.width, 100)))
 

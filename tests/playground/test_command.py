@@ -26,7 +26,7 @@ def test_its_help_names_every_command(word: str, capsys: pytest.CaptureFixture[s
     assert status == 0
     commands = ("list", "show SLUG", "run SLUG", "measure SLUG", "find SLUG", "shrink LINK")
     assert [one for one in commands if f"\n  parley {one} " not in out] == []
-    assert "parley [serve] [--class] [--port PORT]" in out
+    assert "parley [serve] [FILE]" in out and "\n  --class " in out
 
 
 def test_the_other_commands_are_those_of_protocols(capsys: pytest.CaptureFixture[str]):

@@ -22,7 +22,7 @@ import pytest
 from django.core.management import get_commands
 
 from protocols.__main__ import main
-from protocols.frontends.cli.arguments import USAGE
+from protocols.frontends.cli import arguments
 from protocols.search.analysis import search
 from tests.released.keeping import Entries, keys_of, load, lost
 
@@ -70,7 +70,7 @@ OTHERS = (
 
 def commands() -> Entries:
     """Every command and every example with what `look` finds."""
-    own = (f"{PROTOCOLS}{one}" for one in (*USAGE, *EXAMPLES))
+    own = (f"{PROTOCOLS}{one}" for one in (*arguments.COMMANDS, *EXAMPLES))
     return {command: look(command) for command in (*own, *WITH_OPTIONS, *OTHERS)}
 
 

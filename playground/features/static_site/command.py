@@ -79,7 +79,7 @@ def _publish(name: str, words: list[str]) -> None:
     own_files(folder)  # refuses before the long work
     lessons = [_lesson_file(word) for word in words if _names_lesson(word)]
     source = _load_protocol([word for word in words if not _names_lesson(word)])
-    sys.stdout.write("Recording the runs and writing the pages. This takes about a minute.\n")
+    sys.stdout.write("Recording the runs and writing the pages. This can take a few minutes.\n")
     sys.stdout.flush()
     gc.set_threshold(GC_OBJECTS)
     files = _site_files(lessons, source)

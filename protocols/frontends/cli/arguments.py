@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import re
 import shutil
-from typing import Any, Final, NoReturn
+from typing import Any, Final, NamedTuple, NoReturn
 from urllib.parse import quote
 
 import protocols
@@ -15,29 +15,51 @@ from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.link_parser import protocol_and_pieces
 from protocols.kernel.scenario.link_text import split_link
 from protocols.pictures.themes import THEMES
+from protocols.search.analysis.search_setting import FAULTS_MAX, KINDS, WIDENED_KINDS
 from protocols.search.jobs import DEFAULT_SECONDS, DEFAULT_SEEDS
 
-USAGE: Final = {
-    "list": "list [--format text|json]",
-    "show": "show SLUG [--format text|json]",
-    "run": "run SLUG [name=value …] [--preset NAME] [--seed N] [--net LO-HI] [--loss P]"
-    " [--fifo 0|1] [--do INTERVENTION …] [--until TICKS] [--live 0|1]"
-    " [--format text|json|url|svg|png|gif|mermaid] [--output FILE] [--theme light|dark|print]"
-    " [--ticks FROM-TO] [--events N] [--show-all] [--slide] [--storyboard] [--panels TICK,…]"
-    " [--view NAME]",
-    "export": "export LINK --output FILE.html [--changes] [--embed] [and run's options]",
-    "measure": "measure SLUG [name=value …] [--seeds K] [--sweep NAME=FROM..TO[/STEP]]"
-    " [--formula N] [and run's options] [--format text|json|csv|csv-semicolon|svg|lines]"
-    " [--of MEASURE]",
-    "find": "find SLUG [name=value …] [--property P …] [--faults drop=2,crash=1] [--within 10s]"
-    " [--smaller-than N] [--another LINK …] [--first] [--fair] [and run's options]"
-    " [--format text|json|url|lines]",
-    "shrink": "shrink LINK [--property P] [--within 10s] [and run's options]"
-    " [--format text|json|url]",
-    "new": "new NAME",
-    "lesson": "lesson [FILE.py] FILE …",
-    "check": "check [FILE.py] CHALLENGE FILE [--output FILE] [--column NAME]"
-    " [--format csv|csv-semicolon] [--within 10s]",
+
+class Command(NamedTuple):
+    """What the help says about a command. argparse lists its options."""
+
+    arguments: str
+    purpose: str
+    details: str = ""
+
+
+FILE_HELP: Final = """\
+For a protocol of your own, write FILE.py in place of SLUG, or before a link.
+The .zip that the editor downloads and its folder work too."""
+SCENARIO_HELP: Final = f"""\
+SLUG is a name from `list`, and name=value sets a parameter from `show`.
+A link, in quotes, works in place of SLUG. Values and options replace its own.
+{FILE_HELP}"""
+CHECK_HELP: Final = """\
+It writes FILE again as CSV, with the marks.
+CHALLENGE is its link, in quotes, or a name such as raft/split-vote.
+FILE is a list of links, a course platform's CSV export, or - for standard input.
+FILE.py is the protocol, if it is your own."""
+WITH_VALUES: Final = "SLUG [name=value …]"
+COMMANDS: Final = {
+    "list": Command("[FILE.py]", "lists the protocols"),
+    "show": Command("SLUG", "describes a protocol and its scenarios", FILE_HELP),
+    "run": Command(WITH_VALUES, "simulates a run and draws it", SCENARIO_HELP),
+    "export": Command(
+        "LINK --output FILE",
+        "saves a run as a file",
+        "FILE is a picture or, only with `parley export`, a web page (.html).\n"
+        f"LINK may also be {WITH_VALUES}, as for `run`.\n{FILE_HELP}",
+    ),
+    "measure": Command(WITH_VALUES, "runs many seeds and prints means", SCENARIO_HELP),
+    "find": Command(WITH_VALUES, "searches for a counterexample", SCENARIO_HELP),
+    "shrink": Command("LINK", "makes a counterexample smaller", FILE_HELP),
+    "new": Command("NAME", "writes a small protocol and its test", "It replaces no file."),
+    "lesson": Command(
+        "[FILE.py] FILE …",
+        "checks tours",
+        "FILE is a tour in Markdown. FILE.py has your own protocols, if it links to them.",
+    ),
+    "check": Command("[FILE.py] CHALLENGE FILE", "marks students' solutions", CHECK_HELP),
 }
 FORMATS: Final = {
     "run": ["text", "json", "url", "svg", "png", "gif", "mermaid"],
@@ -46,17 +68,16 @@ FORMATS: Final = {
     "find": ["text", "json", "url", "lines"],
     "shrink": ["text", "json", "url"],
 }
-FILE_HELP: Final = (
-    "For a protocol of your own, write FILE.py in place of SLUG, or before a link.\n"
-    "The .zip that the editor downloads and its folder work too."
-)
-CHECK_HELP: Final = (
-    "Marks students' solutions of a challenge, and writes FILE again as CSV, with the marks.\n"
-    "CHALLENGE is its link, in quotes, or a name such as raft/split-vote.\n"
-    "FILE is a list of links, a course platform's CSV export, or - for standard input.\n"
-    "FILE.py is the protocol, if it is your own."
-)
-KEYS: Final = ("seed", "net", "loss", "fifo", "until", "live")
+KEYS: Final = {
+    "seed": ("N", "decides every random choice"),
+    "net": ("LO-HI", "the delay of messages, in ticks"),
+    "loss": ("SHARE", "the share of lost messages, from 0 to 1"),
+    "fifo": ("0|1", "1: messages between two nodes keep their order"),
+    "until": ("TICK", "the last tick"),
+    "live": ("0|1", "1: the run does not end at its goal"),
+}
+"""the keys of a link that are also options, with their values and meanings"""
+SEVERAL: Final[dict[str, Any]] = {"nargs": "+", "action": "extend", "default": []}
 WITHIN: Final = f"{DEFAULT_SECONDS}s"
 WIDTH_MIN: Final = 40
 WIDTH_MAX: Final = 1_000
@@ -70,97 +91,158 @@ class Parser(argparse.ArgumentParser):
         raise protocols.Refused(f"{message}.")
 
 
+def how_to_write(command: str) -> str:
+    """The hint of a refusal about missing or surplus arguments."""
+    return f"It is written {command} {COMMANDS[command].arguments}."
+
+
+def overview(program: str, commands: dict[str, Command]) -> str:
+    """The commands with their purposes, for --help."""
+    rows = {f"{program} {name} {one.arguments}": one.purpose for name, one in commands.items()}
+    width = max(map(len, rows))
+    lines = "\n".join(f"  {form:{width}}  {purpose}" for form, purpose in rows.items())
+    return f"{lines}\n\n{program} COMMAND --help lists the options of a command."
+
+
 def _parser(command: str, program: str) -> Parser:
+    arguments, purpose, details = COMMANDS[command]
     forms = "\n".join(f"  {form}" for form, _, _ in GRAMMAR.values())
     parser = Parser(
         prog=f"{program} {command}",
-        usage=f"{program} {USAGE[command]}",
-        description=FILE_HELP if command not in ("list", "new", "lesson") else None,
+        usage=f"%(prog)s {arguments} [options]",
+        description=f"{purpose.capitalize()}.\n{details}",
         epilog=f"interventions:\n{forms}" if command in FORMATS else None,
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )
-    if command in ("new", "lesson"):
-        parser.set_defaults(width=None)
-        return parser
+    parser.set_defaults(width=None)
     if command == "check":
         _add_check_options(parser)
-        return parser
-    formats = FORMATS.get(command, ["text", "json"])
-    parser.add_argument("--format", choices=formats, default="text")
-    parser.add_argument("--width", type=int, help="columns of the text (those of the terminal)")
-    if command == "run":
-        _add_picture_options(parser)
-    if command == "export":
-        _add_export_options(parser)
-    if command == "measure":
-        parser.add_argument(
-            "--seeds", metavar="K", default=str(DEFAULT_SEEDS), help="how many runs"
-        )
-        parser.add_argument("--sweep", metavar="NAME=VALUES", help="n=3..15, n=3,5,8")
-        parser.add_argument("--formula", metavar="N", help="let happen what this one is about")
-        parser.add_argument("--of", metavar="MEASURE", default="", help="what a chart shows")
-    if command in ("find", "shrink"):
-        several: dict[str, Any] = {"nargs": "+", "action": "extend", "default": []}
-        parser.add_argument("--property", metavar="NAME", help="what is broken", **several)
-        parser.add_argument("--within", metavar="TIME", default=WITHIN, help="10s, 500ms, 2m")
-    if command == "find":
-        _add_bounds(parser, several)
+    elif command not in ("new", "lesson"):
+        _add_output_options(parser, FORMATS.get(command, ["text", "json"]))
     if command in FORMATS:
-        parser.add_argument("--preset", metavar="NAME", help="one of those that show lists")
-        for key in KEYS:
-            parser.add_argument(f"--{key}", metavar=key.upper())
-        parser.add_argument("--do", metavar="INTERVENTION", nargs="+", action="extend", default=[])
+        add_own_options = {
+            "run": _add_picture_options,
+            "export": _add_export_options,
+            "measure": _add_measure_options,
+            "find": _add_find_options,
+            "shrink": _add_shrink_options,
+        }
+        add_own_options[command](parser)
+        _add_scenario_options(parser)
     return parser
 
 
+def _add_output_options(parser: Parser, formats: list[str]) -> None:
+    meanings = {
+        "url": "only the link",
+        "csv-semicolon": "with decimal commas",
+        "lines": "one line of JSON for each result, as soon as it is known",
+    }
+    explained = "".join(f"; {name}: {text}" for name, text in meanings.items() if name in formats)
+    add = parser.add_argument
+    add("--format", choices=formats, default="text", help=f"what to write{explained}")
+    add("--width", type=int, help="columns of the text (default: those of the terminal)")
+
+
+def _add_scenario_options(parser: Parser) -> None:
+    add = parser.add_argument_group("scenario").add_argument
+    add("--preset", metavar="NAME", help="start from one of the scenarios that `show` lists")
+    for key, (value, meaning) in KEYS.items():
+        add(f"--{key}", metavar=value, help=meaning)
+    add("--do", metavar="INTERVENTION", help="add faults or requests, as listed below", **SEVERAL)
+
+
+def _add_time_limit(parser: Parser, meaning: str = "the time limit") -> None:
+    explained = f"{meaning}, such as 500ms or 2m (default: %(default)s)"
+    parser.add_argument("--within", metavar="TIME", default=WITHIN, help=explained)
+
+
 def _add_check_options(parser: Parser) -> None:
-    parser.description = CHECK_HELP
-    parser.set_defaults(width=None)
-    parser.add_argument("--output", metavar="FILE", default=STANDARD_OUTPUT, help="for the marks")
-    parser.add_argument("--column", metavar="NAME", help="mark only this one; or its number")
-    parser.add_argument("--format", choices=("csv", "csv-semicolon"), help="(that of FILE)")
-    parser.add_argument("--within", metavar="TIME", default=WITHIN, help="CPU time for one run")
+    add = parser.add_argument
+    add("--output", metavar="FILE", default=STANDARD_OUTPUT, help="write the marks to this file")
+    add("--column", metavar="NAME", help="mark only this column; also its number, from 1")
+    add("--format", choices=("csv", "csv-semicolon"), help="the separator (default: that of FILE)")
+    _add_time_limit(parser, "the processor time for one run")
 
 
 def _add_picture_options(parser: Parser) -> None:
     parser.set_defaults(format=None)  # the suffix of --output may name it
     parser.add_argument(
-        "--output", metavar="FILE", default=STANDARD_OUTPUT, help="its suffix selects the format"
+        "--output",
+        metavar="FILE",
+        default=STANDARD_OUTPUT,
+        help="write or replace this file; its suffix selects the format",
     )
-    parser.add_argument("--theme", choices=tuple(THEMES), default="light")
-    parser.add_argument("--ticks", metavar="FROM-TO", help="draw only these ticks")
-    parser.add_argument("--events", metavar="N", type=int, help="draw only the first N events")
-    parser.add_argument("--show-all", action="store_true", help="do not fold quiet ticks")
-    parser.add_argument("--slide", action="store_true", help="the last moment, as 16:9")
-    parser.add_argument("--storyboard", action="store_true", help="several moments, as 16:9")
-    parser.add_argument("--panels", metavar="TICK,…", default="", help="the storyboard's ticks")
-    parser.add_argument("--view", metavar="NAME", default="", help="the state view of either")
+    add = parser.add_argument_group("picture").add_argument
+    add("--theme", choices=tuple(THEMES), default="light", help="print uses only greys")
+    add("--ticks", metavar="FROM-TO", help="draw only these ticks")
+    add("--events", metavar="N", type=int, help="draw only the first N events")
+    add("--show-all", action="store_true", help="do not fold quiet ticks")
+    add("--slide", action="store_true", help="draw the last moment as a 16:9 slide")
+    add("--storyboard", action="store_true", help="draw several moments on a 16:9 slide")
+    add("--panels", metavar="TICK,…", default="", help="the ticks of a storyboard")
+    add("--view", metavar="NAME", default="", help="the state view of a slide or a storyboard")
 
 
 def _add_export_options(parser: Parser) -> None:
-    parser.add_argument(
-        "--changes", action="store_true", help="readers may change the run; adds about 10 MB"
-    )
-    parser.add_argument("--embed", action="store_true", help="the small page, for slides")
+    add = parser.add_argument_group("web page").add_argument
+    add("--changes", action="store_true", help="readers may change the run; adds about 10 MB")
+    add("--embed", action="store_true", help="use the small layout, for slides")
     _add_picture_options(parser)
     parser.set_defaults(output=None, theme=None)
 
 
-def _add_bounds(parser: Parser, several: dict[str, Any]) -> None:
-    """The options of a search besides its scenario."""
-    bounds = {
-        "faults": ("FAULTS", "how often what may go wrong: drop=2,crash=1, twin=1 or none"),
-        "smaller-than": ("N", "only with fewer faults than this"),
-    }
-    for name, (value, meaning) in bounds.items():
-        parser.add_argument(f"--{name}", metavar=value, help=meaning)
-    parser.add_argument("--first", action="store_true", help="do not look for a smaller one")
-    parser.add_argument("--fair", action="store_true", help="as a challenge is solved")
-    parser.add_argument(
-        "--widen", action="store_true", help="also add requests, use fewer nodes, vary parameters"
+def _add_measure_options(parser: Parser) -> None:
+    add = parser.add_argument
+    add(
+        "--seeds",
+        metavar="K",
+        default=str(DEFAULT_SEEDS),
+        help="how many runs (default: %(default)s)",
     )
-    parser.add_argument("--another", metavar="LINK", help="unlike this, found before", **several)
+    add(
+        "--sweep",
+        metavar="NAME=VALUES",
+        help="vary a parameter: n=3..9, n=3..15/3 or n=3,5,8; the formats svg and lines need it",
+    )
+    add("--formula", metavar="N", help="add the faults and requests that formula N assumes")
+    add("--of", metavar="MEASURE", default="", help="the measure that --format svg draws")
+
+
+def _add_shrink_options(parser: Parser) -> None:
+    meaning = "the property that must stay violated; only the first name counts"
+    parser.add_argument("--property", metavar="NAME", help=meaning, **SEVERAL)
+    _add_time_limit(parser)
+
+
+def _add_find_options(parser: Parser) -> None:
+    add = parser.add_argument
+    add(
+        "--property",
+        metavar="NAME",
+        help="the properties to violate, or a witness to reach (default: all safety properties, "
+        "or those that the deliberate bug violates)",
+        **SEVERAL,
+    )
+    add(
+        "--faults",
+        help=f"how often each fault may happen, from 0 to {FAULTS_MAX}: drop=2,crash=1, or none. "
+        f"The faults are {', '.join(KINDS)}, and with --widen also "
+        f"{', '.join(one for one in WIDENED_KINDS if one not in KINDS)} "
+        "(default: those that the protocol tolerates)",
+    )
+    _add_time_limit(parser)
+    add("--widen", action="store_true", help="also add requests, use fewer nodes, vary parameters")
+    add("--first", action="store_true", help="stop at the first violation, even if it is large")
+    add("--smaller-than", metavar="N", help="accept only runs with fewer than N faults")
+    add("--another", metavar="LINK", help="accept only runs that differ from these", **SEVERAL)
+    add(
+        "--fair",
+        action="store_true",
+        help="keep all requests, as a challenge requires; --property may then be any goal. "
+        "Not with --widen",
+    )
 
 
 def read(command: str, words: list[str], program: str) -> tuple[argparse.Namespace, list[str]]:
@@ -187,7 +269,7 @@ def scenario_text(options: argparse.Namespace, plain: list[str]) -> str:
     places = [word for word in plain if word not in given]
     if len(places) != 1:
         said = f"“{places[1][:40]}” is too much." if places else "Which protocol?"
-        raise protocols.Refused(said, f"It is written {USAGE[options.command]}.")
+        raise protocols.Refused(said, how_to_write(options.command))
     pairs = [(key, value) for key, _, value in (word.partition("=") for word in given)]
     pairs += [(key, value) for key in KEYS if (value := getattr(options, key)) is not None]
     pairs += [("do", word) for word in options.do if word not in given]

@@ -35,7 +35,7 @@ FORMAT_OF_SUFFIX: Final = {
 }
 BINARY_FORMATS: Final = ("png", "gif")
 WEB_PAGE: Final = "html"
-WEB_PAGE_HINT: Final = "Use `parley export`, or in a checkout `python -m playground export`."
+WEB_PAGE_HINT: Final = "Use `parley export`."
 
 
 def chosen_format(asked: str | None, output: str, *, with_web_page: bool = False) -> str:

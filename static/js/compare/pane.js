@@ -77,7 +77,7 @@ export function createPane(side, scenario, hands) {
     onTrace: (frame) => takeFrame(pane, frame, { gap: socket.reopen, began: () => {}, draw: read }),
     onRefusal: ({ sentence, hint }) => hands.bad(sentence, { hint }),
     onFault: ({ sentence, scenario: text }) =>
-      hands.bad(sentence, { code: `python -m protocols run '${text}'` }),
+      hands.bad(sentence, { code: `parley run '${text}'` }),
     onLink: (link, loss) => {
       if (link === "open") pane.trace = { ...pane.trace, revision: 0 };
       hands.link(link, loss);

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Callable
@@ -13,7 +14,7 @@ from hypothesis import strategies as some
 
 import protocols
 from protocols.__main__ import main
-from protocols.frontends.cli.arguments import USAGE
+from protocols.frontends.cli.arguments import COMMANDS
 
 ROOT = Path(__file__).parents[3]
 LIAR = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=traitor:3:always_retreat"
@@ -174,8 +175,16 @@ def test_whatever_is_typed_is_answered(words: list[str]) -> None:
 
 def test_help_lists_the_commands_and_the_interventions(say: Say) -> None:
     assert say("--help")[0] == 0
-    assert all(line in say("--help")[1] for line in USAGE.values())
+    assert all(f"protocols {name} " in say("--help")[1] for name in COMMANDS)
     assert "drop:MESSAGE" in say("run", "--help")[1]
+
+
+@pytest.mark.parametrize("command", COMMANDS)
+def test_help_explains_every_option_that_a_command_accepts(command: str, say: Say) -> None:
+    accepted = re.findall(r"--[\w-]+", say(command, "--nothing")[2].partition("Options:")[2])
+    # An explanation follows two spaces, or stands indented on the next line.
+    row = r"(?m)^  (?:-h, )?(--[\w-]+)(?: \S+)*(?:  +|\n {3,})\S"
+    assert set(re.findall(row, say(command, "--help")[1])) == {"--help", *accepted}
 
 
 DRAWN = {

@@ -198,7 +198,7 @@ def test_what_is_not_possible_gets_a_sentence_and_no_file(line: str, said: str, 
 
 def test_the_simulation_alone_exports_pictures_and_names_the_command_for_pages(capsys):
     assert protocols_main(["export", RUN.text, "--output", "run.html"]) == 2
-    assert "python -m playground export" in capsys.readouterr().err
+    assert "parley export" in capsys.readouterr().err
     assert protocols_main(["export", RUN.text, "--slide", "--output", "exported.svg"]) == 0
     protocols_main(["run", RUN.text, "--slide", "--output", "run.svg"])
     assert Path("exported.svg").read_bytes() == Path("run.svg").read_bytes()
