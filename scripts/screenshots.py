@@ -1,7 +1,8 @@
-"""Pictures of the stage: ./dev screenshots [--all | --readme]
+"""Pictures of the stage: ./dev screenshots [--all | --readme | --manual]
 
 Ten protocols that differ most, light and dark, in four windows, into var/screenshots/. With
 --all: every page and panel besides. With --readme: the README's animation, into static/img/.
+With --manual: the pictures of the tutorials, into docs/img/.
 """
 
 from __future__ import annotations
@@ -23,6 +24,7 @@ from playwright.sync_api import (  # noqa: E402
     sync_playwright,
 )
 from readme_animation import record_animation  # noqa: E402
+from tutorial_pictures import take_tutorial_pictures  # noqa: E402
 
 from protocols import preset  # noqa: E402
 from tests.support.chromium import launched  # noqa: E402
@@ -106,11 +108,17 @@ BESIDES = [
 
 def main(arguments: list[str]) -> None:
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
-        site = Site(static_root(Path(folder) / "static"), Path(folder) / "log")
+        # Without a public address, the lobby has no QR code.
+        public = "https://parley.example" if arguments == ["--manual"] else ""
+        site = Site(
+            static_root(Path(folder) / "static"), Path(folder) / "log", PARLEY_PUBLIC=public
+        )
         browser = launched(playwright)
         try:
             if arguments == ["--readme"]:
                 record_animation(browser, site.url, ROOT / "static" / "img" / "free-play.webp")
+            elif arguments == ["--manual"]:
+                take_tutorial_pictures(browser, site.url, ROOT / "docs" / "img")
             else:
                 gallery(browser, site, STAGES + (BESIDES if arguments == ["--all"] else []))
         finally:

@@ -106,8 +106,8 @@ def test_the_documentation_names_every_setting_there_is_and_no_other():
     used = variables("compose.yaml") | variables("deploy/example.env")
     of_compose = {"PARLEY_PORT", "PARLEY_OUTER_PROXY", "PARLEY_SCHEME"}
     assert used - known == of_compose
-    assert variables("docs/deployment.md") == known | of_compose
-    rows = set(re.findall(r"^\| `([A-Z_]+)` \|", read("docs/deployment.md"), re.MULTILINE))
+    assert variables("docs/deployment.md") | variables("docs/limits.md") == known | of_compose
+    rows = set(re.findall(r"^\| `([A-Z_]+)` \|", read("docs/limits.md"), re.MULTILINE))
     assert rows == known
     example = set(re.findall(r"^(\w+)=", read("deploy/example.env"), re.MULTILINE))
     assert example == set(re.findall(r"\$\{(\w+)", read("compose.yaml")))

@@ -15,16 +15,17 @@ from pathlib import Path
 import pytest
 
 import protocols
-from protocols.__main__ import main
+from playground.__main__ import main, parser
+from playground.features.static_site import command as publishing
+from protocols.exercises import Exercise
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from tests.support.serving import ROOT
 
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").glob("*.md"))]
+PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), ROOT / "benchmarks" / "README.md"])
 NAMES = [page.relative_to(ROOT).as_posix() for page in PAGES]
 TITLE = re.compile(r"^#+ (.+)$", re.MULTILINE)
 LINK = re.compile(r'\]\(([^)\s]+)(?: "[^"]*")?\)')
 CODE_SPAN = re.compile(r"`[^`\n]+`")  # Markdown makes no link of what it contains
-COMMAND = "python -m protocols "
 
 
 def blocks(page: str, language: str) -> list[str]:
@@ -68,15 +69,32 @@ def test_a_broken_link_is_found(tmp_path: Path):
     assert broken_links(page) == ["#two", "none.md"]
 
 
-def test_the_readme_lists_every_page():
-    listed = re.findall(r"^\| \[[^]]+\]\((docs/[^)]+)\)", PAGES[0].read_text("utf-8"), re.MULTILINE)
-    assert sorted(listed) == [name for name in NAMES if name.startswith("docs/")]
+def test_the_index_lists_every_page():
+    index = ROOT / "docs" / "README.md"
+    listed = {
+        (index.parent / one.partition("#")[0]).resolve() for one in LINK.findall(prose(index))
+    }
+    assert listed | {index} == set(PAGES)
 
 
-@pytest.mark.parametrize("page", PAGES, ids=NAMES)
-def test_a_table_of_contents_lists_every_section(page: Path):
-    listed = re.findall(r"^\d+\. \[([^]]+)\]\(#[\w-]+\)$", prose(page), re.MULTILINE)
-    assert listed in ([], re.findall(r"^## (.+)$", prose(page), re.MULTILINE))
+def sources(*patterns: str) -> str:
+    return "\n".join(path.read_text("utf-8") for one in patterns for path in ROOT.glob(one))
+
+
+@pytest.mark.slow
+def test_the_pages_that_the_code_names_exist():
+    code = sources("p*/**/*.py", "static/js/**/*.js", "deploy/*.*")
+    named = set(re.findall(r"(?<!/)docs/[\w-]+\.md", code))
+    assert named and named - set(NAMES) == set()
+
+
+@pytest.mark.slow
+def test_the_controls_in_italics_exist():
+    code = sources("p*/**/*.py", "static/js/**/*.js", "templates/**/*.html")
+    text = " ".join(CODE_SPAN.sub("", "\n".join(map(prose, PAGES))).split())
+    paths = re.findall(r"(?<!\*)\*([A-Z][^*]+)\*(?!\*)", text)
+    assert paths
+    assert [name for path in paths for name in path.split(" → ") if name not in code] == []
 
 
 # --- Adding a protocol to the library ----------------------------------------------------------
@@ -155,27 +173,72 @@ def test_the_challenge_of_the_manual_can_be_solved(defined: dict):
 
 # --- Command line and Python -------------------------------------------------------------------
 
-EXAMPLES = [
-    line.partition("  #")[0].removeprefix(COMMAND)
-    for page in NAMES
-    for block in blocks(page, "sh")
-    for line in block.replace("\\\n", " ").splitlines()
-    if line.startswith(COMMAND)
+LINES = sorted(
+    {
+        line.partition("  #")[0].strip()
+        for page in NAMES
+        for block in blocks(page, "sh")
+        for line in block.splitlines()
+    }
+)
+SERVING = [line for line in LINES if line.startswith("parley serve")]
+PUBLISHING = [line for line in LINES if line.startswith("parley publish")]
+OTHER_EXAMPLES = [
+    line for line in LINES if line.startswith("parley ") and line not in SERVING + PUBLISHING
 ]
 
 
+@pytest.fixture
+def words(line: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
+    """The arguments of an example, in a folder with the files that the manual's reader has."""
+    monkeypatch.chdir(tmp_path)
+    Path("week-1.md").write_text(blocks("docs/lessons.md", "markdown")[0], "utf-8")
+    Path("answers.csv").write_text("two-generals/?r=3&do=drop:a~b.Ack\n")
+    if "my_lock.py" in line:
+        main(["new", "my_lock"])
+        own = Path("my_lock.py")  # with the bug that its comment suggests
+        own.write_text(re.sub(r"(# Try `(.+)` here.*\n +).+", r"\1\2", own.read_text()))
+    yield shlex.split(line)[1:]
+    protocols.forget_source()
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("line", OTHER_EXAMPLES)
+def test_an_example_of_the_command_line_runs(words: list[str]):
+    ran = subprocess.run(
+        [Path(sys.executable).with_name("parley"), *words], capture_output=True, check=False
+    )
+    assert ran.returncode in {"find": (1,), "run": (0, 1)}.get(words[0], (0,)), ran.stderr
+    assert b"Traceback" not in ran.stderr
+    assert Path(words[-1]).read_bytes() if "--output" in words else ran.stdout
+
+
+@pytest.mark.parametrize("line", SERVING)
+def test_an_example_of_serving_is_accepted(words: list[str]):
+    """Other tests start these servers, where no other machine can reach them."""
+    assert parser().parse_intermixed_args(words).command == "serve"
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("line", EXAMPLES)
-def test_an_example_of_the_command_line_runs(
-    line: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-):
-    """0 or 1: the request was possible, and perhaps something was violated or found."""
-    words = shlex.split(line)
-    if ">" in words:
-        words = words[: words.index(">")]
-    assert main(words) in (0, 1)
-    said, complaint = capsys.readouterr()
-    assert said and not complaint
+@pytest.mark.parametrize("line", PUBLISHING)
+def test_an_example_of_publishing_is_accepted(words: list[str], monkeypatch: pytest.MonkeyPatch):
+    """The pages take minutes, so only the fixture `published` writes them."""
+    monkeypatch.setattr(publishing, "_site_files", lambda *_: {"index.html": b""})
+    assert main(words) == 0
+    assert Path("site/index.html").exists()
+
+
+def test_the_manual_has_one_spelling_and_only_commands_that_dev_knows():
+    text = "\n".join(page.read_text("utf-8") for page in PAGES if page.stem != "compatibility")
+    assert "python -m protocols" not in text
+    known = subprocess.check_output([ROOT / "dev", "help"], text=True)
+    assert [one for one in re.findall(r"\./dev \w+", text) if f"{one} " not in known] == []
+
+
+def test_the_task_of_an_exercise_can_be_declared():
+    names = {"Fault": protocols.Fault}
+    exec(blocks("docs/lessons.md", "python")[0], names)
+    assert isinstance(names["EXERCISE"], Exercise)
 
 
 @pytest.mark.parametrize("page", NAMES)
@@ -189,7 +252,8 @@ def test_the_answers_of_python_are_those_of_the_page(page: str):
 
 
 def test_the_example_links_are_scenarios():
-    links = "".join(blocks("docs/links.md", "links")).splitlines()
+    links = "".join(one for page in NAMES for one in blocks(page, "links")).splitlines()
+    links += re.findall(r"\((http://127\S+)\)", prose(ROOT / "README.md"))
     assert len(links) > 3
     assert all(protocols.Run(protocols.parse(link)).finish().events for link in links)
 
@@ -200,18 +264,18 @@ def test_every_intervention_is_listed_in_its_form():
 
 
 def test_the_limits_of_a_run_are_those_of_the_page():
-    text = (ROOT / "docs" / "links.md").read_text("utf-8")
+    text = (ROOT / "docs" / "limits.md").read_text("utf-8")
     names = ("text_max_chars", "interventions_max", "nodes_max", "events_max", "ticks_max")
     known = {f"{getattr(protocols.limits, name):,}" for name in (*names, "in_flight_max")}
-    assert known <= set(re.findall(r"[\d,]*\d", text.partition("## Limits")[2]))
+    assert known <= set(re.findall(r"[\d,]*\d", text.partition("## Pictures")[0]))
 
 
-# --- Architecture ------------------------------------------------------------------------------
+# --- Paths -------------------------------------------------------------------------------------
 
 PATH = re.compile(r"`((?:protocols|playground|static|templates|tests|scripts)/[\w./-]*)`")
 
 
-def test_the_paths_that_the_architecture_names_exist():
-    paths = PATH.findall((ROOT / "docs" / "architecture.md").read_text("utf-8"))
+def test_the_paths_that_the_manual_names_exist():
+    paths = PATH.findall("\n".join(map(prose, PAGES)))
     assert paths
     assert [path for path in paths if not (ROOT / path).exists()] == []

@@ -43,6 +43,7 @@ def test_the_table_has_the_protocol_at_its_place(slug, table):
     assert len(table) == len(protocols.catalogue()), hint
 
 
-def test_the_readme_has_a_row_for_every_family_of_the_front_page():
+def test_the_readme_names_every_family_and_counts_the_protocols():
     text = (ROOT / "README.md").read_text("utf-8")
-    assert [family for family in FAMILIES if f"\n| {family} |" not in text] == []
+    assert [family for family in FAMILIES if f"**{family}**" not in text] == []
+    assert f" {len(protocols.catalogue()) // 10 * 10} protocols" in text

@@ -1,6 +1,6 @@
 """Measures what one command and one change of leader cost, in the same way for every row.
 
-docs/comparing.md has the definition.
+docs/using-the-page.md has the definition.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The measured costs equal formulas that are derived by hand from docs/comparing.md."""
+"""The measured costs equal formulas that are derived by hand from docs/using-the-page.md."""
 
 import pytest
 

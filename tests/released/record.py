@@ -4,6 +4,16 @@
 
 Run it when a release is made. An entry that is there stays as it is, because links, scripts and
 stored rooms rely on it: where the code no longer keeps one, nothing is written.
+
+Before you run it:
+
+- Replace the key `unreleased` with the commit in runs.json and in `CORRECTED`, and start an empty
+  `UNRELEASED` there. Give the first section of CHANGELOG.md the commit as its title.
+- Add each new form of link to `TYPED` in test_runs.py, and for each new or changed format a sample
+  that the release wrote.
+- For each changed service, add a link that edits only that service to
+  edited_code/COMMIT/links.json.
+- If the release stores rooms in a new way, run record_rooms.py too.
 """
 
 from __future__ import annotations

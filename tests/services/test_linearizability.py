@@ -350,7 +350,7 @@ class StoreClient(RecordingClient):
 
 
 def test_the_manuals_property_checks_each_key_alone():
-    manual = (ROOT / "docs" / "linearizability.md").read_text("utf-8")
+    manual = (ROOT / "docs" / "protocol-reference.md").read_text("utf-8")
     [code] = re.findall(r'```python\n(@safety\("Each key .*?)```', manual, re.DOTALL)
     names = dict(vars(service))
     exec(code, names)

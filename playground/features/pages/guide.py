@@ -17,9 +17,11 @@ from playground.infrastructure.body_store import Body, compressed
 from playground.infrastructure.config.folders import folders
 from protocols.frontends.reference import definitions
 
-TOPICS: Final = ("free-play", "state-views", "linearizability")
-"""pages that become sections of the guide; each has the name of its title's anchor"""
-LINK_TO_TOPIC: Final = re.compile(rf"\]\(({'|'.join(TOPICS)})\.md\)")
+FORMER_ANCHORS: Final = {
+    "free-play-and-the-situation": "free-play",
+    "6-write-your-own": "5-write-your-own",
+}
+"""by the anchor of a heading, another one that released links have"""
 LINK_WITHIN_GUIDE: Final = re.compile(r"\]\((?:writing-a-protocol|protocol-reference)\.md#")
 LINK_TO_SECTION: Final = re.compile(r"\[([^]]+)\]\(links\.md(#[\w-]+)\)")
 LINK_TO_FILE: Final = re.compile(r"\[([^]]+)\]\(([\w-]+\.md)[^)]*\)")
@@ -37,19 +39,18 @@ def _with_code(paragraph: re.Match[str]) -> str:
 
 
 def guide_text() -> str:
-    """The tutorial, the reference, its topics, and the sections of links.md that they name.
+    """The tutorial, the reference, and the sections of links.md that they name.
 
     The server has no pages for the other documents, so a link to one becomes the file's name.
     """
-    tutorial, reference, links, *topics = (
+    tutorial, reference, links = (
         (folders().files / "docs" / f"{name}.md").read_text("utf-8")
-        for name in ("writing-a-protocol", "protocol-reference", "links", *TOPICS)
+        for name in ("writing-a-protocol", "protocol-reference", "links")
     )
     tutorial = LINK_TO_EXAMPLE.sub(_with_code, tutorial)
     # The page has its own title and table of contents.
     reference_sections = reference[reference.index("\n## ") :]
-    guide = "\n#".join([tutorial + reference_sections, *topics])  # their titles go one level down
-    guide = LINK_TO_TOPIC.sub(r"](#\1)", LINK_WITHIN_GUIDE.sub("](#", guide))
+    guide = LINK_WITHIN_GUIDE.sub("](#", tutorial + reference_sections)
     titles = {title for title, _ in LINK_TO_SECTION.findall(guide)}
     sections = [one for one in links.split("\n## ") if one.partition("\n")[0] in titles]
     text = LINK_TO_SECTION.sub(r"[\1](\2)", "\n## ".join([guide, *sections]))
@@ -58,7 +59,7 @@ def guide_text() -> str:
 
 def _context() -> dict[str, Any]:
     return {
-        "guide": render_markdown(guide_text()),
+        "guide": render_markdown(guide_text(), FORMER_ANCHORS),
         "definitions": [
             one._asdict() | {"doc": render_markdown(one.doc).html} for one in definitions()
         ],

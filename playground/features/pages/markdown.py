@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from django.utils.safestring import SafeString, mark_safe
 from markdown_it import MarkdownIt
+from markdown_it.token import Token
 
 PARSER: Final = MarkdownIt("commonmark", {"html": False}).enable("table")
 
@@ -27,14 +28,20 @@ class Rendered(NamedTuple):
     headings: tuple[Heading, ...]
 
 
-def render_markdown(text: str) -> Rendered:
-    """CommonMark with tables. What follows the language of a code block becomes its `data-info`."""
+def render_markdown(text: str, aliases: dict[str, str] | None = None) -> Rendered:
+    """CommonMark with tables. What follows the language of a code block becomes its `data-info`.
+
+    `aliases` gives the heading with an anchor a second one.
+    """
     tokens = PARSER.parse(text)
     headings = []
     for token, content in pairwise(tokens):
         if token.type == "heading_open":
             anchor = re.sub(r"[^\w -]", "", content.content.lower()).replace(" ", "-")
             token.attrSet("id", anchor)
+            if aliases and anchor in aliases:
+                target = Token("html_inline", "", 0, content=f'<a id="{aliases[anchor]}"></a>')
+                content.children = [target, *(content.children or ())]
             headings.append(Heading(int(token.tag[1]), content.content, anchor))
     for token in tokens:
         if token.type == "fence" and (info := token.info.partition(" ")[2]):

@@ -1,4 +1,16 @@
-"""Answers the POST requests under /poll/, which docs/architecture.md lists."""
+"""Answers the POST requests under /poll/.
+
+/poll/, /poll/room/ and /poll/lab/ carry the frames of the three WebSockets, with the same origin
+check and limits. The query argument `c` is the connection's random id. Each answer is
+`{"frames": […], "closed": CODE or null}`.
+
+- `action=open` opens the connection, and `action=close` or a long silence closes it.
+- `action=send&count=N`: the body has one frame on each line; N frames were sent before.
+- `action=receive&count=N&wait=S` acknowledges N frames, and waits up to S seconds for the next.
+
+A wrong origin gets 403 with a close code. The page then names the missing setting, which a refused
+WebSocket cannot tell it.
+"""
 
 from __future__ import annotations
 

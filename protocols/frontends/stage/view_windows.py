@@ -1,7 +1,11 @@
 """Lays out the state views of events that a client has got without them.
 
 A live run is divided into windows of a fixed number of events. The client asks for the one at its
-playhead.
+playhead, which is simulated again from a snapshot.
+
+Only layouts are omitted. Each view's tracker and the situation still read every event, because
+hues, the writer of a cell and the story depend on the whole past. So a tick looks the same however
+a reader got there. Rooms, tasks, comparisons, recordings and the sandbox get all views.
 """
 
 from __future__ import annotations

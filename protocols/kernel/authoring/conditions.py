@@ -1,6 +1,6 @@
 """The conditions that goals, `Action.leads_to` and “Try this” put on a run.
 
-docs/protocol-reference.md lists the forms. Goals allow only some of them.
+The docstring of Action lists the forms. Goals allow only some of them.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Reads a history as people write it or paste it from slides; see docs/own-history.md."""
+"""Reads a history as people write it or paste it from slides; see docs/exam-questions.md."""
 
 from __future__ import annotations
 

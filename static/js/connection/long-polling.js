@@ -1,4 +1,4 @@
-// Carries the frames of a WebSocket in POST requests, which docs/architecture.md lists. A request
+// Carries the frames of a WebSocket in POST requests, which long_polling/endpoint.py lists. A request
 // that fails closes the connection, and the caller reconnects as it does with a WebSocket.
 //
 // All tabs of a browser share six connections to a host. So only a visible room, where frames come

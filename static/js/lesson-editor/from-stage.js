@@ -1,4 +1,4 @@
-// Makes steps of a lesson from the run on the stage: “Turn into a tour” and “Add this moment to my lesson”.
+// Makes steps of a lesson from the run on the stage: “Turn into a tour” and “Add this moment to my tour”.
 import { lessonFragment, OWN } from "../lesson/link.js";
 import { tourOf, withMoment } from "../lesson/markdown.js";
 import { toldCount } from "../panels/moments/follow.js";

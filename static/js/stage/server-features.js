@@ -35,7 +35,7 @@ function teachingWith({ store, origin, toast, session }) {
     },
     {
       id: "add-moment",
-      label: "Add this moment to my lesson",
+      label: "Add this moment to my tour",
       detail: "",
       act: async (state) => (await lessons()).addMoment(state, origin),
     },

@@ -30,6 +30,17 @@ BROKEN_AS_PRINTED = {
     "replicas.py": ["Log matching"],
     "stale_read.py": ["Linearizability"],
 }
+RELEASED_ANCHORS = """
+writing-a-protocol tutorial 1-send-a-message 2-repeat-after-a-timeout 3-survive-a-crash
+4-add-rounds-and-a-traitor 5-add-a-state-view-and-free-play 6-write-your-own a-complete-example
+the-parts-of-the-file handlers-and-nodes epochs messages phases-and-labels-in-the-diagram
+the-protocol-class a-given-initial-state properties presets free-play deliberate-bugs traitors
+evidence texts services errors warnings free-play-and-the-situation the-normal-case-and-its-buttons
+the-situation the-causes key-moments try-this one-instance-after-another
+extending-a-protocol-whose-links-are-in-use state-views blocks-with-several-parents linearizability
+the-query given-states live-runs names-of-messages-timers-and-random-choices interventions twins
+5-write-your-own all-names
+""".split()
 
 
 @pytest.fixture(autouse=True)
@@ -114,7 +125,8 @@ def test_every_link_of_the_page_leads_somewhere():
     links = set(re.findall(r'<a href="([^"]+)"', page))
     anchors = {f"#{name}" for name in re.findall(r' id="([^"]+)"', page)}
     assert {"#interventions", "/source/services/quorums.py"} < links
-    assert "#state-views" in links and "#linearizability" in anchors
+    assert "#state-views" in links
+    assert [name for name in RELEASED_ANCHORS if f"#{name}" not in anchors] == []
     assert '<a href="#services">service</a>' in page  # from the tutorial to the reference
     assert [link for link in links - anchors if not link.startswith("/source/")] == []
     assert {client.get(link).status_code for link in links - anchors} == {200}

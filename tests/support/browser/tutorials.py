@@ -1,0 +1,110 @@
+"""The steps of the manual's two tutorials. A test follows them, and a script takes their pictures.
+
+Each name that is clicked and each sentence that is awaited must stand in the tutorial's text.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from playwright.sync_api import Locator, Page, expect
+
+from tests.support.browser.lesson import PHONE
+from tests.support.serving import ROOT
+
+LAPTOP = {"width": 1366, "height": 768}
+PLAYING_MS = 30_000
+"""to wait for a run that plays"""
+
+
+@dataclass(frozen=True)
+class Reader:
+    """`new_page(**options)` opens a new person's page; `picture(name, *pages)` may save it."""
+
+    tutorial: str
+    new_page: Callable[..., Page]
+    picture: Callable[..., None] = lambda *_: None
+
+    def quoted(self, words: str) -> str:
+        text = " ".join((ROOT / "docs" / self.tutorial).read_text("utf-8").split())
+        assert words in text, f"{self.tutorial} does not say {words!r}"
+        return words
+
+    def press(self, place: Page | Locator, name: str, role: str = "button") -> None:
+        place.get_by_role(role, name=self.quoted(name)).last.click()
+
+    def see(self, page: Page, words: str) -> None:
+        shown = page.get_by_text(self.quoted(words)).filter(visible=True).first
+        expect(shown).to_be_visible(timeout=PLAYING_MS)
+
+
+def first_ten_minutes(reader: Reader) -> None:
+    page = reader.new_page(viewport=LAPTOP, permissions=["clipboard-read", "clipboard-write"])
+    page.goto("/")
+    page.locator(".families").get_by_role("link", name="Raft", exact=True).click()
+    reader.press(page, "Send a command to S5")
+    committed = page.locator("#state-views").get_by_label("1a, committed")
+    expect(committed).to_have_count(5, timeout=PLAYING_MS)
+    reader.press(page, "A majority crashes during a command")
+    reader.see(page, "S5 cannot commit entry 1a")
+    reader.see(page, "Cause: S1, S2 and S3 are down")
+    expect(page.locator("#state-views").get_by_label("1a, not committed")).to_have_count(2)
+    reader.picture("raft-waits", page)
+    reader.press(page, "Restart S1")
+    expect(committed).to_have_count(3, timeout=PLAYING_MS)
+    reader.press(page, "Share")
+    note = "Two of five are no majority"
+    page.get_by_role("textbox", name="S1, S2 and S3 crash").fill(reader.quoted(note))
+    reader.press(page, "Copy")
+    expect(page.get_by_alt_text("The picture that a chat shows")).to_be_visible(timeout=PLAYING_MS)
+    reader.picture("share", page)
+    link = page.evaluate("navigator.clipboard.readText()")
+    page.close()
+    page = reader.new_page(viewport=LAPTOP)
+    page.goto(link[link.index("/raft/") :])
+    reader.see(page, note)
+    reader.press(page, "Watch")
+    reader.see(page, "Next")
+
+
+def class_with_a_question(reader: Reader) -> None:
+    teacher = reader.new_page(viewport=LAPTOP)
+    teacher.goto("/teach/")
+    protocol = reader.quoted("Two-phase commit")
+    teacher.get_by_label("Protocol", exact=True).select_option(label=protocol)
+    reader.press(teacher, "Start the demonstration")
+    lobby = teacher.locator("#lobby")
+    expect(lobby).to_be_visible()
+    phones = [reader.new_page(viewport=PHONE), reader.new_page(viewport=PHONE)]
+    for phone in phones:
+        phone.goto("/join/")
+        phone.get_by_label("Code of the class").fill(teacher.url.split("/")[-2])
+        reader.press(phone, "Join")
+    reader.see(teacher, "2 have joined")
+    reader.picture("lobby", teacher)
+    reader.press(lobby, "Begin")
+    teacher.get_by_role("button", name="Crash Site 3").click()
+    reader.see(teacher, "Site 3 crashes")
+    reader.press(teacher, "Ask a question")
+    reader.press(teacher, "What does Site 2 do?")
+
+    def vote(*options: str) -> None:
+        for phone, option in zip(phones, options, strict=True):
+            phone.get_by_role("radio", name=option).check()
+        reader.see(teacher, "2 of 2 have voted")
+
+    vote("It commits", "It aborts")
+    reader.press(teacher, "Close the vote and discuss")
+    reader.press(teacher, "Vote again")
+    for phone in phones:
+        expect(phone.locator("#question")).to_contain_text("your first vote")
+    vote("It aborts", "It aborts")
+    reader.press(teacher, "Reveal")
+    reader.see(phones[0], "You were right")
+    reader.picture("answer", teacher, phones[0])
+    reader.press(teacher, "Done")
+    reader.press(teacher, "Ask a question")
+    with teacher.expect_download():
+        reader.press(teacher, "Save all results")
+
+
+TUTORIALS = {"first-ten-minutes.md": first_ten_minutes, "teaching.md": class_with_a_question}
