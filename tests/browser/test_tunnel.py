@@ -44,6 +44,13 @@ def test_a_class_through_a_tunnel(
             host.seek(21)
             at(phone, 21)
             expect(phone.page.locator("#polling-note")).to_be_hidden()
+            host.page.get_by_role("button", name="Code and students").click()
+            host.page.get_by_role("button", name="Copy the projector’s link").click()
+            expect(host.page.locator("#room-copied")).to_contain_text("without notes")
+            projector = host.page.evaluate("navigator.clipboard.readText()")
+            assert projector.startswith(f"{tunnel.origin}/room/")
+            phone.page.goto(projector)
+            at(phone, 21)
             for one in (host, phone):
                 one.page.goto("about:blank")
     finally:

@@ -53,6 +53,8 @@ export function createHostPanel(parts) {
   });
   byId("room-copy").addEventListener("click", () =>
     give(byId("room").dataset.link ?? "", "Everybody who opens it joins the class."));
+  byId("room-projector").addEventListener("click", () =>
+    give(publicLink(projectorLink()), "It shows the class without notes, answers or controls."));
   byId("room-cohost").addEventListener("click", () => {
     if (keys.get().cohost) return void cohost();
     then = cohost;
