@@ -230,7 +230,8 @@ def _add_find_options(parser: Parser) -> None:
         help=f"how often each fault may happen, from 0 to {FAULTS_MAX}: drop=2,crash=1, or none. "
         f"The faults are {', '.join(KINDS)}, and with --widen also "
         f"{', '.join(one for one in WIDENED_KINDS if one not in KINDS)} "
-        "(default: those that the protocol tolerates)",
+        "(default: each tolerated fault once, and up to 2 faulty nodes; with --widen, as many "
+        "as are tolerated)",
     )
     _add_time_limit(parser)
     add("--widen", action="store_true", help="also add requests, use fewer nodes, vary parameters")

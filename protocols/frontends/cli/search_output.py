@@ -12,6 +12,7 @@ from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.reporting.run_report import at_will
 from protocols.pictures.text_canvas import Row
 from protocols.search.analysis.search import Attack, Line
+from protocols.search.guided.requests import declared_requests
 
 
 def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:
@@ -37,10 +38,16 @@ def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -
     if found:
         yield from paragraph(found["changed"], width, 0) if found["changed"] else ()
         yield from story_page(found, width, run)
+    elif not asked["widen"] and _lacks_requests(protocols.parse(asked["scenario"])):
+        yield Row("The scenario has no request. Add --do request:NODE:NAME@0, or --widen.", "warn")
     elif not asked["widen"] and finding["offer"]:
         yield Row("With --widen, the search also adds requests and varies parameters.", "faint")
-    counts = f"{finding['walks']} random walks, {finding['states']:,} states"
-    yield Row(f"{counts}, {finding['moves']:,} steps in {finding['seconds']} s", "faint")
+    counts = f"Random walks: {finding['walks']:,}. States: {finding['states']:,}."
+    yield Row(f"{counts} Steps: {finding['moves']:,}. Time: {finding['seconds']} s.", "faint")
+
+
+def _lacks_requests(scenario: protocols.Scenario) -> bool:
+    return not scenario.do and bool(declared_requests(scenario.protocol))
 
 
 def _faults(asked: dict[str, Any]) -> list[str]:

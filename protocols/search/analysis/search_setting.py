@@ -94,6 +94,8 @@ def no_bound(text: str) -> Malformed:
     hint = f"Write drop=2,crash=1 (0 to {FAULTS_MAX}): {', '.join(KINDS)}."
     if text.partition("=")[0] == protocols.HardwareFault.CLOCK:
         return Malformed("A search does not vary the speed of clocks.", hint)
+    if text.partition("=")[0] in (protocols.Fault.DELAY, protocols.Fault.OVERTAKE):
+        return Malformed("A search tries the tolerated delays without a bound.", hint)
     if text.partition("=")[0] in WIDENED_ONLY:
         hint = f"With --widen, write partition=1,pause=2 (0 to {FAULTS_MAX})."
     return Malformed(f"“{text[:40]}” is no bound of faults.", hint)

@@ -128,6 +128,9 @@ def _check(scenario: Scenario, faults: Mapping[AnyFault, int]) -> None:
     menu = [one for one in (*COUNTED, Fault.TRAITOR) if one in scenario.protocol.faults]
     if scenario.protocol.rounds():  # there the search never restarts a node
         menu = [one for one in menu if one is not HardwareFault.EMPTY_DISK]
+    if lacking := [str(one) for one in faults if one not in scenario.protocol.faults]:
+        said = f"The protocol's faults do not include {', '.join(lacking)}."
+        raise NotEnabled(said, f"A search can use: {', '.join(menu) or 'none'}.")
     unknown = [str(one) for one in faults if one not in menu]
     unknown += [str(one) for one in scenario.do if not isinstance(one, Request | Traitor)]
     if unknown:

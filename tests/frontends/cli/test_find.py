@@ -12,6 +12,7 @@ from protocols.__main__ import main
 from protocols.frontends.cli.search_output import one_line
 from protocols.search.analysis.search import Search, lines_of
 from protocols.search.analysis.search_setting import setting_for
+from tests.support.serving import ROOT
 
 BROKEN = ("two-phase-commit", "n=2", "mutation=doubt-aborts")
 SMALL = ("two-phase-commit", "n=1", "--faults", "none")
@@ -55,6 +56,19 @@ def test_the_verdict_in_honest_words(say: Say, words: list[str], status: int, ve
     assert (ended, err) == (status, "")
     assert any(line.startswith(verdict) for line in out.splitlines())
     assert "correct" not in out
+
+
+def test_a_search_without_requests_says_how_to_add_some(say: Say, tmp_path) -> None:
+    tutorial = (ROOT / "docs/writing-a-protocol.md").read_text("utf-8")
+    code = tutorial.partition("```python election.py")[2].partition("    presets =")[0]
+    (tmp_path / "election.py").write_text(code.partition("\n")[2])
+    try:
+        assert "The scenario has no request" in say(str(tmp_path / "election.py"))[1]
+        assert "has no request" not in say("election", "--do", "request:n1:stand@0")[1]
+        assert "do not include duplicate" in say("election", "--faults", "duplicate=1")[2]
+        assert "delays without a bound" in say("election", "--faults", "delay=1")[2]
+    finally:
+        protocols.forget_source()
 
 
 def test_an_early_timer_is_not_called_0_faults(say: Say) -> None:
