@@ -92,16 +92,17 @@ def test_a_late_twin_does_harm_without_a_change_of_the_past(n, sides):
 
 
 @pytest.mark.parametrize(
-    ("name", "node", "sides"),
+    ("name", "node", "sides", "change"),
     [
-        ("paxos", "a2", "p1,p2/a1,a3"),
-        pytest.param("two-phase-commit", "c", "p1/p2", marks=pytest.mark.soak),
+        ("paxos", "a2", "p1,p2/a1,a3", "a traitor from tick"),
+        # A further transaction gives the twin another chance.
+        pytest.param("two-phase-commit", "c", "p1/p2", "The search added", marks=pytest.mark.soak),
     ],
 )
-def test_a_twin_that_came_too_late_begins_earlier_and_the_search_says_so(name, node, sides):
+def test_the_search_says_what_it_changed_for_a_twin_that_came_too_late(name, node, sides, change):
     found = harm(f"{describe(name)['free_play']}&do=twin:{node}:{sides}@30")["found"]
     assert needed_twins(found) == {node}
-    assert "a traitor from tick" in found["changed"]
+    assert change in found["changed"]
 
 
 def test_a_violation_that_needs_no_twin_is_not_its_harm():
