@@ -8,6 +8,7 @@ processes end with this one, however it ends.
 import argparse
 import asyncio
 import os
+import shlex
 import shutil
 import signal
 import socket
@@ -177,7 +178,8 @@ async def run(groups: list[list[Part]], sockets: Path, ports: list[int]) -> None
         tasks += begin(workers) + begin(front)
         await come_up(ending, lambda: all(map(answers, ports)), "a worker")
         if not ending.is_set():
-            print(addresses(ports), flush=True)
+            database = f"DATABASE_URL={shlex.quote(local_servers.postgres_url(sockets))}"
+            print(f"{addresses(ports)}\nFor backups and commands: export {database}", flush=True)
         await ending.wait()
     finally:
         for group in reversed(groups):
@@ -216,9 +218,17 @@ def begin(group: list[Part]) -> list[asyncio.Task[None]]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="./dev cluster")
-    parser.add_argument("port", nargs="?", type=int, default=listening.FIRST)
-    parser.add_argument("--folder", type=Path, default=ROOT / "var" / "cluster")
+    parser = argparse.ArgumentParser(
+        prog="./dev cluster",
+        description="Runs nginx, two web workers, a lab worker, PostgreSQL and Redis on 127.0.0.1.",
+        formatter_class=argparse.ArgumentDefaultsHelpFormatter,
+    )
+    parser.add_argument(
+        "port", nargs="?", type=int, default=listening.FIRST, help="the first port to try"
+    )
+    parser.add_argument(
+        "--folder", type=Path, default=ROOT / "var" / "cluster", help="for the database"
+    )
     asked = parser.parse_args()
     ports = free_ports(asked.port, 3)
     sockets = local_servers.short_folder()

@@ -94,11 +94,21 @@ async def test_a_room_outlives_its_workers_and_nothing_outlives_the_cluster(clus
     assert await searched(front) == "none", "by the lab worker: the others are told to leave it"
     wrong = [status(f"{front}j/22222222", number) for number in range(12)]
     assert wrong == [404] * 10 + [429] * 2, "whatever they say of themselves, at either worker"
+    await asyncio.to_thread(restores_by_the_manual, cluster, room["code"])
     everything = cluster.descendants()
     assert len(everything) > 8
     cluster.stop()
     assert cluster.process.returncode == 0
     assert not alive(everything)
+
+
+def restores_by_the_manual(cluster: Cluster, code: str) -> None:
+    manual = (ROOT / "docs/deployment.md").read_text("utf-8")
+    back_up, restore = re.findall(r"(?m)^(?:pg_dump|psql) .*", manual)
+    sql = 'psql -At "$DATABASE_URL" -c'
+    lose, look = f"{sql} 'truncate playground_room cascade'", f"{sql} 'table playground_room'"
+    script = "\n".join([*cluster.told("export .*"), back_up, lose, restore, look])
+    assert code in subprocess.check_output(["sh", "-ec", script], cwd=cluster.folder, text=True)
 
 
 async def searched(front: str) -> str:

@@ -30,9 +30,8 @@ def collect_static_files() -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if _stamp(root) == sources:  # another server has collected them meanwhile
             return
-        if settings.FOLDERS.installed:
-            said = "Parley prepares its pages. Only the first start of a release takes so long."
-            print(said, flush=True)  # noqa: T201 - for the person who waits at the terminal
+        said = "Parley prepares its pages. Only the first start of a version takes so long."
+        print(said, flush=True)  # noqa: T201 - for the person who waits at the terminal
         (root / STAMP).unlink(missing_ok=True)
         call_command("collectstatic", interactive=False, verbosity=0)
         (root / STAMP).write_text(sources, "ascii")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
@@ -24,6 +25,8 @@ class Command(BaseCommand):
         """The line to print. Raises CommandError if nothing was deleted."""
         link_id = store.read_id(options["link"])
         database = connection.settings_dict["NAME"]
+        if connection.vendor == "sqlite" and not Path(database).exists():
+            raise CommandError(f"There is no database {database}. Set the server's DATABASE_URL.")
         try:
             target = store.delete(link_id)
         except DatabaseError as error:

@@ -7,6 +7,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -74,6 +75,13 @@ def test_the_operator_deletes_one_link(site: Site):
     assert gone.status == 404
     assert "no such short link" in gone.text
     assert target_of(site, kept) == f"{RAFT}#e=9"
+
+
+@pytest.mark.slow
+def test_deleting_creates_no_database(tmp_path: Path):
+    nowhere = SimpleNamespace(statics=tmp_path, more={"DATABASE_URL": f"sqlite:///{tmp_path}/db"})
+    assert "Set the server's DATABASE_URL" in delete(nowhere, "22222222").stderr
+    assert not list(tmp_path.iterdir())
 
 
 @pytest.mark.real_server
