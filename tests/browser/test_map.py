@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from protocols import catalogue
+from protocols import catalogue, describe
 from tests.support.browser.stage import Stage, promised
 from tests.support.browser.wire import Wire
 from tests.support.variants import in_soak, with_journeys
@@ -126,7 +126,8 @@ QUICK = ("pbft", "orders")
     "slug", [*with_journeys(QUICK, "pbft"), *in_soak(*sorted(set(catalogue()) - set(QUICK)))]
 )
 def test_every_node_is_filled_and_no_text_covers_another(slug: str, person: Callable[..., Page]):
-    stage = Stage(person(viewport={"width": 1366, "height": 768})).open(f"/{slug}/?seed=1")
+    link = describe(slug)["first_scenario"]  # without its requests, some protocols send nothing
+    stage = Stage(person(viewport={"width": 1366, "height": 768})).open(f"/{link}")
     page = stage.page
     page.get_by_role("button", name="Present").click()
     page.get_by_role("button", name="Map", exact=True).click()

@@ -51,7 +51,7 @@ def test_a_card_with_a_ring_keeps_its_crash_button(person):
         expect(overlay.get_by_role("button", name="Crash")).to_be_in_viewport(ratio=WHOLE)
 
 
-@pytest.mark.parametrize("link", ["raft/?n=5", *in_soak("pbft/?n=4")])
+@pytest.mark.parametrize("link", ["raft/?n=5", *in_soak("pbft/?f=1")])
 def test_a_ring_cuts_no_text_of_its_card(person, link):
     stage = opened(person, LAPTOP, f"/{link}&live=1&until=40#e=0")
     texts = stage.page.locator(".dg-title, .dg-status, .dg-status > span")

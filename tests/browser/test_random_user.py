@@ -18,6 +18,7 @@ from playwright.sync_api import Locator, Page, expect
 import protocols
 from protocols.__main__ import main
 from protocols.kernel.common.twins import is_second_copy
+from protocols.kernel.common.values import plain
 from tests.support.browser.stage import Stage, unfold
 from tests.support.world_states import Moment, moments
 
@@ -174,7 +175,8 @@ def check_page(stage: Stage, rng: Random) -> None:
         node = rng.choice(list(nodes))
         select_node(stage, node)
         ended = run["events"][count - 1]["kind"] == "run-ended"
-        check_panel(page.locator("#node"), nodes[node], ended=ended)
+        role = protocols.parse(stage.text()).protocol.places[node].seat.role
+        check_panel(page.locator("#node"), nodes[node], role.fields, ended=ended)
     page.keyboard.press("Escape")
 
 
@@ -188,7 +190,7 @@ def status_word(node: dict[str, Any]) -> str:
     return node["status"][0] if node["status"] else "up"
 
 
-def check_panel(panel: Locator, node: dict[str, Any], *, ended: bool) -> None:
+def check_panel(panel: Locator, node: dict[str, Any], fields: tuple, *, ended: bool) -> None:
     text = panel.inner_text()
     assert ("It has not started yet" in text) == (not node["started"])
     due = sorted(map(int, re.findall(r"fires at tick (\d+)", text)))
@@ -198,7 +200,13 @@ def check_panel(panel: Locator, node: dict[str, Any], *, ended: bool) -> None:
     )
     table = {name.replace(" ", "_"): value for name, value in rows}
     drawn = panel.locator("[data-field]").evaluate_all("all => all.map(one => one.dataset.field)")
-    assert {*table, *drawn} == set(node["fields"])
+    # A flushed value is a remark beside its field, and an added field appears when it changes.
+    optional = {
+        one.name
+        for one in fields
+        if one.flushed_of or (one.added and node["fields"].get(one.name) == plain(one.default))
+    }
+    assert set(node["fields"]) - optional <= {*table, *drawn} <= set(node["fields"])
     for name, shown in table.items():
         if type(node["fields"][name]) in (int, str):
             assert shown == str(node["fields"][name]), name

@@ -90,10 +90,10 @@ def test_regeneration_makes_a_lost_token_harmless(stage: Stage):
     page = free_play(stage, "token-ring")
     requests = stage.changes()
     drop(stage, "1~2.Token")
-    expect(page.locator("#narration")).to_contain_text("Broken")
+    expect(page.locator("#narration")).to_contain_text("Stuck")
     change(stage, "regeneration", True)
     still_applies(stage, "drop:1~2.Token", *requests)
-    expect(page.locator("#narration")).not_to_contain_text("Broken")
+    expect(page.locator("#narration")).not_to_contain_text(re.compile("Stuck|Broken"))
 
 
 def test_a_notice_names_what_fewer_nodes_leave_out_and_undo_brings_it_back(stage: Stage):

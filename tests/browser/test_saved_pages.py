@@ -269,7 +269,7 @@ def test_an_embed_starts_python_only_for_a_fault(reader):
     page.locator(".node-control").first.click()
     expect(page.locator("#clear-faults")).to_be_enabled(timeout=PYTHON_START_MS)
     page.locator("#clear-faults").click()
-    shows(page, COMMIT, 5)
+    shows(page, COMMIT)
 
 
 @pytest.mark.soak

@@ -18,7 +18,7 @@ NEXT_CONTROL = """(pressed) => {
         one.dataset.key?.split(" ")[0].replace(/\\d+/, "")].join(" ");
     const controls = "button, a[href], summary, input[type=checkbox], [role=button]";
     const isOn = ":disabled, [aria-disabled=true], [aria-current], [aria-selected=true], #skip, "
-        + ":is(.versions, .view-switch) [aria-pressed=true]";
+        + ":is(.versions, .view-switch, .sees-runs) [aria-pressed=true]";
     const within = document.querySelector("dialog[open], .drop-menu:not([hidden])") ?? document;
     for (const one of within.querySelectorAll(controls)) {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
