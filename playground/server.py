@@ -63,6 +63,9 @@ class ParleyServer(Server):
             "signal_handlers": False,
             "server_name": "",
             "websocket_max_frame_size": 65_536,
+            # A request waits for its picture even if the visitor has left. By default Daphne would
+            # kill it after 10 seconds, and log a warning with the whole link.
+            "application_close_timeout": render_limits.answer_seconds + FINISH_S,
             "ready_callable": self.ready,
         }
         super().__init__(application, **about)
