@@ -313,7 +313,9 @@ def machine_for(protocol: Protocol, key: str) -> StateMachine:
     """The state machine that all runs with this protocol and these parameters (`key`) share.
 
     The most recently used ones are kept as long as their states together are within the limit.
+    The latest one may have that limit to itself.
     """
+    is_latest = next(reversed(_machines), None) == key
     machine = _machines.pop(key, None)
     if (
         machine is None
@@ -322,6 +324,8 @@ def machine_for(protocol: Protocol, key: str) -> StateMachine:
     ):
         machine = StateMachine(protocol)
     _machines[key] = machine
+    if is_latest:  # a search asks thousands of times in a row, and weighing all is slow
+        return machine
     if len(_machines) > MACHINES_MAX:
         _machines.pop(next(iter(_machines)))
     while len(_machines) > 1 and sum(map(_weight, _machines.values())) > memo_values_max:
