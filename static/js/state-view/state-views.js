@@ -125,7 +125,10 @@ export function createStateViews(container, store, options = {}) {
       offered,
       String,
       (seq) => el("button", { type: "button", class: "button button-small", "data-seq": seq }),
-      (link, seq) => write(link, `${seq === wrote ? "Written" : "Final"} at tick ${events[seq].at}`),
+      (link, seq) => {
+        write(link, `${seq === wrote ? "Written" : "Final"} at tick ${events[seq].at}`);
+        set(link, { "aria-current": isLinked(seq) ? "true" : null });
+      },
     );
     write(problem, view.stopped ? stopText(view.stopped) : "");
   }
