@@ -162,6 +162,8 @@ def check_page(stage: Stage, rng: Random) -> None:
     assert sorted(stage.listed()) == run["do"]
     assert page.locator(".toast-bad, #fault:visible").all_text_contents() == []
     violated = [one for one in run["properties"] if one["status"] == "violated"]
+    if protocols.parse(stage.text()).live:  # a repair may still reach a liveness property
+        violated = [one for one in violated if one["type"] == "safety"]
     broken = [one["title"] for one in violated if one["seq"] < count]
     assert (
         page.locator(":is(.broken-card, .property.broken) .property-name").all_text_contents()

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 import protocols
 from playground.features.pages.source_files import library_source
-from tests.browser.conftest import new_profile
+from tests.browser.conftest import PYTHON_START_MS, new_profile
 from tests.support.browser.misbehaving_protocols import (
     HANDLER_LINE,
     MAIN,
@@ -19,7 +19,6 @@ from tests.support.browser.misbehaving_protocols import (
     source_of,
     with_handler,
 )
-from tests.support.installed import PROJECT, Installation, build
 
 SAMPLE = ("raft", "byzantine-generals", "nakamoto")
 SAMPLE_PRESETS = 3
@@ -296,13 +295,12 @@ def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, nam
 
 
 @pytest.mark.soak
-def test_python_starts_from_an_installed_wheel(browser, watch, tmp_path):
-    build(tmp_path / "dist")
-    wheel = next((tmp_path / "dist").glob("*.whl"))
+def test_python_starts_from_an_installed_wheel(browser, watch, installed):
     with (
-        Installation(tmp_path, wheel, PROJECT["dependencies"]).serving() as url,
+        installed.serving() as url,
         new_profile(browser, SimpleNamespace(url=url), watch, {}) as context,
     ):
+        context.set_default_timeout(PYTHON_START_MS)  # a new server first packs Python
         page = without_editor(context.new_page())
         load(page, source_of(TEMPLATE))
         assert page.evaluate("sandbox.call('svg', {scenario: 'counter/'})").startswith("<svg")

@@ -12,6 +12,7 @@ from tests.support.variants import in_soak, with_journeys
 
 LAPTOP = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
 LATER_TICKS = 200
+LOAD_MS = 30_000  # the longest run has 5,000 events
 SCROLLED_AWAY = {("pbft", 2), ("swim", 1), ("swim", 2)}
 """More than a screen of new events follows their last moment. Its number stays at the top."""
 ROWS = """rows => rows.map((row) => ({
@@ -51,7 +52,7 @@ def assert_story_is_listed(page: Page, player: Player) -> int:
     """Returns the number of the last moment."""
     count = len(player.run.events)
     page.goto(f"/{player.scenario.text}#e={count}")
-    expect(page.locator("#scrubber")).to_have_value(str(count))
+    expect(page.locator("#scrubber")).to_have_value(str(count), timeout=LOAD_MS)
     rows = page.locator("#moments li")
     expect(rows.first).to_be_attached()
     moments = rows.evaluate_all(ROWS)

@@ -150,6 +150,9 @@ def test_a_link_carries_two_runs(
     sockets: list[bool] = []
     other.on("websocket", lambda socket: socket.on("close", lambda _: sockets.append(True)))
     other.goto(stage.page.url)
+    if dress == "phone":  # it first lists the moments
+        other.locator("#watch-card").wait_for()
+        other.keyboard.press("Escape")
     expect(other.locator(".dg-ghost")).to_have_count(3)
     assert sorted(names(other)) == ["Original", "drop Order 0→1"]
     assert shown(other) == "drop Order 0→1"
