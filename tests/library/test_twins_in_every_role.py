@@ -36,6 +36,16 @@ def test_many_random_runs_with_twins(slug, role):
         check(restless_scenario(slug, role, number))
 
 
+@pytest.mark.parametrize(("slug", "role"), ROLES)
+def test_a_role_may_have_no_honest_node(slug, role):
+    scenario = protocols.parse(protocols.describe(slug)["free_play"])._replace(until=14)
+    places = scenario.protocol.places
+    for node in (one for one in places if places[one].seat.role.__name__ == role):
+        first, *rest = (one for one in places if one != node)
+        scenario = scenario.add(f"twin:{node}:{','.join(rest)}/{first}@2")
+    assert show(scenario) == [], scenario.text
+
+
 def run_of(text):
     return protocols.Run(protocols.parse(text)).finish()
 

@@ -359,6 +359,8 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
 
 def _different_operations(replicas: Sequence[Replica]) -> str | None:
     """Compares the longest history with each replica's history and with its executed log."""
+    if not replicas:  # all are traitors
+        return None
     first = max(replicas, key=lambda one: len(one.executed))
     for other in replicas:
         for done in (other.executed, other.log[: other.commit]):

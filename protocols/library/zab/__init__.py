@@ -456,6 +456,8 @@ def _committed_by(server: Server, transaction: str, client: Client) -> str:
 
 def _different_commits(servers: list[Server]) -> str | None:
     """Compares all that was ever committed, and what is committed now, with the longest of them."""
+    if not servers:  # all are traitors
+        return None
     past = [(server, server.ever_committed) for server in servers]
     now = [(server, server.known()[: server.committed]) for server in servers]
     one, longest = max(past, key=lambda pair: len(pair[1]))

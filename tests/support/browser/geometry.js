@@ -41,7 +41,7 @@ function* cut(things, width, left) {
     const half = (w / 2) * Math.cos(angle);
     const high = (w / 2) * Math.abs(Math.sin(angle)) + (h / 2) * Math.cos(angle);
     const least = text.closest(".dg-axis") ? 0 : left;
-    if (x - half < least - 1 || x + half > width + 1 || y - high < -1) yield `${what} is cut off`;
+    if (x - half < least - 1 || x + half > width + 1 || y - high < -1) yield `${what} is cut off at ${[x, y].map(Math.round)}`;
     if (/\S…/.test(text.textContent) && text.closest(".dg-label, .dg-mark, .dg-phase-name")) yield `${what} is shortened`;
   }
 }
