@@ -22,6 +22,7 @@
  * @property {import("./captions.js").Measure} measure
  */
 
+import { isSecondCopy } from "../run/twins.js";
 import { box, crosses, meet } from "../diagram/layout/boxes.js";
 import { captionSize, titleInDisc } from "./captions.js";
 import { nearest, nodePositions, shapeFor } from "./node-positions.js";
@@ -35,8 +36,8 @@ const RADII_EM = [2.4, 1.6];
 /** The timeout ring reaches so far, in radii. */
 export const RING = 1.2;
 const GAP_EM = 0.4;
-/** Below the nodes stands the legend. */
-const LEGEND_EM = 1.2;
+/** Below the nodes stands the legend: the height of a line, and the widths of what it says of one twin and of all else. */
+const LEGEND_EM = { line: 1.2, twin: 30, rest: 12 };
 /** Between two discs: the least distance, and the one from which a message's label has room.
  * The nearest nodes of a layer seldom speak to each other. */
 const BETWEEN_EM = { least: 2.5, enough: 7, enoughInLayers: 4 };
@@ -89,8 +90,11 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
   const disc = RING * r + gap;
   const [wide, high] = [Math.max(...sizes.map(({ w }) => w)) + gap, Math.max(...sizes.map(({ h }) => h)) + gap];
   const heights = [Math.max(disc, high / 2 + gap), disc + high];
+  const twins = nodes.filter(({ id }) => isSecondCopy(id)).length;
+  const lines = twins > 0 ? Math.ceil(((twins * LEGEND_EM.twin + LEGEND_EM.rest) * em) / size.width) : 1;
+  const legend = lines * LEGEND_EM.line * em;
   const margins = [disc + wide, Math.max(disc, wide / 2 + gap)].flatMap((x) =>
-    heights.flatMap((top) => heights.map((bottom) => ({ x, top, bottom: bottom + LEGEND_EM * em }))),
+    heights.flatMap((top) => heights.map((bottom) => ({ x, top, bottom: bottom + legend }))),
   );
   const layers = shapeFor(layout, nodes).shape === "layers";
   const turns = layout?.shape === "layers" ? [false, true] : [false];
@@ -98,7 +102,7 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
   return tries.flatMap(({ sideways, margin }) => {
     const points = nodePositions(nodes, layout, size, margin, sideways);
     const between = (nearest(points) - 2 * r) / em;
-    const inside = box(size.width / 2, (size.height - LEGEND_EM * em) / 2, size.width, size.height - LEGEND_EM * em);
+    const inside = box(size.width / 2, (size.height - legend) / 2, size.width, size.height - legend);
     const placed = between >= BETWEEN_EM.least && placeCaptions(points, sizes, { reach: RING * r, gap }, inside);
     if (!placed) return [];
     const room = Math.sqrt(Math.min(between / (layers ? BETWEEN_EM.enoughInLayers : BETWEEN_EM.enough), 1));

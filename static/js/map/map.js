@@ -109,7 +109,9 @@ export function createMap(root, first, callbacks) {
     drawNodes(frame, view, places, state, hasControls());
     nodeControls.draw(state, placeOnDisc);
     setAttributes(frame.part, { hidden: !(callbacks.onSide && callbacks.onChange && allowedFaults(view).includes("partition")) });
-    drawLegend(frame.legend, [...sidesLegend(view, state), ...nodeControls.legend()]);
+    const sides = sidesLegend(view, state);
+    frame.legend.toggleAttribute("data-wraps", sides.length > 0);
+    drawLegend(frame.legend, [...sides, ...nodeControls.legend()]);
     drawFlights(frame, view, places, flights, chosen);
     drawPlates(frame, places, [...partitions, ...flightLabels(view, places, flights, chosen)]);
     write(frame.more, all.length > FLIGHTS
