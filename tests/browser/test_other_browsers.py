@@ -93,6 +93,16 @@ class Visitor:
 
         return self.until(first_match, f"found no {selector} with “{text}”", seconds)
 
+    def open_raft(self) -> None:
+        """The front page lays out its list only when a visitor has scrolled there."""
+        self.driver.execute_async_script(
+            """const [list, done] = arguments;
+            list.scrollIntoView();
+            requestAnimationFrame(() => requestAnimationFrame(done));""",
+            self.find(".families"),
+        )
+        self.find(".family a", "Raft").click()
+
     def tick(self) -> int:
         return int(re.findall(r"\d+", self.find("#place", "ick").get_property("textContent"))[0])
 
@@ -112,7 +122,7 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, 
     find('#open-stage[href*="do=traitor:3"]')
     driver.switch_to.default_content()
 
-    find(".family a", "Raft").click()
+    visitor.open_raft()
     button = find("#usual-request", "to S")
     leader = button.get_property("textContent").partition("to S")[2][0]
     button.click()
@@ -174,7 +184,7 @@ def test_a_file_with_python_takes_a_change(visitor: Visitor, tmp_path: Path):
 
 def test_a_folder_under_a_sub_path_takes_a_change(visitor: Visitor, folder: FileServer):
     visitor.driver.get(folder.url)
-    visitor.find(".family a", "Raft").click()
+    visitor.open_raft()
     crash_and_undo(visitor)
     assert visitor.driver.current_url.startswith(f"{folder.url}raft/?")
     check_the_sandbox(visitor, folder)
