@@ -57,7 +57,8 @@ def test_a_whole_tour_needs_no_python(folder_page, folder, name):
     expect(page).to_have_url(f"{folder.url}learn/{following}")
     page.goto("learn/")
     expect(page.locator(f"[data-tour={name}]")).to_contain_text("Done")
-    assert not has_loaded_python(folder)
+    # In that tour, Python computes the continuations of each round.
+    assert name == "flp" or not has_loaded_python(folder)
 
 
 def test_a_track_leads_to_its_challenges(folder_page, folder):

@@ -36,8 +36,10 @@ const RADII_EM = [2.4, 1.6];
 /** The timeout ring reaches so far, in radii. */
 export const RING = 1.2;
 const GAP_EM = 0.4;
-/** Below the nodes stands the legend: the height of a line, and the widths of what it says of one twin and of all else. */
-const LEGEND_EM = { line: 1.2, twin: 30, rest: 12 };
+/** Below the nodes stands the legend; see map.css. In em of its type: the height of a line, and the widths of an entry
+ * and of the button that heals the network. */
+const LEGEND_EM = { line: 1.6, entry: 16, button: 12.5 };
+const LEGEND_TYPE = { share: 0.75, px: 12 };
 /** Between two discs: the least distance, and the one from which a message's label has room.
  * The nearest nodes of a layer seldom speak to each other. */
 const BETWEEN_EM = { least: 2.5, enough: 7, enoughInLayers: 4 };
@@ -90,9 +92,7 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
   const disc = RING * r + gap;
   const [wide, high] = [Math.max(...sizes.map(({ w }) => w)) + gap, Math.max(...sizes.map(({ h }) => h)) + gap];
   const heights = [Math.max(disc, high / 2 + gap), disc + high];
-  const twins = nodes.filter(({ id }) => isSecondCopy(id)).length;
-  const lines = twins > 0 ? Math.ceil(((twins * LEGEND_EM.twin + LEGEND_EM.rest) * em) / size.width) : 1;
-  const legend = lines * LEGEND_EM.line * em;
+  const legend = legendHeight(nodes.filter(({ id }) => isSecondCopy(id)).length, size.width, em);
   const margins = [disc + wide, Math.max(disc, wide / 2 + gap)].flatMap((x) =>
     heights.flatMap((top) => heights.map((bottom) => ({ x, top, bottom: bottom + legend }))),
   );
@@ -109,6 +109,13 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
     const score = em * room * PENALTY.crossed ** placed.crossed * (radius === RADII_EM[0] ? 1 : PENALTY.smallDiscs);
     return [{ points, captions: placed.captions, r, em, score: sideways ? score * PENALTY.sideways : score }];
   });
+}
+
+/** Each copy of a twin has an entry. @param {number} twins @param {number} width px @param {number} em px */
+function legendHeight(twins, width, em) {
+  const type = Math.max(LEGEND_TYPE.share * em, twins > 0 ? LEGEND_TYPE.px : 0);
+  const inLine = Math.max(1, Math.floor((width / type - LEGEND_EM.button) / LEGEND_EM.entry));
+  return Math.ceil((2 * twins + 1) / inLine) * LEGEND_EM.line * type;
 }
 
 /** Whether a box lies wholly in another. @param {Box} inner @param {Box} outer */

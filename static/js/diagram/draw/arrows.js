@@ -168,15 +168,15 @@ function caption({ x, y, caption: words }) {
 }
 
 /** @param {Mark} mark */
-function cell({ w, text, cell: marked }) {
-  if (!text && marked?.broken) return [tag("!", 0, 0, 14)];
+function cell({ w, text, cell: marked, tagSide = 1 }) {
+  if (!text && marked?.broken) return [tag("!", 0, 0, CELL_PX.tag)];
   if (!text) return [svg("circle", { class: "dg-cell", r: w / 2 })];
   const { height, ring } = CELL_PX;
   const outline = (/** @type {string} */ name, /** @type {number} */ out) => svg("rect", {
     class: name, x: -w / 2 - out, y: -height / 2 - out, width: w + 2 * out, height: height + 2 * out, rx: 4 + out,
   });
   const body = [outline("dg-cell", 0), svg("text", { class: "dg-chip", dy: "0.34em" }, [text])];
-  return marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", w / 2 + ring, ring - height / 2, 14)] : body;
+  return marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", tagSide * (w / 2 + ring), ring - height / 2, CELL_PX.tag)] : body;
 }
 
 /** @param {Mark} mark */

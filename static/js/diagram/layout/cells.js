@@ -10,8 +10,8 @@ import { isFree, occupy, SMALLER } from "./label-placement.js";
 import { roomAt } from "./lifelines.js";
 import { markedCells } from "../../run/marked-cells.js";
 
-/** `ring`: how far the outline of a broken cell lies outside it. */
-export const CELL_PX = { height: 20, dot: 11, padding: 6, ring: 3 };
+/** `ring`: how far the outline of a broken cell lies outside it. `tag`: the width of its “!”. */
+export const CELL_PX = { height: 20, dot: 11, padding: 6, ring: 3, tag: 14 };
 /** A chip, and a cell whose event has a symbol, stand so far below the event. */
 export const BELOW_PX = 21;
 
@@ -41,6 +41,7 @@ export function cellMarks({ events, settings: { measure }, lanes, ground, cellWi
       w,
       title: (cell.broken ? [cell] : plain).map(({ label }) => label).join("\n"),
       empty: false,
+      tagSide: x + (w + around + CELL_PX.tag) / 2 > lanes.width ? -1 : 1,
       y0: y - h / 2,
       y1: y + h / 2,
       cell,

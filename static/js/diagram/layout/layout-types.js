@@ -13,10 +13,10 @@
  *   equal ones; `inBand`: the name of its phase replaces its label
  * @typedef {{type: "mark", key: string, seq: number, kind: string, x: number, y: number,
  *   text: string, w: number, title: string, empty: boolean, y0: number,
- *   y1: number, until?: number, cell?: import("../../run/marked-cells.js").MarkedCell,
+ *   y1: number, until?: number, tagSide?: number, cell?: import("../../run/marked-cells.js").MarkedCell,
  *   caption?: Caption, equal?: Mark[], traitor?: boolean, twin?: boolean}} Mark `equal`: all that share its caption;
  *   `traitor`: it shows the state of one that lies; `twin`: of a copy; `until`: the event
- *   at which a broken cell replaces it
+ *   at which a broken cell replaces it; `tagSide`: -1 if the “!” of a broken cell has room only on its left
  * @typedef {{lines: string[], box: import("./boxes.js").Box}} Caption the words beside a mark
  * @typedef {{box: import("./boxes.js").Box, lines: {text: string, strong: boolean}[]}} PhaseName
  * @typedef {Arrow|Mark} Thing
