@@ -8,10 +8,10 @@ from dataclasses import dataclass
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser.lesson import PHONE
 from tests.support.serving import ROOT
 
 LAPTOP = {"width": 1366, "height": 768}
+PHONE = {"width": 390, "height": 844}
 PLAYING_MS = 30_000
 """to wait for a run that plays"""
 
@@ -29,8 +29,8 @@ class Reader:
         assert words in text, f"{self.tutorial} does not say {words!r}"
         return words
 
-    def press(self, place: Page | Locator, name: str, role: str = "button") -> None:
-        place.get_by_role(role, name=self.quoted(name)).last.click()
+    def press(self, place: Page | Locator, name: str) -> None:
+        place.get_by_role("button", name=self.quoted(name)).last.click()
 
     def see(self, page: Page, words: str) -> None:
         shown = page.get_by_text(self.quoted(words)).filter(visible=True).first
