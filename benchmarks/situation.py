@@ -1,13 +1,13 @@
 """What the situation costs in a long live run: `python -m benchmarks.situation [SLUG]`.
 
-The run is simulated and turned into frames as for a page, in turn with and without the situation
-and “Try this”. The main button is pressed at regular intervals.
+The run is simulated and turned into frames as for a page, in turn with and without the situation,
+its second line and “Try this”. The main button is pressed at regular intervals.
 """
 
 from __future__ import annotations
 
 import argparse
-from contextlib import nullcontext
+from contextlib import ExitStack
 from time import process_time
 from typing import Final
 from unittest.mock import patch
@@ -34,8 +34,10 @@ def long_run(slug: str) -> Scenario:
 
 
 def seconds(scenario: Scenario, *, with_situation: bool) -> float:
-    left_out = patch.object(annotations._Reader, "_add_situation", lambda *_: None)
-    with nullcontext() if with_situation else left_out:
+    parts = ((annotations._Reader, "_add_situation"), (annotations.FaultEffects, "read"))
+    with ExitStack() as left_out:
+        for owner, method in () if with_situation else parts:
+            left_out.enter_context(patch.object(owner, method, lambda *_: None))
         began, revisions = process_time(), Revisions()
         revisions.open(scenario)
         while stream := revisions.stream:
