@@ -170,6 +170,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
 SERVER_MAY_IMPORT = (
     "protocols.__main__",
     "protocols.frontends.browser",
+    "protocols.frontends.cli.arguments",
     "protocols.frontends.cli.output_file",
     "protocols.frontends.cli.progress",
     "protocols.search.bug_parameters",
