@@ -41,15 +41,14 @@ def large_sentence(situation: dict[str, Any]) -> str:
 
 
 def frame_of(text: str) -> dict[str, Any]:
-    """All of the run as one frame of the wire."""
+    """All events of the run as one frame of the wire. A diagram needs no causes."""
     stream = RunStream(1, lambda: StartedRun(promised(text), 0), None)
     frames = []
-    while not stream.done:
+    while not (frames and frames[-1].get("done")):
         if frame := stream.turn(1_000):
             frames.append(json.loads(write(Down(trace=trace_frame(frame))))["trace"])
     events = [event for frame in frames for event in frame["events"]]
-    causes = [one for frame in frames for one in frame.get("causes", [])]
-    return frames[0] | {"events": events, "causes": causes, "done": True, "explaining": False}
+    return frames[0] | {"events": events, "done": True, "explaining": False}
 
 
 def choose(page: Page, item: str) -> None:
