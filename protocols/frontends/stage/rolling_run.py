@@ -114,7 +114,7 @@ class RollingRun(Run):
         if self.forgotten <= count == made._snapshots[-1][0]:
             made._adopt(self, common)
         made._changed_at, made._snapshot_due = made.world.now, 0
-        if made._snapshots[-1][0] < len(made.events) and not made.done:
+        if not made.done:
             made._remember()
         return made, common
 
@@ -147,6 +147,8 @@ class RollingRun(Run):
         if is_idle(self._simulation.live):  # then verdicts depend on what is planned for later
             return
         count = len(self.events)
+        if count == self._snapshots[-1][0]:  # a number of events must identify one snapshot
+            return
         self.beside(count - 1)
         self._annotations.checkpoint()
         self._hashes[count] = self.hash_of(count)

@@ -185,6 +185,17 @@ def test_a_refusal_at_a_limit_of_the_link_says_so() -> None:
     assert talk.say(extend=limits.ticks_max + 1)["refusal"]["full"]
 
 
+def test_a_change_before_a_tick_without_events_takes_effect() -> None:
+    talk = Conversation()
+    talk.say(open={"scenario": "raft/?n=3&t=48&live=1&until=15"})
+    talk.finish()
+    for command in ({"add": "heal@43"}, {"add": "crash:s1@70"}, {"extend": 45}):
+        talk.say(**command)
+        talk.finish()
+    talk.say(add="crash:s3@7")
+    assert_has_the_run(talk.finish())
+
+
 @pytest.mark.parametrize("slug", catalogue())
 @pytest.mark.parametrize("count", [1, pytest.param(6, marks=pytest.mark.soak)])
 def test_random_play_gives_the_run_of_the_link(slug: str, count: int) -> None:
