@@ -245,3 +245,11 @@ def test_a_failed_link_is_not_called_a_partition_and_a_helper_relays():
 def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
     player = Player(f"swim/?rejoin=1&live=1&until=60&{faults}")
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+def test_a_member_that_was_wrongly_declared_dead_is_shown_as_dead_after_its_crash():
+    def colour(tick):
+        run = Player(f"swim/?n=4&live=1&until={tick}&do=cut:a,c,d/b@1&do=crash:b@100").run
+        return run.views_at(len(run.events) - 1)["membership"].rows["a"].cells["b"].colour
+
+    assert (colour(99), colour(100)) == ("declared dead, but up", DEAD)

@@ -70,7 +70,8 @@ class Scene(View):
     def by_node(self, role: type[N], row_of: Callable[[N], T]) -> dict[str, T]:
         """`{node.id: row_of(node)}` for a role, computed again only for nodes that have changed.
 
-        `row_of` is a function or a method that reads nothing but its node.
+        `row_of` is a function or a method that reads nothing but its node. Later calls return the
+        same rows, so copy a row before you change it.
         """
         rows = {}
         for node in self.each(role):

@@ -201,7 +201,8 @@ def membership(protocol: Swim, view: Scene) -> Grid:
     """A member that is down has no membership list."""
     rows = view.by_node(Member, _member_cells) | {one: {} for one in view.down}
     for judge, member in wrong_verdicts(view):
-        rows[judge.id][member.id] = rows[judge.id][member.id]._replace(colour=WRONGLY_DEAD)
+        row = rows[judge.id]
+        rows[judge.id] = row | {member.id: row[member.id]._replace(colour=WRONGLY_DEAD)}
     caption = "Each row is what one member believes."
     if any(one.incarnation for one in view.each(Member)):
         caption += " A number is an incarnation."
