@@ -111,7 +111,7 @@ def own_question(lesson: Class, phone: Stage) -> None:
     press(lesson, "Withdraw")
     confirm(lesson.host.page, "Withdraw the question")
     expect(asked(phone)).to_have_count(0)
-    open_desk(lesson)
+    lesson.host.page.get_by_role("button", name="Code and students").click()
     with lesson.host.page.expect_download() as download:
         lesson.host.page.get_by_role("button", name="Save all results").click()
     rows = list(csv.reader(StringIO(Path(download.value.path()).read_text("utf-8"))))

@@ -1,6 +1,7 @@
 // The host's panel: how to join, who is here, what they would like to show, and closing the room.
 import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-texts.js";
 import { countAtDifference } from "./class-positions.js";
+import { createSaveResults } from "./polls/save-results.js";
 import { sameRun } from "../text/live-text.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { button, byId, dialogById, el, fill, inputById, setText, show } from "../ui/dom.js";
@@ -25,6 +26,8 @@ const SMALL = "button button-small";
 export function createHostPanel(parts) {
   const { place, socket, keys, stage } = parts;
   const dialog = dialogById("room-desk");
+  const results = createSaveResults({ place, socket });
+  dialog.querySelector(".room-rules")?.after(results.root);
   /** @type {(() => void) | null} what to do once the secret is here */
   let then = null;
   /** @type {{text: string, before: import("../types.js").WireEvent[]} | null} a student's run that is loading */
@@ -90,6 +93,7 @@ export function createHostPanel(parts) {
   /** @param {Place} now */
   function draw(now) {
     const { state, me, crowd, people } = now;
+    results.told();
     if (!state || !me || !dialog.open) return;
     const host = me.role === "host";
     inputById("room-lock").checked = state.locked;

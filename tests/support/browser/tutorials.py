@@ -102,7 +102,7 @@ def class_with_a_question(reader: Reader) -> None:
     reader.see(phones[0], "You were right")
     reader.picture("answer", teacher, phones[0])
     reader.press(teacher, "Done")
-    reader.press(teacher, "Ask a question")
+    reader.press(teacher, "Code and students")
     with teacher.expect_download():
         reader.press(teacher, "Save all results")
 

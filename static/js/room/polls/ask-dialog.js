@@ -2,7 +2,6 @@
 // host's own words with two to six options.
 import { questionWords } from "./options-and-histogram.js";
 import { createOwnQuestion } from "./own-question-form.js";
-import { createSaveResults } from "./save-results.js";
 import { situationText } from "./situation-text.js";
 import { letter, sharedPremise } from "./status-texts.js";
 import { joinUntil } from "../../text/live-text.js";
@@ -24,7 +23,6 @@ export function createPollDialog({ stage, place, socket, put }) {
   const answers = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox", id: "ask-answers" }));
   const own = createOwnQuestion((question) =>
     ask({ ...question, scenario: place.state && joinUntil(place.state), count: at, made: "hand" }));
-  const results = createSaveResults({ place, socket });
   const root = /** @type {HTMLDialogElement} */ (el("dialog",
     { id: "ask-desk", class: "dialog ask-desk", "aria-labelledby": "ask-title" },
     el("div", { class: "dialog-head" },
@@ -37,8 +35,7 @@ export function createPollDialog({ stage, place, socket, put }) {
         el("label", { class: "small" }, answers, " Show me the answers")),
       setting, list),
     el("section", { "aria-labelledby": "own-title" },
-      el("h3", { class: "over", id: "own-title" }, drawn ? "Your question" : "Or write one yourself"), own.root),
-    results.root));
+      el("h3", { class: "over", id: "own-title" }, drawn ? "Your question" : "Or write one yourself"), own.root)));
   let at = 0;
   byId("stage").ownerDocument.body.append(root);
   answers.addEventListener("change", draw);
@@ -93,7 +90,6 @@ export function createPollDialog({ stage, place, socket, put }) {
   /** Something about questions has come. */
   function told() {
     if (root.open) draw();
-    results.told();
   }
 
   return { open, told };

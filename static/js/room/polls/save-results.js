@@ -6,7 +6,7 @@ import { saveAs } from "../../ui/save-file.js";
 /** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
 export function createSaveResults({ place, socket }) {
   let asked = "";
-  const root = el("p", { class: "small muted ask-results" },
+  const root = el("p", { class: "small muted" },
     button({ class: "button button-small", "data-key": "results" },
       () => (asked = socket.command({ results: true })), "Save all results (.csv)"),
     " Every question and task of this class with its counts. No names.");
