@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.wording import quantity
+from protocols.kernel.reporting.moments import ends_step
 from protocols.kernel.reporting.storyboard_ticks import (
     ViewHistory,
     fault_events,
@@ -91,6 +92,7 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
         caption = _moment_sentences(moments, own_moments, tick) | caption
         # The first moment of a twin does not name its sides.
         said = {one.seq for one in own_moments if not sides_of(events[one.seq])}
+        said |= {n for n in since for one in own_moments if _is_about_sending(one, n, run)}
         others = {n: topic for n, topic in topics.items() if n not in said}
         for sentence, topic in _sentences(run, others, waiting, tick, stop):
             caption.setdefault(sentence, topic)
@@ -110,6 +112,17 @@ def _shown_moments(moments: list[Moment], tick: int) -> tuple[Moment, ...]:
     """Those of the panel's tick, or else of the tick of the latest request or moment."""
     ranked = sorted(moments, key=lambda one: (one.tick == tick, one.sort == "request"))
     return tuple(one for one in moments if one.tick == ranked[-1].tick)
+
+
+def _is_about_sending(moment: Moment, number: int, run: Run) -> bool:
+    """The moment of a delayed or duplicated message can be at another event of the same step."""
+    event, between = run.events[number], range(*sorted((moment.seq, number)))
+    return (
+        moment.sort == "fault"
+        and event.kind in ("message-sent", "message-duplicated")
+        and event.honest is None
+        and not any(ends_step(run.events, n) for n in between)
+    )
 
 
 def _moment_sentences(moments: list[Moment], shown: tuple[Moment, ...], tick: int) -> Caption:

@@ -142,6 +142,16 @@ def test_of_many_faults_the_one_that_stopped_the_run_has_a_panel():
     assert "S2 crashes." in " ".join(panels(storyboard_svg(run))[160])
 
 
+@pytest.mark.parametrize(("fault", "word"), [("copy", "duplicated"), ("delay", "delayed")])
+def test_the_fault_of_a_message_is_named_once(fault, word):
+    said = words(storyboard_svg(run_of(f"gossip/?n=4&schedule=optimal&do={fault}:1~3.Call:3")))
+    assert said.count(word) == 1
+
+
+def test_the_titles_of_many_rows_do_not_overlap():
+    assert defects(storyboard_svg(run_of("gossip/?n=32&schedule=optimal&until=9"))) == []
+
+
 def test_a_backoff_shows_an_error_and_a_wait():
     said = words(storyboard_svg(run_of("payments/backoff")))
     assert "503" in said and re.search(r"waits (4|8|16) ticks", said)

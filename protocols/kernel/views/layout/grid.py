@@ -110,7 +110,7 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
             groups["rule"] = Group(0, y + 1, (Line(0, 0, right, 0, "muted", 1),))
             y += RULE_PX
         row, middles[key] = rows[key], y + _cell_height(pitch) / 2
-        if place % ceil(parts.SMALLEST_PX / pitch) == 0:
+        if place % ceil((parts.SMALLEST_PX + 1) / pitch) == 0:
             groups |= parts.title_group(row, middles[key], frame.titles, pitch)
         if has_slots and not (fixed and key == grid.result and row.cells):
             own = key if key in state.nodes else FOLD

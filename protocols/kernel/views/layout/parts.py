@@ -309,7 +309,8 @@ def title_group(row: ShownRow, middle: float, titles: Titles, pitch: float) -> G
 @lru_cache(512)
 def _title_shapes(title: str, note: str, titles: Titles, pitch: float) -> tuple[Shape, ...]:
     fault = {"down": "muted", "paused": "muted", "traitor": "traitor"}.get(note)
-    width, bold, size = titles.width - 4, pitch > LINE_PX, min(titles.size, max(SMALLEST_PX, pitch))
+    width, bold = titles.width - 4, pitch > LINE_PX
+    size = min(titles.size, max(SMALLEST_PX, pitch - 1))
     like = Text(0, 0, "", fault or "text", bold, "start", size)
     if pitch <= 2 * LINE_PX:
         words = f"{title.rpartition(' ')[2]} {note}" if fault else title
