@@ -37,7 +37,8 @@ def outcome(run: Run) -> dict:
         f"{node}.{field}": value
         for node, about in report["nodes"].items()
         for field, value in about["state"].items()
-        if field in fields
+        # A server that was removed from Raft may stay a candidate in ever higher terms.
+        if field in fields and not (field == "term" and about["state"]["role"] == "candidate")
     }
 
 

@@ -57,8 +57,12 @@ class Lifelines:
 
 
 def shown(event: Event) -> tuple[Any, ...]:
-    """What must be the same: all but the number."""
-    return (*event[:14],)
+    """What must be the same. The kernel numbers the records of all clients together."""
+    state = [
+        (field, [entry for _, entry in value] if field == "records" else value)
+        for field, value in event.state
+    ]
+    return event._replace(state=state)[:14]
 
 
 def cut_short(run: Run) -> bool:
