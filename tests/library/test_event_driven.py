@@ -356,3 +356,10 @@ def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, sa
     player = Player("event-driven/?mode=queue&write=outbox&story=user&live=1&until=30")
     assert player.add(*faults.split()).word == word
     assert said in player.situation["text"]
+
+
+def test_the_way_out_restarts_subscribers_that_wait_for_different_events():
+    player = Player("event-driven").add("crash:notes@2").wait(21)
+    player.do("request:client:sign_up").do("crash:notifier").wait(20)
+    assert "Events also wait for the Notifier." in player.situation["text"]
+    assert not player.way_out().run.world.down

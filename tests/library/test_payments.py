@@ -463,3 +463,9 @@ def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, sa
     player = Player("payments/?keys=1&live=1&until=30")
     assert player.add(*faults.split()).word == word
     assert said in player.situation["text"]
+
+
+def test_a_payment_waits_for_the_gateway_after_the_client_has_given_up():
+    player = Player("payments/?record=1&live=1&until=220&do=crash:p1@2&do=crash:gateway@8")
+    assert player.word == "Waiting"
+    assert player.situation["text"] == "The Gateway cannot finish the payment for order 1."

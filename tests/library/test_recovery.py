@@ -80,7 +80,13 @@ def check_waiting(player, progress):
     on_the_way -= {e.message for e in player.run.events if e.kind == "message-dropped"}
     hides_a_drop = any(str(one).removeprefix("drop:") in on_the_way for one in player.scenario.do)
     for _ in range(PRESSES_MAX):
-        if player.way_out().wait(progress.settles_in).word != "Waiting":
+        pressed = player.way_out().now
+        if player.wait(progress.settles_in).word == "Stuck":
+            # A repair can reveal another fault, whose button helps only until a node gives up.
+            waits = (at for at, word, _ in player.situations() if word == "Waiting")
+            if revealed := next((at for at in waits if at >= pressed), None):
+                player = Player(player.scenario._replace(until=revealed).text)
+        if player.word != "Waiting":
             break
     unhelpful = ("Waiting",) if hides_a_drop else ("Waiting", "Stuck")
     assert player.word not in unhelpful, f"{start}\nThe way out leads to\n{player}"

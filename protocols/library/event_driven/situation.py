@@ -118,10 +118,13 @@ def _event_waits(protocol: EventDriven, view: NetworkView) -> Problem | None:
         unprocessed = [one for _, one, _ in broker.queue[name] if _is_unprocessed(view, name, one)]
         if unprocessed and not any(_delivers(view, c, name) for c in protocol.consumers_of(name)):
             waiting.setdefault(unprocessed[0], []).append(name)
-    for event, names in waiting.items():
-        stays = f"{_quoted(event)} stays in the queue for {listed(map(view.name_of, names))}"
-        return Problem("Waiting", f"{stays}.")
-    return None
+    if not waiting:
+        return None
+    (event, names), *others = waiting.items()
+    stays = f"{_quoted(event)} stays in the queue for {listed(map(view.name_of, names))}"
+    if also := [view.name_of(name) for _, more in others for name in more]:
+        stays += f". Events also wait for {listed(also)}"
+    return Problem("Waiting", f"{stays}.")
 
 
 def _delivers(view: NetworkView, consumer: str, subscriber: str) -> bool:
@@ -150,7 +153,11 @@ def _next_sign_up(protocol: EventDriven, view: NetworkView) -> str:
     callers = [] if "client" in view.down | view.paused else ["client"]
     if view.blocked("", "users", callers):
         return " A new sign-up would get no answer."
-    called = protocol.subscribers_of("UserCreated") if protocol.mode == SYNC else []
+    subscribers = protocol.subscribers_of("UserCreated")
+    for name in subscribers if protocol.mode == QUEUE else ():
+        if view.reaches("broker", name) and not view.reaches(name, "broker"):
+            return f" The Broker would get no Ack from {view.name_of(name)}."
+    called = subscribers if protocol.mode == SYNC else []
     return " A new sign-up would fail." if view.blocked("", "users", called) else ""
 
 

@@ -14,7 +14,7 @@ from .display import payment_of, result_of
 from .messages import CAPTURED, FAILED, REFUND, REVIEW, SUCCEEDED, Answer, Result
 from .payer import Payer
 from .provider import Provider
-from .rules import Gateway
+from .rules import AT, Gateway
 
 if TYPE_CHECKING:
     from . import Payments
@@ -29,7 +29,11 @@ def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     if view.broken:
         return _missing_precaution(protocol, view)
     problem = _no_result(protocol, view) or _no_provider(protocol, view)
-    return problem or _running(view) or _settled(protocol, view) + _next_payment(protocol, view)
+    return (
+        problem
+        or _running(protocol, view)
+        or _settled(protocol, view) + _next_payment(protocol, view)
+    )
 
 
 def _name(payer: Payer) -> str:
@@ -96,6 +100,10 @@ def _providers(protocol: Payments, gateway: Gateway) -> tuple[str, ...]:
 def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
     gateway = view.get("gateway", Gateway)
     if not gateway.current:
+        for key, status in gateway.book.items():
+            if status.startswith(AT):
+                said = f"the Gateway cannot finish the payment for {payment_of(key)}"
+                return view.blocked(said, gateway, [], kind=said)
         return None
     if gateway.result or _will_report(view, gateway.provider):
         said = f"the Gateway cannot store the result for {payment_of(gateway.current)}"
@@ -120,12 +128,13 @@ def _will_report(view: NetworkView, provider: str) -> bool:
     )
 
 
-def _running(view: NetworkView) -> str:
+def _running(protocol: Payments, view: NetworkView) -> str:
     gateway = view.get("gateway", Gateway)
     if gateway.current:
         key, provider = payment_of(gateway.current), view.name_of(gateway.provider)
         if gateway.result:
-            return f"The Gateway stores the result for {key}: {gateway.result}."
+            outlook = _next_payment(protocol, view) if gateway.result == REVIEW else ""
+            return f"The Gateway stores the result for {key}: {gateway.result}.{outlook}"
         if gateway.step != CALL:
             return f"The Gateway must find out whether {provider} has charged the card for {key}."
         again = " again" if gateway.tried + (not gateway.waiting) > 1 else ""
