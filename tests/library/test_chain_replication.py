@@ -233,3 +233,8 @@ def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
         f"chain-replication/?rejoin=1&do=request:c1:update:value=a@0&live=1&until=60&{faults}"
     )
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+def test_a_server_that_lacks_an_ack_waits_for_the_master():
+    player = Player("chain-replication").add("crash:m@14", "request:c1:update:value=b@15")
+    assert player.add("crash:s2@18").wait(60).word == "Waiting"

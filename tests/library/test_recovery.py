@@ -138,7 +138,8 @@ def check_own_situation(player, kinds, progress):
     player.repair()
     tick = player.wait(progress.settles_in).now + 1
     player.request()
-    player.wait(progress.settles_in)
+    if not (player.wait(progress.settles_in).word or progress.has_served(player.run, tick)):
+        player.wait(progress.settles_in)  # timeouts may have grown during the faults
     if progress.has_served(player.run, tick):
         assert player.word != "Waiting", player
     elif player.word != "Broken" or player.run.report()["budget"]["inside"]:

@@ -61,7 +61,7 @@ def _unnoticed(
             return ""
         said = f"Only the Master can remove {listed(one.title for one in crashed)} from the chain, "
         said += "so the chain is not repaired."
-        if not any(one.doing for one in view.each(Client)):
+        if not any(one.doing for one in view.each(Client)) and not any(one.sent for one in chain):
             histories = {one.title: one.history for one in protocol.serving(view)}
             return as_far_as_fits(applied_in_words(histories), said)
         return (
