@@ -50,7 +50,11 @@ def read_blocks(markdown: str, warnings: list[LessonError]) -> list[Block]:
     cells = len(lines) * max(line.count("|") for line in lines)
     found: dict[str, Any] = {}
     tokens = (PARSER if cells <= TABLE_CELLS_MAX else PARSER_WITHOUT_TABLES).parse(markdown, found)
-    dropped = (*_dropped_text(tokens, lines), *_dropped_definitions(tokens, found))
+    dropped = (
+        *_dropped_text(tokens, lines),
+        *_dropped_definitions(tokens, found),
+        *_invalid_links(tokens),
+    )
     warnings += [{"line": index + 1, "sentence": sentence} for index, sentence in dropped]
     for token in tokens:  # the tree would recurse into emphasis of any depth
         token.meta["inline"], token.children = token.children, None
@@ -87,6 +91,18 @@ def _dropped_definitions(
     for definition in (*found.get("references", {}).values(), *found.get("duplicate_refs", ())):
         if definition["href"] not in used:
             yield definition["map"][0], "No link uses this definition. Use its name, or delete it."
+
+
+def _invalid_links(tokens: Sequence[Token]) -> Iterator[tuple[int, str]]:
+    """Those across lines or emphasis only get a warning, because released lessons may have them."""
+    for token in tokens:
+        parts = map(_without_markup, token.children or ())
+        if token.map and (complaint := _invalid_link("".join(parts), token.content)):
+            yield token.map[0], complaint
+
+
+def _without_markup(token: Token) -> str:
+    return {"code": "code", "br": " "}.get(token.tag, token.content)
 
 
 def _blocks(node: SyntaxTreeNode) -> Iterator[Block]:
@@ -172,7 +188,8 @@ def _inline(tokens: Sequence[Token], line: int, source: str) -> list[Phrase]:
         elif "a" in open_tags:
             phrases[-1].spans.append(_span(token, open_tags))
         elif token.type == "text":
-            _check_brackets(token.content, source, line)
+            if complaint := _invalid_link(token.content, source):
+                raise mistake(line, complaint)
             phrases += _with_bare_addresses(_span(token, open_tags), line)
         else:
             picture = str(token.attrs.get("src", ""))
@@ -192,16 +209,16 @@ def _span(token: Token, open_tags: Sequence[str]) -> LessonSpan:
     return span
 
 
-def _check_brackets(text: str, source: str, line: int) -> None:
-    """Raises BadLesson for brackets that look like a link, unless the `source` escapes them."""
+def _invalid_link(text: str, source: str) -> str:
+    """A sentence about brackets that look like a link, unless the `source` escapes them."""
     unread = UNREAD_LINK.search(text)
     if unread and f"\\{unread[0][:2]}" not in source:
-        raise mistake(
-            line,
+        return (
             f"“{unread[0][:80]}” is not a valid link. Write [text](address) without spaces in the "
             "address, or define its name below an empty line: [name]: address. "
-            "For a plain bracket, write \\[.",
+            "For a plain bracket, write \\[."
         )
+    return ""
 
 
 def _with_bare_addresses(span: LessonSpan, line: int) -> Iterator[Phrase]:

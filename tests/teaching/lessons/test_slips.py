@@ -178,6 +178,8 @@ def test_options_below_a_numbered_question():
         (with_text("Remember\n---"), 7, "title of a step"),
         (with_text("```\nx\n\n## Next\n\n```"), 7, "contains a step"),
         (with_text("<details>It is A.</details>"), 7, "at once"),
+        (with_text("[Two\nlines][nowhere]"), 7, "not a valid link"),
+        (with_text("[With *emphasis*][nowhere]"), 7, "not a valid link"),
         (with_text("[unused]: https://example.org/"), 7, "No link uses"),
         (with_text("| a |\n|---|\n| 1 | 2 |"), 9, "more cells"),
         (with_text("\n".join(f"{'  ' * depth}- x" for depth in range(40))), 26, "too deeply"),
