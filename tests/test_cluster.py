@@ -18,6 +18,7 @@ import pytest
 from websockets.asyncio.client import connect
 
 from scripts import local_servers
+from tests.support.child_processes import children_of
 from tests.support.rooms.room_client import Person, new_room, people
 from tests.support.serving import ROOT, environment
 
@@ -57,8 +58,7 @@ class Cluster:
         found, ahead = set(), {self.process.pid}
         while ahead:
             found |= ahead
-            listed = (Path(f"/proc/{one}/task/{one}/children") for one in ahead)
-            ahead = {int(pid) for path in listed for pid in path.read_text("ascii").split()} - found
+            ahead = {child for one in ahead for child in children_of(one)} - found
         return found
 
     def stop(self) -> None:

@@ -8,6 +8,7 @@ from pathlib import Path
 from celery import Celery
 
 from scripts import local_servers
+from tests.support.child_processes import children_of
 from tests.support.serving import ROOT, environment
 
 
@@ -28,7 +29,7 @@ class LabWorker:
 
     def children(self) -> list[int]:
         """The pieces of work that it is at."""
-        return children(self.process.pid)
+        return children_of(self.process.pid)
 
     def end(self, number: signal.Signals = signal.SIGTERM) -> None:
         if self.process.poll() is None:
@@ -43,9 +44,3 @@ def all_there(*workers: LabWorker) -> None:
     app.conf.broker_pool_limit = 0  # Redis may have died since the last time
     answered = lambda: len(app.control.ping(timeout=0.5, limit=len(workers))) == len(workers)
     local_servers.wait_for(answered, "a lab worker")
-
-
-def children(pid: int) -> list[int]:
-    """The processes that all threads of this one have started."""
-    listed = Path(f"/proc/{pid}/task").glob("*/children")
-    return [int(child) for path in listed for child in path.read_text("ascii").split()]

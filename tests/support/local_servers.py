@@ -8,12 +8,13 @@ import shutil
 import signal
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from playground.infrastructure.transport.listening import listen_at
 from scripts import local_servers
+from tests.support.child_processes import children_of
 
 
 @contextmanager
@@ -97,9 +98,11 @@ class PostgresServer:
     def freeze(self, frozen: bool) -> None:
         """All its processes stand still, or go on: it accepts connections and answers nothing."""
         head = int((self.data / "postmaster.pid").read_text("ascii").split()[0])
-        children = Path(f"/proc/{head}/task/{head}/children").read_text("ascii").split()
-        for one in [head, *map(int, children)]:
-            os.kill(one, signal.SIGSTOP if frozen else signal.SIGCONT)
+        wanted = signal.SIGSTOP if frozen else signal.SIGCONT
+        os.kill(head, wanted)
+        for child in children_of(head):
+            with suppress(ProcessLookupError):
+                os.kill(child, wanted)
 
     def run(self, name: str, *arguments: str | Path) -> None:
         command = [local_servers.program(name), *map(str, arguments)]

@@ -29,6 +29,7 @@ from protocols import errors
 from protocols.own_file.template import protocol_text
 from protocols.search.jobs import Find, Job, Measure
 from tests.playground.features.stage_socket.test_consumer import Page
+from tests.support.child_processes import children_of
 
 pytestmark = pytest.mark.slow
 
@@ -87,11 +88,10 @@ async def at_rest(jobs: Jobs) -> None:
 
 def children() -> set[int]:
     """The processes of the laboratory that this process has started."""
-    listed = (one.read_text().split() for one in Path("/proc/self/task").glob("*/children"))
-    return {int(pid) for pids in listed for pid in pids if "playground.lab.child" in _words(pid)}
+    return {pid for pid in children_of(os.getpid()) if "playground.lab.child" in _words(pid)}
 
 
-def _words(pid: str) -> str:
+def _words(pid: int) -> str:
     try:
         return Path(f"/proc/{pid}/cmdline").read_text()
     except OSError:

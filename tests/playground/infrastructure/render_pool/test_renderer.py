@@ -18,7 +18,7 @@ from playground.infrastructure.render_pool.renderer import Renderer
 from protocols import errors
 from protocols.pictures import PictureOptions
 from scripts.local_servers import wait_for
-from tests.support.labworkers import children
+from tests.support.child_processes import children_of
 from tests.support.serving import Site
 
 pytestmark = pytest.mark.slow
@@ -124,7 +124,7 @@ def test_too_large_a_file_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_child_ends_with_a_killed_server(own_site: Site) -> None:
     urlopen(f"{own_site.url}two-generals/run.txt").close()
-    pids = children(own_site.pid)
+    pids = children_of(own_site.pid)
     assert pids
     own_site.kill()
     wait_for(lambda: not any(map(is_running, pids)), "the end of the renderer")
