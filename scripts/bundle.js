@@ -19,7 +19,7 @@ const INLINE_SCRIPTS = ["js/sandbox/worker/frame.js", "js/sandbox/worker/worker.
 const SAVED_SCRIPTS = ["js/pages/saved-stage.js", "js/pages/saved-embed.js"];
 const SAVED_SHEETS = ["css/saved-stage.css", "css/saved-embed.css"];
 /** What only a page with other pages beside it loads at first use. */
-const NOT_IN_SAVED_PAGES = ["js/import/open.js", "js/share/web-page-section.js"];
+const NOT_IN_SAVED_PAGES = ["js/challenges/create-dialog.js", "js/import/open.js", "js/share/web-page-section.js"];
 const STAGE = "js/pages/stage.js";
 /** What the stage loads right after its first diagram. */
 const SIDE_PANEL = "js/stage/fill-side-panel.js";

@@ -20,8 +20,16 @@ HEAD: Final = """/**
  * @property {string[]} protocols in whose texts it is explained; none: in all
  */
 
+/** Without the names of the fields, which would be a fifth of this file in every saved web page.
+ * @type {[string, string, string, string[], string[]][]} */
+const ROWS = [
+"""
+TAIL: Final = """];
+
 /** @type {Term[]} */
-export const TERMS = [
+export const TERMS = ROWS.map(
+  ([name, anchor, sentence, forms, protocols]) => ({ name, anchor, sentence, forms, protocols }),
+);
 """
 
 
@@ -35,15 +43,9 @@ class Command(GeneratesFile):
         """The whole text of terms.js."""
         lines = (
             json.dumps(
-                {
-                    "name": term.name,
-                    "anchor": term.anchor,
-                    "sentence": term.sentence,
-                    "forms": term.written,
-                    "protocols": term.protocols,
-                },
+                [term.name, term.anchor, term.sentence, term.written, term.protocols],
                 ensure_ascii=False,
             )
             for term in glossary.TERMS
         )
-        return HEAD + "".join(f"  {line},\n" for line in lines) + "];\n"
+        return HEAD + "".join(f"  {line},\n" for line in lines) + TAIL
