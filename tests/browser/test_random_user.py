@@ -171,8 +171,14 @@ def check_page(stage: Stage, rng: Random) -> None:
     )
     if count > 0:
         nodes = states[count - 1].nodes
+        crashes = (one for one in run["events"][:count] if one["kind"] == "node-crashed")
+        faults = {one["node"]: one.get("fault") for one in crashes}
         expect(page.locator(".dg-node .dg-status")).to_contain_text(
-            [status_word(node) for name, node in nodes.items() if not is_second_copy(name)]
+            [
+                status_word(node, faults.get(name))
+                for name, node in nodes.items()
+                if not is_second_copy(name)
+            ]
         )
         node = rng.choice(list(nodes))
         select_node(stage, node)
@@ -182,9 +188,9 @@ def check_page(stage: Stage, rng: Random) -> None:
     page.keyboard.press("Escape")
 
 
-def status_word(node: dict[str, Any]) -> str:
+def status_word(node: dict[str, Any], last_fault: str | None) -> str:
     if not node["up"]:
-        return "down"
+        return "no power" if last_fault == "powerloss" else "down"
     if node["traitor"] is not None:
         return "traitor"
     if node["paused"]:
