@@ -93,10 +93,11 @@ class Stage:
         """Only the stage's own socket: another beside it brings a run to compare with."""
         if self.socket is None or self.socket.is_closed():
             self.socket = socket
-            socket.on("framereceived", self._hear)
+            socket.on("framereceived", lambda data: self._hear(socket, data))
 
-    def _hear(self, data: str | bytes) -> None:
-        self.frames.append(json.loads(data))
+    def _hear(self, socket: WebSocket, data: str | bytes) -> None:
+        if socket is self.socket:  # the page before a reload may still get the causes of its run
+            self.frames.append(json.loads(data))
 
     # --- What was heard and what is seen
 
