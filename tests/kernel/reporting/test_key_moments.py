@@ -124,10 +124,15 @@ def test_an_own_protocol_needs_no_declaration():
 
 
 @pytest.fixture(scope="module", params=EVERY)
-def stories(request):
+def slug(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def stories(slug):
     """Random runs, each at its end and in its middle."""
-    rng = Random(f"story {request.param}")
-    runs = [Run(random_scenario(request.param, rng, most=4)).finish() for _ in range(2)]
+    rng = Random(f"story {slug}")
+    runs = [Run(random_scenario(slug, rng, most=4)).finish() for _ in range(2)]
     return [(run, len(run.events) * share // 2) for run in runs for share in (1, 2)]
 
 
