@@ -80,7 +80,12 @@ async def _run(request: str) -> AsyncGenerator[bytes, None]:
             # Not process.kill(): it may reap the process itself, and asyncio then misses its end.
             with contextlib.suppress(ProcessLookupError):
                 os.kill(process.pid, signal.SIGKILL)
-        await process.wait()
+        try:
+            await process.wait()
+        except asyncio.CancelledError:
+            # If Redis fails, a job may be cancelled while it stops, and its loop closes next.
+            await process.wait()
+            raise
 
 
 async def _ended(process: Process, last: bytes) -> None:

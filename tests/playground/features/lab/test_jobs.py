@@ -223,6 +223,18 @@ async def test_whoever_stops_listening_waits_until_the_work_has_stopped() -> Non
     assert not children()
 
 
+async def test_a_job_that_is_cancelled_while_it_stops_still_waits_for_its_process() -> None:
+    lines = ProcessPool().lines(write_request(Find("raft/?")))
+    await anext(lines)
+    (child,) = children()
+    closing = asyncio.ensure_future(lines.aclose())
+    await asyncio.sleep(0)
+    closing.cancel()
+    with pytest.raises(asyncio.CancelledError):
+        await closing
+    assert child not in children_of(os.getpid())
+
+
 async def first(jobs: Jobs, job: Job | list[str]) -> bytes:
     async with aclosing(jobs.lines(write_request(job))) as lines:
         return await anext(lines)
