@@ -23,7 +23,7 @@ import protocols
 from benchmarks.support.forked import forked
 from benchmarks.support.line_changes import changes_of, methods_of
 from benchmarks.support.witnesses import Corpus, Outcome, safety_of
-from protocols.kernel.reporting.free_play import free_play_scenario
+from protocols.story.facts.free_play import free_play_scenario
 
 HALVES: Final = ("held-out", "tuning")
 SPARE_SECONDS: Final = 3

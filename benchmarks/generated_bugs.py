@@ -22,8 +22,8 @@ from benchmarks.support.forked import forked
 from benchmarks.support.line_changes import Change, applied
 from benchmarks.support.witnesses import violated_in
 from protocols.kernel.common.errors import ProtocolBug
-from protocols.kernel.reporting.free_play import free_play_scenario
 from protocols.search.jobs import Find, run_job
+from protocols.story.facts.free_play import free_play_scenario
 
 STORED: Final = Path(__file__).parent / "support" / "generated_bugs.jsonl"
 SPARE_SECONDS: Final = 10

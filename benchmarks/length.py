@@ -18,7 +18,7 @@ from time import process_time
 from typing import Final, TypeVar
 
 import protocols
-from protocols.kernel.reporting.request_button import BUTTONS_MAX
+from protocols.story.readers.request_button import BUTTONS_MAX
 from tests.support.library.long_play import after_each_press, free_play, open_link
 
 T = TypeVar("T")

@@ -15,9 +15,9 @@ from time import process_time
 
 import protocols
 from protocols import Run, Scenario
-from protocols.kernel.reporting.free_play import free_play_scenario
 from protocols.search.bug_parameters import needed_values
 from protocols.search.jobs import Find, run_job
+from protocols.story.facts.free_play import free_play_scenario
 
 
 def with_bugs(wanted: list[str]) -> Iterator[Scenario]:

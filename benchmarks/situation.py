@@ -14,7 +14,7 @@ from unittest.mock import patch
 
 from protocols import Scenario
 from protocols.frontends.stage.revisions import Revisions
-from protocols.kernel.reporting import annotations
+from protocols.story.readers import annotations
 from tests.support.library.player import Player
 
 TICKS: Final = 3_000

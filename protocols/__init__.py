@@ -19,12 +19,6 @@ from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common import errors, limits
 from protocols.kernel.common.errors import Malformed, Refused
-from protocols.kernel.measure import Measure, measure
-from protocols.kernel.reporting import report_shapes
-from protocols.kernel.reporting.clocks import clocks, happened_before, lamport
-from protocols.kernel.reporting.indistinguishability import SameView, same_view
-from protocols.kernel.reporting.protocol_json import header
-from protocols.kernel.run import Run
 from protocols.kernel.scenario import link_text
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_parser import salvage as _salvage
@@ -42,6 +36,8 @@ from protocols.loader import (
     own_warnings,
     use_source,
 )
+from protocols.measures import Measure, measure
+from protocols.run import Run
 from protocols.search.counterexample.counterexample import Found
 from protocols.search.counterexample.shrink import shrink
 from protocols.search.exhaustive.search import Exploration, explore
@@ -50,6 +46,10 @@ from protocols.search.find import Finding, Progress, find
 from protocols.search.mutation_setting import Setting
 from protocols.search.mutation_setting import setting as _setting
 from protocols.search.random_walk.walk import Wandering, wander
+from protocols.story.facts.clocks import clocks, happened_before, lamport
+from protocols.story.facts.indistinguishability import SameView, same_view
+from protocols.story.report import report_shapes
+from protocols.story.report.protocol_json import header
 from protocols.teaching.classroom.masked_run import Sight, masked
 from protocols.teaching.classroom.quiz import Question, questions
 

@@ -17,8 +17,8 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.common.errors import Malformed, NotEnabled
 from protocols.kernel.common.values import text
-from protocols.kernel.reporting.sentences import named
 from protocols.kernel.simulation.event import Event
+from protocols.story.words.events import named
 
 NOTHING: Final = "nothing"
 UNKNOWN: Final = "…"

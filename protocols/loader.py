@@ -29,10 +29,10 @@ from protocols.kernel.common.errors import (
 from protocols.kernel.common.source_modules import SHARED, SourceModules, folder_of
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
 from protocols.kernel.own_protocols import own_protocols_in
-from protocols.kernel.reporting.free_play import first_scenario
-from protocols.kernel.reporting.protocol_json import describe as _describe
-from protocols.kernel.run import Run
 from protocols.own_file.shared_files import with_shared_files
+from protocols.run import Run
+from protocols.story.facts.free_play import first_scenario
+from protocols.story.report.protocol_json import describe as _describe
 from protocols.tools.diagram import OwnDiagram
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one

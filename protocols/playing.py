@@ -20,11 +20,11 @@ from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.values import text
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.reporting.sentences import named
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Say, Traitor, Twin
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
+from protocols.run import Run
+from protocols.story.words.events import named
 
 Moment = tuple[str, int]
 

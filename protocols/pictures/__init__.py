@@ -9,7 +9,6 @@ They issue a MissingFontWarning if no installed font has one of the picture's ch
 from __future__ import annotations
 
 from protocols.kernel.authoring.message import label as arrow_label
-from protocols.kernel.run import Run
 from protocols.pictures import preview_card, raster
 from protocols.pictures.json_export import run_json
 from protocols.pictures.mermaid_diagram import mermaid
@@ -21,6 +20,7 @@ from protocols.pictures.storyboard import storyboard_svg
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.text_diagram import text
 from protocols.pictures.view_picture import view_svg
+from protocols.run import Run
 
 __all__ = [
     "MissingFontWarning",

@@ -8,9 +8,9 @@ from itertools import pairwise, product
 from math import atan, copysign, cos, degrees, hypot, sin
 from typing import Final, NamedTuple
 
+from protocols.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.graphics.text_width import text_width
 from protocols.kernel.common.twins import identity
-from protocols.kernel.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
-from protocols.kernel.graphics.text_width import text_width
 from protocols.pictures.arrow_styles import WIDTHS_PX, ArrowStyle, arrow_end
 from protocols.pictures.label_space import LabelSpace
 from protocols.pictures.layout import LABEL_PX, Layout

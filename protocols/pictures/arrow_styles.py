@@ -6,7 +6,7 @@ from collections import Counter
 from math import atan2, degrees, hypot
 from typing import Final, NamedTuple
 
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol
+from protocols.graphics.shapes import Box, Line, Shape, Symbol
 from protocols.pictures.messages import ArrowLook
 from protocols.pictures.themes import PRINT, Theme
 from protocols.pictures.timeline import Timeline

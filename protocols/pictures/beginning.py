@@ -9,12 +9,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from protocols.kernel.reporting.folds import folds
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Intervention, Lag, Pause
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.selection import LONG_TICKS, count_until, is_violation, wanted_ticks
+from protocols.run import Run
+from protocols.story.facts.folds import folds
 
 PREVIEW_MIN_TICKS: Final = 100
 EFFECT_TICKS: Final = 80

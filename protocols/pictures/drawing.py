@@ -8,10 +8,9 @@ from dataclasses import dataclass, replace
 from math import ceil
 from typing import Final
 
+from protocols.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
+from protocols.graphics.text_width import shorten, wrap
 from protocols.kernel.common.wording import quantity
-from protocols.kernel.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
-from protocols.kernel.graphics.text_width import shorten, wrap
-from protocols.kernel.run import Run
 from protocols.pictures import lifeline_shapes, story_shapes
 from protocols.pictures.arrow_shapes import draw_arrows, draw_labels, route
 from protocols.pictures.arrow_styles import ArrowStyle, arrow_styles
@@ -34,6 +33,7 @@ from protocols.pictures.story import Story, read_story
 from protocols.pictures.text_direction import directed
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.timeline import ARROWS_MAX, SENDS, Timeline, read_timeline
+from protocols.run import Run
 
 DIAGRAM_HEIGHT_MAX_PX: Final = 6_000
 TITLE_PX: Final = 21

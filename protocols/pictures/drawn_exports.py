@@ -9,16 +9,16 @@ from collections.abc import Iterator
 from math import ceil
 from typing import Final, cast
 
+from protocols.graphics.shapes import Shape, Text, above
+from protocols.graphics.text_width import wrap
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
-from protocols.kernel.graphics.shapes import Shape, Text, above
-from protocols.kernel.graphics.text_width import wrap
-from protocols.kernel.run import Run
 from protocols.pictures.drawn_shapes import HEADS, ROW, draw_events, draw_lifelines, grid_of
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.view_picture import moved
+from protocols.run import Run
 from protocols.tools.diagram.shapes import Figure, FigureEvent
 
 MARGIN_PX: Final = 20

@@ -11,8 +11,8 @@ from itertools import pairwise
 from math import atan2, cos, degrees, sin
 from typing import Final
 
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text
-from protocols.kernel.graphics.text_width import text_width
+from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
+from protocols.graphics.text_width import text_width
 from protocols.pictures.themes import Theme
 from protocols.tools.diagram.shapes import Figure, FigureEvent, FigureMessage
 

@@ -8,12 +8,12 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.values import FrozenDict, FrozenList, text
-from protocols.kernel.reporting.sentences import timer_title
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event, sides_of
-from protocols.kernel.views.default_view import shows_raw_fields
-from protocols.kernel.views.layout.parts import Look
 from protocols.pictures.cut_links import partition_text
+from protocols.run import Run
+from protocols.story.words.events import timer_title
+from protocols.views.default_view import shows_raw_fields
+from protocols.views.layout.parts import Look
 
 Status = dict[str, Any]  # as in Run.beside
 # Field names that add nothing to a value such as “aborted”, as in static/js/node-state/chips.js.

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from protocols.kernel.reporting.protocol_json import header
-from protocols.kernel.run import Run
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.story import read_story
+from protocols.run import Run
+from protocols.story.report.protocol_json import header
 
 
 def run_json(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> dict[str, Any]:

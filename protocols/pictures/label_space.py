@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from math import cos, radians, sin
 from typing import Final
 
-from protocols.kernel.graphics.shapes import Box, Line
+from protocols.graphics.shapes import Box, Line
 from protocols.pictures.layout import Layout
 
 COLUMN_PX: Final = 6

@@ -13,10 +13,9 @@ from itertools import groupby
 from math import ceil
 from typing import Final, NamedTuple
 
+from protocols.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box
+from protocols.graphics.text_width import text_width, wrap
 from protocols.kernel.common.twins import is_second_copy
-from protocols.kernel.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box
-from protocols.kernel.graphics.text_width import text_width, wrap
-from protocols.kernel.reporting.folds import Fold
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.cut_links import listed_links
 from protocols.pictures.event_labels import SEPARATOR, Note
@@ -25,6 +24,7 @@ from protocols.pictures.story import Moment
 from protocols.pictures.timeline import Timeline
 from protocols.pictures.twins import side_words, twins_among
 from protocols.pictures.walls import lifelines_before, wall_gaps
+from protocols.story.facts.folds import Fold
 
 MARGIN_PX: Final = 20
 AXIS_PX: Final = 82  # has room for the number of a moment and the largest tick

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from protocols.kernel.graphics.shapes import Line, Shape, Text
-from protocols.kernel.graphics.text_width import shorten, text_width
+from protocols.graphics.shapes import Line, Shape, Text
+from protocols.graphics.text_width import shorten, text_width
 from protocols.pictures.arrow_shapes import DASHES, proof_mark
 from protocols.pictures.arrow_styles import WIDTHS_PX, ArrowStyle, arrow_end
 from protocols.pictures.layout import MARGIN_PX, NOTE_PX

@@ -7,10 +7,9 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Final
 
+from protocols.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
+from protocols.graphics.text_width import text_width, wrap
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
-from protocols.kernel.graphics.text_width import text_width, wrap
-from protocols.kernel.views.layout.parts import Group, cell_shapes, stacked
 from protocols.pictures.arrow_styles import CIRCLE, CROSS, TRIANGLE
 from protocols.pictures.cut_links import listed_links
 from protocols.pictures.layout import (
@@ -29,6 +28,7 @@ from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Period, Timeline
 from protocols.pictures.twins import TWIN_STATUS, twins_among
 from protocols.pictures.view_picture import painted
+from protocols.views.layout.parts import Group, cell_shapes, stacked
 
 TITLE_PX: Final = 13
 TITLE_LINE_PX: Final = 17

@@ -12,8 +12,6 @@ from textwrap import wrap
 from typing import Final
 
 from protocols.kernel.common.twins import second_copy
-from protocols.kernel.reporting.fault_words import nodes_named
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.beginning import first_part
@@ -25,6 +23,8 @@ from protocols.pictures.selection import headline, selected_events
 from protocols.pictures.story import Story, read_story
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until, partner_changes, side_text
 from protocols.pictures.walls import find_crosses, wall_gaps
+from protocols.run import Run
+from protocols.story.words.faults import nodes_named
 
 CHARACTERS_MAX: Final = 50_000  # Mermaid's default `maxTextSize`, in UTF-16 code units
 OMISSION_CHARACTERS: Final = 600  # kept free to end the walls, and to say what is left out

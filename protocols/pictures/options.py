@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from protocols.kernel.common.errors import Malformed
-from protocols.kernel.reporting.storyboard_ticks import PANELS_MAX
 from protocols.kernel.scenario.link_notes import Notes, read_notes
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.themes import THEMES
+from protocols.story.report.storyboard_ticks import PANELS_MAX
 
 ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
 VIEW_ID: Final = re.compile(r"[\w:-]{0,120}")

@@ -11,7 +11,6 @@ from typing import Final, NamedTuple
 from protocols.kernel.common.errors import LimitReached
 from protocols.kernel.common.limits import events_max
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX, LIVE_TICKS
-from protocols.kernel.run import Run, omit_layouts
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.beginning import (
     growing_parts,
@@ -21,6 +20,7 @@ from protocols.pictures.beginning import (
 )
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.selection import LONG_TICKS, ExportRun, count_until, wanted_ticks
+from protocols.run import Run, omit_layouts
 
 DIAGRAMS: Final = frozenset({"svg", "png", "gif", "mermaid", "mmd"})
 """the formats that show only the beginning of a long run"""

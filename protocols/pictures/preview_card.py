@@ -10,11 +10,9 @@ from itertools import groupby
 from math import atan2, copysign, degrees, hypot
 from typing import Final
 
+from protocols.graphics.shapes import element, xml_text
+from protocols.graphics.text_width import FONT_FAMILY, shorten, text_width
 from protocols.kernel.common.twins import identity
-from protocols.kernel.graphics.shapes import element, xml_text
-from protocols.kernel.graphics.text_width import FONT_FAMILY, shorten, text_width
-from protocols.kernel.reporting.key_moments import story_summary, story_title
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures import raster
 from protocols.pictures.beginning import shortened
@@ -25,6 +23,8 @@ from protocols.pictures.preview_summary import PreviewArrow, PreviewNode, Summar
 from protocols.pictures.selection import headline, preset_title
 from protocols.pictures.themes import LIGHT
 from protocols.pictures.twins import TWIN_STATUS
+from protocols.run import Run
+from protocols.story.report.key_moments import story_summary, story_title
 
 WIDTH: Final = 1200
 HEIGHT: Final = 630

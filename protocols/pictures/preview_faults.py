@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver, Fire, FireRunning, Lag
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.pictures.cut_links import is_partial, listed_links
@@ -16,6 +15,7 @@ from protocols.pictures.preview_summary import violators
 from protocols.pictures.timeline import read_timeline
 from protocols.pictures.twins import lifelines_until, partners_at, side_words
 from protocols.pictures.walls import separates
+from protocols.run import Run
 
 NODES_MAX: Final = 7
 FAULTY_LINKS_MAX: Final = 3

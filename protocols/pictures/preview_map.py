@@ -10,8 +10,8 @@ from itertools import accumulate
 from math import atan2, degrees
 from typing import Final, NamedTuple
 
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text
-from protocols.kernel.graphics.text_width import text_width, wrap
+from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
+from protocols.graphics.text_width import text_width, wrap
 from protocols.pictures.preview_faults import FaultMap, MapLink, MapNode
 from protocols.pictures.themes import LIGHT
 

@@ -8,10 +8,10 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from protocols.kernel.common.twins import identity, second_copy
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.selection import is_violation
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until
+from protocols.run import Run
 
 NODES_MAX: Final = 5
 ARROWS_MAX: Final = 3

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from protocols.kernel.run import Run
+from protocols.run import Run
 
 
 class Guilt(NamedTuple):

@@ -16,8 +16,8 @@ from math import sqrt
 from pathlib import Path
 from typing import Final
 
+from protocols.graphics.text_width import FONT_FILES
 from protocols.kernel.common.errors import LimitReached, Refused
-from protocols.kernel.graphics.text_width import FONT_FILES
 from protocols.pictures.displayed import Png
 from protocols.pictures.system_fonts import Fallback, fallback_for
 from protocols.pictures.text_parts import in_parts

@@ -13,12 +13,12 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.garbage import collecting_rarely
-from protocols.kernel.reporting.violations import is_only_pending
-from protocols.kernel.run import Run, causes_of
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import Theme
+from protocols.run import Run, causes_of
+from protocols.story.facts.violations import is_only_pending
 
 PROTOCOLS_KEPT: Final = 64  # with their parsed presets; each edit of an own protocol is another
 LONG_TICKS: Final = 3_000

@@ -11,11 +11,11 @@ from typing import Final
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Seat, with_second_copies
 from protocols.kernel.common.twins import PRIME, identity
-from protocols.kernel.run import Run
 from protocols.pictures.event_labels import Note
 from protocols.pictures.messages import Arrow
 from protocols.pictures.phase_bands import Band
 from protocols.pictures.twins import twins_among
+from protocols.run import Run
 
 LABELLED_ARROWS_MAX: Final = 30
 """a band with more arrows has no room for their labels, even if these differ"""

@@ -7,12 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Text
-from protocols.kernel.graphics.text_width import text_width, wrap
-from protocols.kernel.run import Run
-from protocols.kernel.views.layout.parts import centred, stacked
-from protocols.kernel.views.layout.view_layout import lay_out
-from protocols.kernel.views.view_state import ViewState
+from protocols.graphics.shapes import Box, Line, Shape, Text
+from protocols.graphics.text_width import text_width, wrap
 from protocols.pictures.drawn_exports import drawn_figure, drawn_slide
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.proofs import read_guilt
@@ -25,6 +21,10 @@ from protocols.pictures.text_direction import directed
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.twins import lifelines_until
 from protocols.pictures.view_picture import moved, painted, shown_view
+from protocols.run import Run
+from protocols.views.layout.parts import centred, stacked
+from protocols.views.layout.view_layout import lay_out
+from protocols.views.view_state import ViewState
 
 WIDTH, HEIGHT = 1280, 720
 SITUATION_TOP: Final = 604

@@ -7,9 +7,8 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from protocols.kernel.graphics.shapes import Shape, Text
-from protocols.kernel.graphics.text_width import text_width, wrap
-from protocols.kernel.run import Run
+from protocols.graphics.shapes import Shape, Text
+from protocols.graphics.text_width import text_width, wrap
 from protocols.pictures.arrow_styles import arrow_styles
 from protocols.pictures.drawing import draw_diagram
 from protocols.pictures.layout import (
@@ -30,6 +29,7 @@ from protocols.pictures.story_shapes import draw_margin
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import SENDS, Timeline, read_timeline
 from protocols.pictures.view_picture import moved
+from protocols.run import Run
 
 SCALE_MAX: Final = 1.5
 SCALE_PREFERRED_MIN: Final = 1.25  # only very many nodes get less

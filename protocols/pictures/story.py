@@ -5,11 +5,11 @@ from __future__ import annotations
 from bisect import bisect_right
 from typing import NamedTuple
 
-from protocols.kernel.reporting.folds import Fold, folds
-from protocols.kernel.reporting.key_moments import key_moments
-from protocols.kernel.run import Run
 from protocols.pictures.options import PictureOptions, sender_notes
 from protocols.pictures.selection import selected_events
+from protocols.run import Run
+from protocols.story.facts.folds import Fold, folds
+from protocols.story.report.key_moments import key_moments
 
 
 class Moment(NamedTuple):

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
+from protocols.graphics.text_width import shorten, text_width, wrap
 from protocols.kernel.common.wording import quantity
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text
-from protocols.kernel.graphics.text_width import shorten, text_width, wrap
-from protocols.kernel.views.layout.parts import stacked
 from protocols.pictures.layout import AXIS_PX, FOLD_PX, MARGIN_PX, NOTE_PX, NUMBER_PX, Layout
 from protocols.pictures.story import Moment
 from protocols.pictures.text_direction import directed, is_right_to_left, labelled_note
 from protocols.pictures.themes import Theme
+from protocols.views.layout.parts import stacked
 
 LINE_HEIGHT_EM: Final = 1.35
 NUMBER_EM: Final = 1.45  # the diameter of a number in the list

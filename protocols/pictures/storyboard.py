@@ -9,23 +9,10 @@ from itertools import product
 from math import ceil
 from typing import Final, NamedTuple
 
+from protocols.graphics.shapes import Box, Line, Shape, Text
+from protocols.graphics.text_width import shorten, text_width, wrap
 from protocols.kernel.authoring.state_view import FINAL, HELD
 from protocols.kernel.common.errors import Malformed
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Text
-from protocols.kernel.graphics.text_width import shorten, text_width, wrap
-from protocols.kernel.run import Run
-from protocols.kernel.views.layout.parts import (
-    Body,
-    Group,
-    Groups,
-    Look,
-    cell_shapes,
-    sign_in,
-    stacked,
-)
-from protocols.kernel.views.layout.view_layout import lay_out_body, legend_items
-from protocols.kernel.views.palette import HUES
-from protocols.kernel.views.view_state import ShownCell
 from protocols.pictures.beginning import until_last_panel
 from protocols.pictures.drawn_exports import drawn_figure
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
@@ -37,6 +24,19 @@ from protocols.pictures.svg_document import svg_document
 from protocols.pictures.text_direction import EMBEDDING, END_OF_EMBEDDING, directed
 from protocols.pictures.themes import PRINT, THEMES, Theme
 from protocols.pictures.view_picture import painted
+from protocols.run import Run
+from protocols.views.layout.parts import (
+    Body,
+    Group,
+    Groups,
+    Look,
+    cell_shapes,
+    sign_in,
+    stacked,
+)
+from protocols.views.layout.view_layout import lay_out_body, legend_items
+from protocols.views.palette import HUES
+from protocols.views.view_state import ShownCell
 
 WIDTH, HEIGHT = 1280, 720
 MARGIN: Final = 36

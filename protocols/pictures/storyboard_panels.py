@@ -9,24 +9,24 @@ from typing import NamedTuple
 
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.wording import quantity
-from protocols.kernel.reporting.moments import ends_step
-from protocols.kernel.reporting.storyboard_ticks import (
-    ViewHistory,
-    fault_events,
-    storyboard_ticks,
-    view_histories,
-    waits,
-)
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import sides_of
-from protocols.kernel.views.view_state import ViewState
 from protocols.pictures.event_labels import caption_of
 from protocols.pictures.options import PictureOptions, sender_notes
 from protocols.pictures.selection import headline, is_violation, selected_events, selected_ticks
 from protocols.pictures.story import Moment, read_story
 from protocols.pictures.text_direction import labelled_note
 from protocols.pictures.twins import partner_changes, side_text
+from protocols.run import Run
+from protocols.story.readers.network_views import ends_step
+from protocols.story.report.storyboard_ticks import (
+    ViewHistory,
+    fault_events,
+    storyboard_ticks,
+    view_histories,
+    waits,
+)
+from protocols.views.view_state import ViewState
 
 
 class Topic(IntEnum):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from protocols.kernel.graphics.shapes import Shape, element, xml_text
-from protocols.kernel.graphics.text_width import FONT_FAMILY
-from protocols.kernel.run import Run
+from protocols.graphics.shapes import Shape, element, xml_text
+from protocols.graphics.text_width import FONT_FAMILY
 from protocols.pictures.displayed import Svg
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import THEMES
+from protocols.run import Run
 
 
 def svg_document(

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from math import ceil
 from typing import Final
 
+from protocols.graphics.shapes import Shape, above
 from protocols.kernel.common.errors import Malformed
-from protocols.kernel.graphics.shapes import Shape, above
-from protocols.kernel.run import Run
 from protocols.pictures.drawing import Drawing, draw
 from protocols.pictures.drawn_exports import drawn_figure, drawn_frames
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.svg_document import svg_document
+from protocols.run import Run
 
 FRAME_STEP_MIN_PX: Final = 10
 

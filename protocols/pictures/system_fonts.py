@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 from unicodedata import category, normalize
 
-from protocols.kernel.graphics.text_width import character_widths
+from protocols.graphics.text_width import character_widths
 
 if TYPE_CHECKING:
     from PIL.ImageFont import FreeTypeFont

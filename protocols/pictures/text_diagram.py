@@ -10,8 +10,6 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.strategy import title_of
 from protocols.kernel.common.twins import is_second_copy, second_copy
-from protocols.kernel.reporting.folds import Fold
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.drawn_exports import drawn_figure, drawn_text
 from protocols.pictures.event_labels import (
@@ -39,6 +37,8 @@ from protocols.pictures.text_canvas import (
 from protocols.pictures.timeline import ARRIVALS
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until, partner_changes, side_text
 from protocols.pictures.walls import Cross, find_crosses, wall_gaps
+from protocols.run import Run
+from protocols.story.facts.folds import Fold
 
 TEXT_COLUMNS: Final = 100
 ROWS_A_HEAD: Final = 40

@@ -10,17 +10,17 @@ from collections.abc import Iterable, Iterator
 from math import hypot
 from typing import Any, Final
 
+from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text, element
 from protocols.kernel.authoring.state_view import Dag, Ledger, Tree
 from protocols.kernel.common.twins import second_copy
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text, element
-from protocols.kernel.run import Run
-from protocols.kernel.views.layout.parts import Look, cell_shapes, centred, wrap
-from protocols.kernel.views.palette import Palette
-from protocols.kernel.views.view_state import MAIN, ShownCell, ViewState, short_title
 from protocols.pictures.messages import Arrow
 from protocols.pictures.timeline import read_timeline
 from protocols.pictures.twins import twins_among
 from protocols.pictures.view_picture import moved
+from protocols.run import Run
+from protocols.views.layout.parts import Look, cell_shapes, centred, wrap
+from protocols.views.palette import Palette
+from protocols.views.view_state import MAIN, ShownCell, ViewState, short_title
 
 WIDTH_PX: Final = 200
 HEIGHT_PX: Final = 130

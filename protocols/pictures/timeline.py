@@ -8,7 +8,6 @@ from typing import Final
 
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.common.twins import second_copy
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.event_labels import (
@@ -27,6 +26,7 @@ from protocols.pictures.shared_labels import shared_arrow_labels, with_shared_no
 from protocols.pictures.story import Story
 from protocols.pictures.twins import Partners, lifelines_until, partner_changes
 from protocols.pictures.walls import Cross, find_crosses
+from protocols.run import Run
 
 ARROWS_MAX: Final = 400
 NO_STORY: Final = Story()

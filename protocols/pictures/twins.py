@@ -18,10 +18,10 @@ from protocols.kernel.common.twins import (
     second_copy,
 )
 from protocols.kernel.common.wording import listed, quantity
-from protocols.kernel.reporting.fault_words import nodes_named
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import sides_of
-from protocols.kernel.views.view_state import short_title
+from protocols.run import Run
+from protocols.story.words.faults import nodes_named
+from protocols.views.view_state import short_title
 
 TWIN_STATUS: Final = "traitor: runs as two copies"
 SHORT_TITLES_MAX: Final = 6  # more partners are counted

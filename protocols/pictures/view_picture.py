@@ -6,17 +6,17 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
+from protocols.graphics.text_width import wrap
 from protocols.kernel.common.errors import LimitReached, Malformed
-from protocols.kernel.graphics.shapes import Box, Line, Shape, Symbol, Text
-from protocols.kernel.graphics.text_width import wrap
-from protocols.kernel.run import Run
-from protocols.kernel.views.layout.parts import Groups, stacked
-from protocols.kernel.views.layout.view_layout import lay_out
-from protocols.kernel.views.view_state import ViewState
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.selection import selected_events
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
+from protocols.run import Run
+from protocols.views.layout.parts import Groups, stacked
+from protocols.views.layout.view_layout import lay_out
+from protocols.views.view_state import ViewState
 
 NUMBER: Final = re.compile(r"[\d.]+")
 CELLS_MAX: Final = 8_000

@@ -11,9 +11,9 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from protocols.kernel.common.twins import is_second_copy
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.pictures.cut_links import is_partial
+from protocols.run import Run
 
 
 class Cross(NamedTuple):

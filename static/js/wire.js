@@ -160,7 +160,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
   full: 4503,
 });
 /**
- * Shapes, drawn in this order, with the fields of protocols/kernel/graphics/shapes.py.
+ * Shapes, drawn in this order, with the fields of protocols/graphics/shapes.py.
  *
  * @typedef {object} ViewShapes
  * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, number, number, ""|"2 2"|"4 2"])[]} [boxes]

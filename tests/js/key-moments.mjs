@@ -1,5 +1,5 @@
 // Reads runs, one JSON object a line, and prints the story that the browser tells of each: for
-// tests/kernel/reporting/test_key_moments.py, which knows the story that Python tells.
+// tests/story/test_key_moments.py, which knows the story that Python tells.
 import { readFileSync } from "node:fs";
 
 import { consequenceOf, keyMoments, titleOf } from "../../static/js/run/key-moments.js";

@@ -9,7 +9,6 @@ from protocols import Fault, HardwareFault, Run, errors
 from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.kernel import Budget, Message, Node, Seat, faults, started
 from protocols.kernel.declaration_checks import check
-from protocols.kernel.reporting.preset_groups import group_of
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.pictures.mermaid_diagram import mermaid
 from protocols.pictures.svg_picture import svg
@@ -17,6 +16,7 @@ from protocols.pictures.text_diagram import text
 from protocols.search.counterexample.shrink import shrink_found
 from protocols.search.random_walk.walk import wander
 from protocols.search.untimed.as_given import untimed_runs
+from protocols.story.facts.preset_groups import group_of
 from tests.support.kernel.disk_toy import Client, Disk
 from tests.support.kernel.toys import parse, run
 from tests.support.random_scenarios import random_scenario
@@ -133,7 +133,7 @@ def test_a_wrong_fault_is_refused(link, said):
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [Run, RollingRun])
 def test_a_branch_equals_a_fresh_run(kind, monkeypatch):
-    monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
+    monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
     monkeypatch.setattr("protocols.frontends.stage.rolling_run.RECENT_SPACING", 1)
     for number in range(60):
         whole = random_scenario("disk-toy", Random(number))

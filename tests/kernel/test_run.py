@@ -114,7 +114,7 @@ def branch_and_compare(slug, numbers):
 @pytest.fixture
 def often(monkeypatch):
     """Snapshots after every tick, so that a branch may begin anywhere."""
-    monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
+    monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
 
 
 @pytest.mark.slow
@@ -167,8 +167,8 @@ def test_a_late_change_does_not_compute_the_beginning_again():
 
 
 def test_the_number_of_snapshots_is_bounded(monkeypatch):
-    monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
-    monkeypatch.setattr("protocols.kernel.run.snapshots_max", 8)
+    monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
+    monkeypatch.setattr("protocols.run.snapshots_max", 8)
     base = run("chatter/?n=6&words=6")
     assert len(base._snapshots) <= 8 < len(base.events) / 8
     assert all(one[0] < two[0] for one, two in pairwise(base._snapshots))

@@ -2,8 +2,8 @@ from unittest.mock import patch
 
 import pytest
 
-from protocols.kernel.reporting import annotations
-from protocols.kernel.reporting.request_trials import RequestTrials
+from protocols.story.readers import annotations
+from protocols.story.readers.request_trials import RequestTrials
 
 
 @pytest.fixture

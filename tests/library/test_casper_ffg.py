@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 import protocols
-from protocols.kernel.reporting.folds import folds
+from protocols.story.facts.folds import folds
 from tests.support.library.casper_attacks import Judge, attack, offences
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, state, status

@@ -2,7 +2,7 @@
 
 import pytest
 
-from protocols.kernel.reporting.folds import folds
+from protocols.story.facts.folds import folds
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
 

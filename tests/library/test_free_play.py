@@ -7,7 +7,7 @@ from protocols import Run, loader
 from protocols.kernel.authoring.free_play import usual_requests_of
 from protocols.kernel.authoring.message import lies
 from protocols.kernel.common.errors import ProtocolMistake
-from protocols.kernel.reporting.request_button import request_button
+from protocols.story.readers.request_button import request_button
 from tests.support.library.optional_parts import has_part
 from tests.support.library.preset_runs import annotated, preset_run
 from tests.support.library.progress import progress_of

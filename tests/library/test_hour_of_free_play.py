@@ -38,7 +38,7 @@ def test_a_live_run_still_ends():
 
 @pytest.mark.slow
 def test_a_view_that_changes_with_each_event_lasts_as_long_as_its_run(monkeypatch):
-    monkeypatch.setattr("protocols.kernel.reporting.view_changes.view_work_max", 10_000)
+    monkeypatch.setattr("protocols.story.readers.view_changes.view_work_max", 10_000)
     run = Run(parse(protocols.describe("token-ring")["free_play"]).extended(400)).finish()
     (view,) = run.views_at(len(run.events) - 1).values()
     spans = list(view.rows["2"].detail.values())

@@ -9,7 +9,7 @@ import pytest
 import protocols
 from protocols import Run
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.reporting import view_changes
+from protocols.story.readers import view_changes
 from tests.support.library.long_play import after_each_press, free_play
 from tests.support.library.shown import cells_at
 

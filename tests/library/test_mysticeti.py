@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 import protocols
-from protocols.kernel.reporting.folds import folds
+from protocols.story.facts.folds import folds
 from tests.support.library.player import Player
 from tests.support.library.reading import sends, sent, state, status
 from tests.support.library.shown import final_situation

@@ -10,13 +10,13 @@ import pytest
 from playground.infrastructure.wire.view_shapes import ViewChange
 from protocols import pictures
 from protocols.kernel import GONE, Cell, Dag
-from protocols.kernel.views.layout.view_layout import lay_out
 from protocols.pictures.thumbnail import view_thumbnail
-from tests.kernel.views.test_every_view import assert_readable, changes_of, stops_of
-from tests.kernel.views.test_state_views import names, run_with
+from protocols.views.layout.view_layout import lay_out
 from tests.own_file.test_views_and_free_play import run_of
 from tests.support.library.shown import cells_at
 from tests.support.own_file import commit_graph
+from tests.views.test_every_view import assert_readable, changes_of, stops_of
+from tests.views.test_state_views import names, run_with
 
 COMMIT_GRAPH = Path(commit_graph.__file__).read_text()
 

@@ -15,7 +15,7 @@ from PIL import Image
 
 import protocols
 from protocols import pictures
-from protocols.kernel.graphics.text_width import text_width
+from protocols.graphics.text_width import text_width
 from protocols.pictures import PictureOptions, mermaid_diagram, raster
 from protocols.pictures.preview_card import HEIGHT, WIDTH, preview_svg
 from protocols.pictures.preview_summary import summarize

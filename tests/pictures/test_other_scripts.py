@@ -13,7 +13,7 @@ from PIL import Image, ImageChops
 
 import protocols
 from protocols.__main__ import main
-from protocols.kernel.graphics.text_width import text_width
+from protocols.graphics.text_width import text_width
 from protocols.pictures import mermaid_diagram, raster
 from scripts.local_servers import MissingProgram
 from tests.support.own_file.texts import GOOD

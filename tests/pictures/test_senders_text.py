@@ -8,7 +8,7 @@ import pytest
 from PIL import Image, ImageChops
 
 from protocols import pictures
-from protocols.kernel.graphics.text_width import shorten, text_width, wrap
+from protocols.graphics.text_width import shorten, text_width, wrap
 from protocols.pictures import PictureOptions, raster
 from protocols.pictures.slide import slide_svg
 from protocols.pictures.storyboard import storyboard_svg

@@ -11,14 +11,14 @@ from PIL import Image
 import protocols
 from protocols import pictures
 from protocols.__main__ import main
-from protocols.kernel.graphics.shapes import element
-from protocols.kernel.reporting.key_moments import key_moments
+from protocols.graphics.shapes import element
 from protocols.kernel.scenario.link_notes import read_notes
 from protocols.pictures import PictureOptions
 from protocols.pictures.preview_card import preview_story, preview_svg
 from protocols.pictures.preview_faults import NODES_MAX, fault_map
 from protocols.pictures.preview_map import CROSS, draw_map
 from protocols.pictures.text_canvas import WALL
+from protocols.story.report.key_moments import key_moments
 from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import SLUGS, UNFOLDED, run_of, tick_labels, words
 from tests.support.kernel.campaign import harsh_scenario

@@ -8,10 +8,10 @@ from PIL import Image
 
 import protocols
 from protocols import Refused, pictures
-from protocols.kernel.reporting import view_changes
-from protocols.kernel.reporting.storyboard_ticks import fault_events
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
+from protocols.story.readers import view_changes
+from protocols.story.report.storyboard_ticks import fault_events
 from tests.pictures.test_story import PARTITION, moments_of
 from tests.pictures.test_svg import SLUGS, run_of, words
 from tests.support.kernel.campaign import harsh_scenario
@@ -200,7 +200,7 @@ def test_chosen_ticks_are_sorted():
 
 def test_a_stopped_view_says_why(monkeypatch):
     monkeypatch.setattr(view_changes, "view_work_max", 0)
-    monkeypatch.setattr("protocols.kernel.views.tracker.VIEW_WORK_PER_EVENT", 0)
+    monkeypatch.setattr("protocols.views.tracker.VIEW_WORK_PER_EVENT", 0)
     assert "too long for this view" in words(storyboard_svg(run_of(FIGURE_8)))
 
 

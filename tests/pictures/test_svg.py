@@ -14,9 +14,9 @@ import pytest
 import protocols
 from protocols import pictures
 from protocols.frontends.stage import RunStream, StartedRun
+from protocols.graphics import shapes
+from protocols.graphics.text_width import character_widths, shorten, text_width, wrap
 from protocols.kernel.common.errors import Malformed
-from protocols.kernel.graphics import shapes
-from protocols.kernel.graphics.text_width import character_widths, shorten, text_width, wrap
 from protocols.pictures import arrow_shapes, arrow_styles, drawing, event_labels
 from protocols.pictures.cut_links import listed_links
 from protocols.pictures.lifeline_shapes import WALL_PX

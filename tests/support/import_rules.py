@@ -15,7 +15,10 @@ COMMON = ("protocols.kernel.common",)
 AUTHORING = (*COMMON, "protocols.kernel.authoring")
 EXECUTION = (*AUTHORING, "protocols.kernel.scenario", "protocols.kernel.execution")
 SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
-VIEWS = ("protocols.kernel.graphics", "protocols.kernel.views", "protocols.kernel.views.layout")
+VIEWS = ("protocols.graphics", "protocols.views", "protocols.views.layout")
+FACTS = (*SIMULATION, "protocols.story.facts")
+READERS = (*FACTS, *VIEWS, "protocols.story.readers")
+STORY = (*READERS, "protocols.story.words", "protocols.story.replay", "protocols.story.report")
 SEARCH = (*SIMULATION, "protocols.search.counterexample")
 METHODS = (
     "protocols.search.exhaustive",
@@ -23,8 +26,8 @@ METHODS = (
     "protocols.search.guided",
     "protocols.search.untimed",
 )
-KERNEL = (*SEARCH, *METHODS, *VIEWS, "protocols.search", "protocols.kernel.reporting")
-RUN = ("protocols.kernel.declaration_checks", "protocols.kernel.run", "protocols.kernel.measure")
+KERNEL = (*SEARCH, *METHODS, *STORY, "protocols.search")
+RUN = ("protocols.kernel.declaration_checks", "protocols.run", "protocols.measures")
 JOBS = ("protocols.search.analysis", "protocols.search.jobs", "protocols")
 GAME = (
     "protocols.cards",
@@ -39,10 +42,15 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.scenario": AUTHORING,
     "protocols.kernel.execution": AUTHORING,
     "protocols.kernel.simulation": EXECUTION,
-    "protocols.kernel.graphics": (),
-    "protocols.kernel.views": SIMULATION,
-    "protocols.kernel.views.layout": (*AUTHORING, *VIEWS[:2]),
-    "protocols.kernel.reporting": (*SIMULATION, *VIEWS),
+    "protocols.graphics": (),
+    "protocols.views": SIMULATION,
+    "protocols.views.layout": (*AUTHORING, *VIEWS[:2]),
+    "protocols.story": (),
+    "protocols.story.facts": SIMULATION,
+    "protocols.story.words": FACTS,
+    "protocols.story.readers": (*FACTS, *VIEWS, "protocols.story.words"),
+    "protocols.story.replay": (*READERS, "protocols.story.words"),
+    "protocols.story.report": STORY[:-1],
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,
     "protocols.search.random_walk": SEARCH,
@@ -51,15 +59,9 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
-    "protocols.own_file.lint": (*SEARCH, "protocols.kernel.reporting"),
-    "protocols.kernel.causes": (*SIMULATION, *VIEWS, "protocols.kernel.reporting"),
-    "protocols.kernel.run": (
-        *SIMULATION,
-        *VIEWS,
-        "protocols.kernel.reporting",
-        "protocols.kernel.causes",
-    ),
-    "protocols.kernel.measure": (*SIMULATION, "protocols.kernel.run"),
+    "protocols.own_file.lint": (*SEARCH, *READERS),
+    "protocols.run": STORY,
+    "protocols.measures": (*SIMULATION, "protocols.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
     "protocols.frontends.stage": (*KERNEL, *RUN),
     "protocols.tools.diagram": (*SIMULATION, "protocols.kernel"),
@@ -109,7 +111,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.frontends.reference": ("protocols.kernel", "protocols.services"),
     "protocols.search.undecided": (
         *SIMULATION,
-        "protocols.kernel.reporting",
+        "protocols.story.words",
         "protocols.library",
         "protocols.services",
     ),

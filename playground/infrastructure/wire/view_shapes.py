@@ -18,7 +18,7 @@ Hue = Literal[0, 1, 2, 3, 4, 5] | None
 
 
 class ViewShapes(TypedDict):
-    """Shapes, drawn in this order, with the fields of protocols/kernel/graphics/shapes.py."""
+    """Shapes, drawn in this order, with the fields of protocols/graphics/shapes.py."""
 
     boxes: NotRequired[
         list[tuple[float, float, float, float, Token, Token, float, float, float, Dashes]]

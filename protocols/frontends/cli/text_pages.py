@@ -7,11 +7,11 @@ from collections.abc import Iterable, Iterator
 from textwrap import wrap
 from typing import Any, Final
 
-from protocols.kernel.reporting.protocol_json import header
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.scenario import lifelines
 from protocols.pictures.text_canvas import Row
+from protocols.run import Run
+from protocols.story.report.protocol_json import header
 
 SIGNS: Final = {"holds": "✓", "violated": "✗", "pending": "…", "witnessed": "✓"}
 TONES: Final = {"holds": "good", "violated": "bad", "pending": "warn", "witnessed": "good"}

@@ -11,11 +11,11 @@ from protocols.kernel.common.errors import Refused
 from protocols.kernel.common.source_modules import OWN_PACKAGE
 from protocols.kernel.declaration_checks import check
 from protocols.kernel.own_protocols import complete_class
-from protocols.kernel.reporting.free_play import first_scenario
-from protocols.kernel.reporting.protocol_json import describe, essay
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_text import query_pieces
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.story.facts.free_play import first_scenario
+from protocols.story.report.protocol_json import describe, essay
 
 
 def scenario_of(protocol: type[Protocol], query: str) -> Scenario:

@@ -8,15 +8,15 @@ from html import escape
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.common.wording import quantity
-from protocols.kernel.reporting.sentences import intervention_sentence
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.run import Run
 from protocols.search.counterexample.counterexample import Found
 from protocols.search.exhaustive.search import Exploration
 from protocols.search.explain.search_verdict import said
 from protocols.search.explain.violation import narrate
 from protocols.search.find import Finding, Progress
 from protocols.search.random_walk.walk import Wandering
+from protocols.story.words.events import intervention_sentence
 
 SearchResult = Exploration | Finding | Found | Progress | Wandering
 

@@ -10,7 +10,7 @@ from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
 from protocols.frontends.stage.stream import Frame, RunStream, StartedRun, final_report
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
-from protocols.kernel.run import causes_of
+from protocols.run import causes_of
 
 __all__ = [
     "LIVE_EVENTS_MAX",

@@ -10,9 +10,9 @@ import json
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
-from protocols.kernel.reporting.moments import ends_step
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.run import Run
+from protocols.story.readers.network_views import ends_step
 
 FRAME_BYTES: Final = 196_608
 """bytes of events after which a frame is sent. Daphne sends 1 MiB at most, and the last frame also

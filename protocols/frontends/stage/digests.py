@@ -5,7 +5,7 @@ from __future__ import annotations
 from hashlib import sha256
 from typing import Any, Final
 
-from protocols.kernel.run import Run
+from protocols.run import Run
 
 Hash = Any
 """One of hashlib's, which have no name that Python gives away."""

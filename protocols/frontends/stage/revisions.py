@@ -9,9 +9,9 @@ from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
 from protocols.frontends.stage.stream import FIRST_EVENTS, RunStream, StartedRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out
 from protocols.kernel.common.errors import NotEnabled
-from protocols.kernel.run import Run, omit_layouts
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.run import Run, omit_layouts
 
 
 def branch_or_start(scenario: Scenario, before: Run | None) -> StartedRun:

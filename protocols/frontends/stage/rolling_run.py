@@ -13,15 +13,15 @@ from typing import Any, Final
 
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
-from protocols.kernel.reporting.moments import ends_step
-from protocols.kernel.reporting.run_report import counts, end, report_basis
-from protocols.kernel.run import Run, changed_interventions, omit_layouts
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
+from protocols.run import Run, changed_interventions, omit_layouts
+from protocols.story.readers.network_views import ends_step
+from protocols.story.report.run_report import counts, end, report_basis
 
 KEPT_EVENTS: Final = 256
 """events that stay at least, which is more than a page has ahead of its playhead"""

@@ -13,10 +13,10 @@ from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import continued_digest
 from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
-from protocols.kernel.reporting.fault_moments import fault_moments
-from protocols.kernel.reporting.protocol_json import header
-from protocols.kernel.run import Run, annotations_of, causes_of, omit_layouts
 from protocols.kernel.simulation.common_past import is_ahead
+from protocols.run import Run, annotations_of, causes_of, omit_layouts
+from protocols.story.report.fault_moments import fault_moments
+from protocols.story.report.protocol_json import header
 
 FIRST_EVENTS: Final = 64
 """events in the first frame of a run, few so that it is shown soon"""

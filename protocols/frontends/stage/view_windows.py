@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from protocols.frontends.stage.diff import FRAME_BYTES
 from protocols.frontends.stage.rolling_run import RollingRun
-from protocols.kernel.run import Run, annotations_of
+from protocols.run import Run, annotations_of
 
 Json = dict[str, Any]
 WINDOW_EVENTS: Final = 128

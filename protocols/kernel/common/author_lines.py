@@ -19,7 +19,10 @@ from protocols.kernel.common.source_modules import OWN_PACKAGE, OWN_SHARED, Sour
 ROOT: Final = __file__.rpartition("protocols")[0]
 CALLERS: Final = tuple(
     f"{ROOT}protocols/{path}"
-    for path in ("kernel/", "search/", "own_file/lint/", "__init__.py", "loader.py")
+    for path in (
+        *("kernel/", "story/", "views/", "graphics/", "search/", "own_file/lint/"),
+        *("__init__.py", "loader.py", "run.py", "measures.py"),
+    )
 )
 """Parley's folders and files that call an author's code"""
 STANDARD: Final = ast.__file__.rpartition("ast")[0]

@@ -10,13 +10,13 @@ from protocols.kernel.authoring.free_play import usual_requests_of
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolWarning
-from protocols.kernel.reporting.annotations import Annotations
-from protocols.kernel.reporting.free_play import free_play_scenario
 from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import choices
 from protocols.search.counterexample.fresh_run import fresh_simulation
+from protocols.story.facts.free_play import free_play_scenario
+from protocols.story.readers.annotations import Annotations
 
 TRIAL_EVENTS_MAX: Final = 2_000
 """of each scenario"""

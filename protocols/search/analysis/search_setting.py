@@ -15,11 +15,11 @@ from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
-from protocols.kernel.reporting.free_play import first_scenario
 from protocols.search.counterexample.fault_bounds import faults_beside_twins, tolerated_faults
 from protocols.search.counterexample.twins import TWIN, Bounds, requests_and_twins, twins_of
 from protocols.search.find import WIDENED_ONLY
 from protocols.search.mutation_setting import Setting, without_faults
+from protocols.story.facts.free_play import first_scenario
 
 KINDS: Final = tuple(str(one) for one in (*COUNTED, protocols.Fault.TRAITOR, TWIN))
 WIDENED_KINDS: Final = (*KINDS, *map(str, WIDENED_ONLY))

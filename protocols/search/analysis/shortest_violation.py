@@ -7,10 +7,10 @@ from typing import Any
 
 import protocols
 from protocols.kernel.common.errors import NotEnabled
-from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.search.counterexample.counterexample import replayed
 from protocols.search.counterexample.shrink import violates
 from protocols.search.explain.violation import narrate
+from protocols.story.words.events import intervention_sentence
 
 Stop = Callable[[], bool]
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import protocols
 from protocols.kernel.common.twins import is_second_copy
-from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.scenario.intervention import Request
 from protocols.search.analysis.goals import is_property, reaches
 from protocols.search.analysis.shortest_violation import explanation
 from protocols.search.counterexample.shrink import Does, Shorten, minimised, violates
 from protocols.search.counterexample.twins import TWIN, Bounds, twins_of
+from protocols.story.words.events import intervention_sentence
 
 
 def shrink_within(start: protocols.Scenario, faults: Bounds) -> Shorten:

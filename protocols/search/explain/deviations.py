@@ -27,10 +27,10 @@ from protocols.kernel.common.twins import identity
 from protocols.kernel.common.values import text
 from protocols.kernel.common.wording import listed
 from protocols.kernel.execution.state_machine import StateMachine, Step
-from protocols.kernel.reporting.sentences import named
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.live_run import Channels, name_parts
+from protocols.run import Run
+from protocols.story.words.events import named
 
 Coins = dict[str, list[str]]
 """the outcomes of the random choices of one step, by their names"""

@@ -9,11 +9,11 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import listed
-from protocols.kernel.reporting.sentences import intervention_sentence, named, timer_title
-from protocols.kernel.run import Run
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.simulation.event import Event, channel_of
+from protocols.run import Run
+from protocols.story.words.events import intervention_sentence, named, timer_title
 
 NUMBERS: Final = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
 WORDS: Final = {

@@ -8,11 +8,11 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.wording import listed
-from protocols.kernel.reporting.sentences import named
-from protocols.kernel.run import Run
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
+from protocols.run import Run
 from protocols.search.counterexample.shrink import violates, with_interventions, without_unneeded
+from protocols.story.words.events import named
 
 LIES_MAX: Final = 200
 """of more lies only the first is told, because each may cost a replay"""

@@ -20,11 +20,9 @@ from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common import values
 from protocols.kernel.common.errors import NotEnabled
-from protocols.kernel.reporting.annotations import contradicting
-from protocols.kernel.reporting.clocks import Clock, clocks, happened_before
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor
 from protocols.kernel.simulation.event import Event
+from protocols.run import Run
 from protocols.search.explain.deviations import deviations
 from protocols.search.explain.faults import (
     ShownFault,
@@ -34,6 +32,8 @@ from protocols.search.explain.faults import (
     shown_fault,
 )
 from protocols.search.explain.lies import deciding_lies
+from protocols.story.facts.clocks import Clock, clocks, happened_before
+from protocols.story.readers.annotations import contradicting
 
 TELLING: Final = ("message-delivered", "timer-fired", "node-recovered", "round-started")
 NOTHING: Final = "No fault is needed"

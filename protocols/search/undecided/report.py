@@ -11,7 +11,6 @@ from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.protocol import Network
 from protocols.kernel.common.errors import LinkFull, NotEnabled
 from protocols.kernel.common.wording import capitalised, listed, quantity
-from protocols.kernel.reporting.sentences import timer_title
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
@@ -20,6 +19,7 @@ from protocols.library.paxos import Paxos
 from protocols.search.undecided.adversary import BALLOTS, Round, rounds
 from protocols.search.undecided.continuations import PROPOSALS, chosen_value, continuation
 from protocols.search.undecided.ordered_run import OrderedRun
+from protocols.story.words.events import timer_title
 
 ACCEPTORS_MAX: Final = 5
 """with more, there are too many quorums to try"""

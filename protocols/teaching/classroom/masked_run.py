@@ -14,11 +14,11 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.message import Arrow, Message, Sending
 from protocols.kernel.common.randomness import KeyedRandom, keyed
-from protocols.kernel.reporting.sentences import request_label
-from protocols.kernel.run import Run
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
-from protocols.kernel.views.palette import palette_of
+from protocols.run import Run
+from protocols.story.words.events import request_label
+from protocols.views.palette import palette_of
 
 UNSAID: Final = "?"
 HIDDEN: Final = frozenset(

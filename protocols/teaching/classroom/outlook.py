@@ -13,13 +13,13 @@ from protocols.kernel.authoring.state_view import FINAL
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import capitalised
-from protocols.kernel.reporting.fault_moments import fault_moments
-from protocols.kernel.reporting.fault_words import nodes_named
-from protocols.kernel.reporting.key_moments import KeyMoment, count_after_tick
-from protocols.kernel.reporting.sentences import request_label
-from protocols.kernel.reporting.step_labels import in_plural
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import Event
+from protocols.run import Run
+from protocols.story.readers.step_labels import in_plural
+from protocols.story.report.fault_moments import fault_moments
+from protocols.story.report.key_moments import KeyMoment, count_after_tick
+from protocols.story.words.events import request_label
+from protocols.story.words.faults import nodes_named
 
 AHEAD_TICKS: Final = 100
 """after the playhead of a live run that questions are about"""

@@ -19,11 +19,11 @@ from protocols.kernel.common.errors import Refused
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.values import order, text
 from protocols.kernel.common.wording import capitalised
-from protocols.kernel.reporting.fault_words import nodes_named, sides_named
-from protocols.kernel.reporting.key_moments import count_after_tick
-from protocols.kernel.reporting.step_labels import in_plural
-from protocols.kernel.run import Run
 from protocols.kernel.simulation.event import sides_of
+from protocols.run import Run
+from protocols.story.readers.step_labels import in_plural
+from protocols.story.report.key_moments import count_after_tick
+from protocols.story.words.faults import nodes_named, sides_named
 from protocols.teaching.classroom.outlook import Outlook, Step
 
 LABEL_MAX: Final = 60

@@ -15,11 +15,11 @@ import protocols
 from protocols import Fault, Run, Scenario
 from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
 from protocols.kernel.common.errors import Malformed, Refused
-from protocols.kernel.reporting.sentences import intervention_sentence
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor, Twin
 from protocols.search.analysis.goals import reaches, with_goal
 from protocols.search.analysis.solve_challenge import asked, counted_faults, shrink_within
 from protocols.search.counterexample.twins import TWIN, requests_and_twins
+from protocols.story.words.events import intervention_sentence
 from protocols.teaching.lessons.limits import SEARCH_SECONDS
 from protocols.teaching.lessons.links import RunLink, read_run_link, settings_of
 from protocols.teaching.lessons.runs import Runs, moment

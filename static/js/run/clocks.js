@@ -1,7 +1,7 @@
 /**
  * Computes the Lamport and vector clocks of a run from its events: an event comes after the
  * event before it on its node, and a delivery also after its send. It continues where an earlier
- * reading of the same list ended. `protocols/kernel/reporting/clocks.py` has the same rules.
+ * reading of the same list ended. `protocols/story/facts/clocks.py` has the same rules.
  *
  * @typedef {import("../types.js").WireEvent} WireEvent
  * @typedef {object} Clocks

@@ -1,6 +1,6 @@
 /**
  * Reads from the events of a run which stretches of quiet ticks can be folded, as
- * protocols/kernel/reporting/folds.py does. It continues where the last reading of the same list ended.
+ * protocols/story/facts/folds.py does. It continues where the last reading of the same list ended.
  *
  * @typedef {import("../types.js").WireEvent} WireEvent
  * @typedef {{from: number, to: number}} Range of events; `to` is the one after the last

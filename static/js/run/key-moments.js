@@ -1,5 +1,5 @@
 // The key moments of a run up to a place in it, and what followed from each. Python finds them, and
-// protocols/kernel/reporting/key_moments.py chooses the same ones for pictures and previews.
+// protocols/story/report/key_moments.py chooses the same ones for pictures and previews.
 import { annotatedBefore, annotatedSeqs, situationAt, latestAnnotation } from "./latest-annotation.js";
 import { isComplete } from "./trace.js";
 

@@ -34,7 +34,7 @@ test("labels come from the template, else they are the kind", () => {
 });
 
 test("an arrow is labelled as in the transcript", () => {
-  // Twin of tests/kernel/reporting/test_sentences.py.
+  // Twin of tests/story/test_sentences.py.
   const votes = { messages: [{ kind: "Votes", label: "Votes {ballot}: {given}" }] };
   const said = (/** @type {any} */ given) =>
     labelOf(message({ kind: "Votes", body: { ballot: 1, given } }), /** @type {any} */ (votes));

@@ -18,8 +18,8 @@ from protocols.kernel import (
     safety,
     upon,
 )
-from protocols.kernel.reporting.protocol_json import describe, header
 from protocols.kernel.scenario.link_parser import parse_scenario
+from protocols.story.report.protocol_json import describe, header
 
 
 class Coin(Message):

@@ -9,12 +9,12 @@ import pytest
 from protocols import Run, errors, header, limits, parse
 from protocols.frontends.browser import stage_commands
 from protocols.kernel import switch
-from protocols.kernel.measure import measure
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.simulation import simulate
-from protocols.kernel.views.past import Past
+from protocols.measures import measure
 from protocols.search.find import find
 from protocols.teaching.classroom.quiz import questions
+from protocols.views.past import Past
 from tests.support.kernel import toys
 
 RAFT = "raft/?n=3&seed=1"

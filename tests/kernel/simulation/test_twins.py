@@ -8,9 +8,9 @@ import pytest
 
 from protocols import Run, errors, questions
 from protocols.frontends.stage.rolling_run import RollingRun
-from protocols.kernel.reporting.clocks import clocks, happened_before
-from protocols.kernel.reporting.key_moments import count_after_tick, key_moments
 from protocols.playing import begin
+from protocols.story.facts.clocks import clocks, happened_before
+from protocols.story.report.key_moments import count_after_tick, key_moments
 from tests.support.kernel.audit import audit
 from tests.support.kernel.toys import SHELF, parse, run
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
@@ -158,7 +158,7 @@ def test_the_events_add_up_and_keep_to_the_sides(toy):
 @pytest.mark.parametrize("toy", SHELF)
 @pytest.mark.parametrize("runs", [4, pytest.param(100, marks=pytest.mark.soak)])
 def test_a_branch_equals_a_fresh_run(toy, runs, monkeypatch):
-    monkeypatch.setattr("protocols.kernel.run.SNAPSHOT_EVERY", 1)
+    monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 1)
     monkeypatch.setattr("protocols.frontends.stage.rolling_run.RECENT_SPACING", 1)
     for number in range(runs):
         whole = with_twins(toy, number)

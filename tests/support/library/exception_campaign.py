@@ -12,8 +12,8 @@ import protocols
 from protocols import Event, Fault, Run, Scenario, errors
 from protocols.kernel.authoring.fault import COUNTED
 from protocols.kernel.authoring.property import Nature
-from protocols.kernel.reporting.key_moments import story_summary, story_title
 from protocols.search.mutation_setting import without_faults
+from protocols.story.report.key_moments import story_summary, story_title
 from tests.support.random_scenarios import Occurring, base, edited, makers
 
 EVENTS_MAX = 400  # of one run

@@ -7,9 +7,9 @@ import protocols
 from protocols import Refused, Scenario, Simulation
 from protocols.frontends.stage.revisions import Revisions
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.reporting.request_button import FurtherButtons, request_button
-from protocols.kernel.reporting.request_trials import RequestTrials
-from protocols.kernel.views.past import Past
+from protocols.story.readers.request_button import FurtherButtons, request_button
+from protocols.story.readers.request_trials import RequestTrials
+from protocols.views.past import Past
 
 FRAME_EVENTS = 256
 WAITS_MAX = 20

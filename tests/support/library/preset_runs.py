@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import protocols
 from protocols import Run
-from protocols.kernel.reporting import annotations
+from protocols.story.readers import annotations
 
 CHECKPOINT_EVENTS = 32
 """Tests ask for the views at many ticks and branch often. Each time, the kernel reads all events

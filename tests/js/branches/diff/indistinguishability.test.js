@@ -1,4 +1,4 @@
-// What Python found of pairs of runs (tests/kernel/reporting/test_indistinguishability.py), found again here.
+// What Python found of pairs of runs (tests/story/test_indistinguishability.py), found again here.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";

@@ -10,7 +10,7 @@ from playground.features.stage_socket.session import Session
 from protocols import Run, parse
 from protocols.frontends.stage import rolling_run, stream, view_windows
 from protocols.frontends.stage.stream import final_report
-from protocols.kernel.reporting import view_changes
+from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
 from tests.support.reference_client import Conversation, whole, wire_causes, wire_events

@@ -1,1 +1,0 @@
-"""What is said about a protocol, a run or an event: sentences, JSON, clocks."""

@@ -1,0 +1,312 @@
+"""A run: its events with their bytes and digest, its snapshots, and its branches.
+
+A changed scenario does not simulate the common beginning again: the branch resumes from the last
+snapshot before the tick at which the change first has an effect.
+"""
+
+from __future__ import annotations
+
+from array import array
+from bisect import bisect_left
+from functools import partial
+from hashlib import sha256
+from typing import Any, Final, Self
+
+from protocols.kernel.common.garbage import collecting_rarely
+from protocols.kernel.common.limits import snapshots_max, ticks_max
+from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.event import Event, canonical_with_end
+from protocols.kernel.simulation.simulation import Simulation, simulate
+from protocols.kernel.simulation.world_state import World
+from protocols.story.facts.violations import is_only_pending
+from protocols.story.readers.annotations import Annotations
+from protocols.story.replay.finder import CauseFinder
+from protocols.story.report.run_report import report
+from protocols.story.words.events import EventNarrator
+from protocols.views.view_state import ViewState
+
+SNAPSHOT_EVERY: Final = 64
+Snapshot = tuple[int, World]
+BIRTHS: Final = frozenset({"message-sent", "message-withheld"})
+ENDS: Final = frozenset({"message-delivered", "message-dropped"})
+
+
+class Run:
+    """The run of one scenario, simulated as far as it was asked for."""
+
+    forgotten = 0
+    """how many of the first events are no longer kept; see frontends/stage/rolling_run.py"""
+
+    def __init__(self, scenario: Scenario, machine: StateMachine | None = None) -> None:
+        """Simulates nothing yet. A run with a state machine of its own can use another thread."""
+        self.scenario = scenario
+        self._begin(Simulation(scenario, machine), [])
+
+    def _begin(self, simulation: Simulation, snapshots: list[Snapshot]) -> None:
+        self._simulation = simulation
+        self._snapshots = snapshots
+        self._spacing = SNAPSHOT_EVERY
+        self._snapshot_due = (snapshots[-1][0] if snapshots else 0) + SNAPSHOT_EVERY
+        self._lines: list[bytes] = []
+        self._ends = array("I")
+        self._narrator = EventNarrator(self.scenario.protocol)
+        scenario = self.scenario
+        replay = partial(simulate, scenario.extended(ticks_max)) if scenario.live else None
+        live = simulation.live
+        annotations = self._annotations = Annotations(
+            live.machine,
+            live.events,
+            replay,
+            delay_max=scenario.network.hi,
+            effective=live.world.effective,
+        )
+        self._causes = CauseFinder(live, lambda: annotations.questions)
+
+    @property
+    def events(self) -> list[Event]:
+        """What has happened so far."""
+        return self._simulation.events
+
+    @property
+    def done(self) -> bool:
+        """Whether the run has ended."""
+        return self._simulation.done
+
+    @property
+    def machine(self) -> StateMachine:
+        """The state machine that this run and its branches share."""
+        return self._simulation.live.machine
+
+    @property
+    def world(self) -> World:
+        """The state at the end of what has been simulated."""
+        return self._simulation.live.world
+
+    def extend(self, max_events: int) -> bool:
+        """Simulates whole ticks until there are about `max_events` more events; False if over."""
+        events, simulation = self.events, self._simulation
+        goal = len(events) + max_events
+        while len(events) < goal and simulation.advance():
+            if len(events) >= self._snapshot_due:
+                self._remember()
+        return not self.done
+
+    def raise_until(self, until: int) -> None:
+        """Lets a live run go on up to this tick. This changes `scenario`, so nobody else may use
+        the run under its old text. Raises Refused.
+        """
+        self._simulation.raise_until(until)
+        self.scenario = self._simulation.live.scenario
+
+    def finish(self) -> Run:
+        """Simulates to the end."""
+        with collecting_rarely():
+            while self.extend(1_000):
+                pass
+        return self
+
+    @property
+    def lines(self) -> list[bytes]:
+        """The canonical bytes of each event."""
+        for line, end in map(canonical_with_end, self.events[len(self._lines) :]):
+            self._lines.append(line)
+            self._ends.append(end)
+        return self._lines
+
+    def deeds(self, start: int, stop: int | None) -> bytes:
+        """The bytes of these events without their sentences, one event per line."""
+        lines = self.lines[start:stop]
+        ends = self._ends[start:stop]
+        opened = b"}\n".join([line[:end] for line, end in zip(lines, ends, strict=True)])
+        return opened and opened + b"}"
+
+    def tell(self, number: int) -> str:
+        """A sentence for the event with that number."""
+        event, scenario = self.events[number], self.scenario
+        if is_only_pending(scenario.protocol, event, is_live=scenario.live):
+            event = event._replace(kind="property-pending")
+        if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
+            violated = (_of(one) for one in self.events if one.kind == "property-violated")
+            if name := next(violated, ""):
+                return self._narrator.end_after_violation(name)
+        return self._narrator.tell(event)
+
+    @property
+    def texts(self) -> list[str]:
+        """A sentence for each event."""
+        return [self.tell(number) for number in range(len(self.events))]
+
+    def beside(self, number: int) -> dict[str, Any]:
+        """What the page shows beside an event: `status`, what its node is, `waits`, what it waits
+        for, `situation`, `survived` and `tries`, if they have changed, `instance`, one that begins,
+        `arrow`, the look and the phase of its message, `note` and `marks`, what stands at the
+        lifelines, `views`, what it changes in the state views, `recalls`, the event that its reason
+        refers to, and `between`, the events that contradict each other in a violation. None of it
+        depends on later events.
+
+        Raises ProtocolBug where the protocol fails to say what a node is or waits for, or how
+        to label a message or a step.
+        """
+        try:
+            return self._annotations.beside(number)
+        except (Exception, SystemExit) as error:
+            self._simulation.live.raise_bug("in a label, or in what a node is or waits for", error)
+
+    def situation_at(self, number: int) -> dict[str, Any] | None:
+        """The situation after the event with that number, as `beside` last gave it; or None.
+
+        A problem also has its `causes`, which takes replays, and their `way_out` if it has none.
+        """
+        besides = map(self.beside, range(range(len(self.events))[number], -1, -1))
+        found = next((one["situation"] for one in besides if "situation" in one), None)
+        if found is None or "asked" not in found:
+            return found
+        causes = self._causes.answer(found["asked"])
+        return {**found, "causes": causes, "way_out": found["way_out"] or causes["way_out"]}
+
+    def views_at(self, number: int) -> dict[str, ViewState]:
+        """The state views that are shown after the event with that number, by their ids."""
+        self.beside(number)
+        return self._annotations.views_at(number)
+
+    def digest(self, count: int | None = None) -> str:
+        """The sha256 of what the first `count` events (by default all) do, without sentences."""
+        return str(self.hash_of(len(self.events) if count is None else count).hexdigest())
+
+    def hash_of(self, count: int) -> Any:
+        """The digest as hashlib's object, which can be continued."""
+        return sha256(self.deeds(0, count))
+
+    def report(self) -> dict[str, Any]:
+        """Counts, properties, nodes, fault budget, interventions without effect, and the end."""
+        return dict(report(self._simulation.live))
+
+    def branch(self, other: Scenario) -> tuple[Run, int]:
+        """The run of another scenario, resumed from a snapshot of this one if possible.
+
+        Also returns how many of the first events the two certainly have in common.
+        """
+        effect = self._first_effect(other)
+        usable = [one for one in self._snapshots if effect is None or one[1].now < effect]
+        # What a look ahead has found depends on later interventions too.
+        usable = [one for one in usable if one[1].earliest_end < 0]
+        if not usable or effect == 0:
+            return Run(other), 0
+        return self._resumed(other, usable), usable[-1][0]
+
+    def _resumed(self, other: Scenario, snapshots: list[Snapshot]) -> Self:
+        count, world = snapshots[-1]
+        made = object.__new__(type(self))
+        made.scenario = other
+        simulation = Simulation(other, self.machine, world, self.events[:count])
+        made._begin(simulation, snapshots)
+        made._spacing = self._spacing
+        made._snapshot_due = count + self._spacing
+        made._narrator = self._narrator
+        made._adopt(self, count)
+        made._causes.adopt(self._causes, count)
+        return made
+
+    def _adopt(self, other: Run, count: int) -> None:
+        """Takes over what another run has derived from the first `count` events, which both share.
+
+        This run must not have derived anything yet.
+        """
+        self._lines, self._ends = other._lines[:count], other._ends[:count]
+        self._annotations.adopt(other._annotations, count)
+
+    def _remember(self) -> None:
+        self._snapshots.append((len(self.events), self._simulation.snapshot()))
+        if len(self._snapshots) >= snapshots_max:
+            self._snapshots = self._snapshots[1::2]
+            self._spacing *= 2
+        self._snapshot_due = self._snapshots[-1][0] + self._spacing
+
+    def _first_effect(self, other: Scenario) -> int | None:
+        """The first tick at which the other scenario may differ; None if it does not so far."""
+        mine = self.scenario
+        if mine._replace(do=(), until=1) != other._replace(do=(), until=1):
+            return 0
+        changed = changed_interventions(mine, other)
+        ticks = [tick for one in changed if (tick := self._effect(one)) is not None]
+        if mine.until != other.until:
+            ticks.append(min(mine.until, other.until))
+        return min(ticks, default=None)
+
+    def _effect(self, one: do.Intervention) -> int | None:
+        match one:
+            case do.Drop(name):
+                return self._when(ENDS, name)
+            case do.Delay(name, _) | do.Deliver(name, _):
+                return self._when(BIRTHS, name.partition("*")[0])
+            case do.Copy(name, _) | do.Say(name, _):
+                return self._when(BIRTHS, name)
+            case do.Crash(_, _, after) | do.PowerLoss(_, _, after) if after:
+                return self._when(BIRTHS, after)
+            case do.Lag():
+                return 0
+            case do.Fire(timer, _):
+                return self._when(frozenset({"timer-set"}), timer)
+            case do.Choose(coin, _):
+                return self._when(frozenset({"coin-tossed"}), coin)
+            case _:
+                return self._last_before(one.at)
+
+    def _last_before(self, tick: int) -> int:
+        """The last tick before this one with an event.
+
+        Whether a run is quiet depends on what is planned, so a planned change has an effect from
+        that tick.
+        """
+        place = bisect_left(self.events, tick, key=lambda event: event.at)
+        return min(self._goal(), self.events[place - 1].at if place else tick)
+
+    def _goal(self) -> int:
+        """The first tick at which a goal was reached: the run goes on only for what is planned
+        later.
+        """
+        if self.scenario.live:
+            return ticks_max
+        ends = {one.name for one in self.scenario.protocol.properties if one.ends}
+        reached = (e.at for e in self.events if e.kind == "property-satisfied" and _of(e) in ends)
+        return next(reached, ticks_max)
+
+    def _when(self, kinds: frozenset[str], name: str) -> int | None:
+        for event in self.events:
+            if event.kind in kinds and (event.message == name or _subject(event) == name):
+                return event.at
+        return None if self.done else self.world.now + 1
+
+
+def causes_of(run: Run) -> CauseFinder:
+    """For the front ends and pictures. It is no method, because those of Run are public."""
+    return run._causes
+
+
+def annotations_of(run: Run) -> Annotations:
+    """For the front ends and pictures, as `causes_of`."""
+    return run._annotations
+
+
+def omit_layouts(run: Run, count: int) -> None:
+    """In a live run, `beside` omits the shapes of views for those of the first `count` events that
+    nobody has asked about yet. `views_at` stays the same.
+    """
+    run._annotations.first_laid_out = count
+
+
+def changed_interventions(old: Scenario, new: Scenario) -> list[do.Intervention]:
+    """Those that only one of the two has."""
+    before, after = ({str(one): one for one in each.do} for each in (old, new))
+    return [(before | after)[text] for text in before.keys() ^ after.keys()]
+
+
+def _of(event: Event) -> str:
+    """The property that a property's event is about."""
+    return str(dict(event.more)["property"])
+
+
+def _subject(event: Event) -> str | None:
+    return next((value for key, value in event.more if key in ("timer", "coin")), None)

@@ -1,0 +1,1 @@
+"""Tells what a run shows. Imports go one way: facts, words, readers, replay, report."""

@@ -1,0 +1,134 @@
+"""The faults of a run: its interventions, each with its repair, and its faulty settings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from protocols.kernel.authoring.mutation import MUTATION, NONE
+from protocols.kernel.common.twins import identity
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.world_state import Onset
+from protocols.story.facts.free_play import free_play_scenario
+
+Started = tuple[Onset, do.Intervention]
+
+
+class Incident(NamedTuple):
+    """A fault that interventions make. `parts` has the fault first, then its repair or its lies.
+
+    `until` is the tick at which it ended, or None while it lasts.
+    """
+
+    parts: tuple[do.Intervention, ...]
+    onset: Onset
+    until: int | None
+
+
+class Setting(NamedTuple):
+    """A fault that holds for the whole run. `key` and `value` turn it off, as a link does."""
+
+    key: str
+    value: str
+    clause: str
+    undo: str
+
+
+RunFault = Incident | Setting
+
+
+def started(scenario: Scenario, effective: Mapping[str, Onset], number: int) -> list[Started]:
+    """The interventions that have taken effect up to the event with that number, in that order."""
+    found = ((effective.get(str(one)), one) for one in scenario.do)
+    known = [(onset, one) for onset, one in found if onset and onset.event <= number]
+    return sorted(known, key=lambda pair: pair[0])
+
+
+def incidents(known: list[Started], now: int) -> list[Incident]:
+    """Requests are no faults. A heal belongs to each partition that it ends."""
+    found: list[Incident] = []
+    for onset, one in known:
+        ended = [at for at, old in enumerate(found) if _belongs_to(old, one)]
+        for at in ended:
+            until = onset.tick if is_repair(one) else None
+            found[at] = Incident((*found[at].parts, one), found[at].onset, until)
+        if isinstance(one, do.Pause):
+            found.append(Incident((one,), onset, _end_of_pause(one, known, now)))
+        elif not (ended or isinstance(one, do.Request)):
+            found.append(Incident((one,), onset, None if _lasts(one) else onset.tick))
+    return found
+
+
+def _lasts(one: do.Intervention) -> bool:
+    of_nodes = (do.Crash, do.PowerLoss, do.Traitor, do.Twin, do.Clock)
+    return isinstance(one, (*of_nodes, do.Cut, do.Hold, do.Lag))
+
+
+def is_repair(one: do.Intervention) -> bool:
+    """Whether it ends a fault."""
+    is_correct_clock = isinstance(one, do.Clock) and one.speed == do.REAL_SPEED
+    return is_correct_clock or isinstance(one, (do.Recover, do.Wipe, do.Heal))
+
+
+def _belongs_to(old: Incident, one: do.Intervention) -> bool:
+    match old.parts[0], one:
+        case do.Cut() | do.Hold(), do.Heal():
+            return old.until is None
+        case do.Crash(node) | do.PowerLoss(node), do.Recover(other) | do.Wipe(other):
+            return old.until is None and node == other
+        case (do.Clock(node), do.Clock(other)) | (do.Traitor(node), do.Traitor(other)):
+            return old.until is None and node == other
+        case do.Twin(node), do.Twin(other):
+            return node == other
+        case do.Traitor(node) | do.Twin(node), do.Say(message):
+            return identity(message.partition("~")[0]) == node
+        case _:
+            return False
+
+
+def _end_of_pause(pause: do.Pause, known: list[Started], now: int) -> int | None:
+    """A crash ends it early."""
+    crashes = (
+        onset.tick
+        for onset, one in known
+        if isinstance(one, (do.Crash, do.PowerLoss, do.Wipe))
+        and one.node == pause.node
+        and onset.tick > pause.at
+    )
+    end = min([pause.until, *crashes])
+    return end if end <= now else None
+
+
+def settings(scenario: Scenario) -> Iterator[Setting]:
+    """Delays that are fixed, or usual for the protocol, are parameters and no fault."""
+    protocol, network = scenario.protocol, scenario.network
+    if bug := protocol.mutations.get(protocol.mutation):
+        yield Setting(MUTATION, NONE, f"the deliberate bug “{bug.label}”", "Fix the bug")
+    if protocol.network.fifo and not network.fifo:
+        yield Setting("fifo", "1", "messages overtake each other", "Keep messages in order")
+    if float(network.loss) and network.loss != protocol.network.loss:
+        lost = f"the network loses {100 * float(network.loss):g} % of the messages"
+        yield Setting("loss", protocol.network.loss, lost, "Turn off random loss")
+    if network.lo < network.hi and network[:2] != protocol.network[:2]:
+        lo, hi = free_play_scenario(type(protocol)).network[:2]
+        # The longest delay sets the length of a round, and with it the ticks of all events.
+        usual = f"{network.hi}-{network.hi}" if protocol.rounds() else f"{lo}-{hi}"
+        if network[:2] != (lo, hi):
+            delays = f"messages take {network.lo} to {network.hi} ticks"
+            yield Setting("net", usual, delays, "Turn off random delays")
+
+
+def without(scenario: Scenario, setting: Setting) -> Scenario:
+    """The scenario with that fault turned off."""
+    network = scenario.network
+    match setting.key:
+        case "fifo":
+            return scenario._replace(network=network._replace(fifo=True))
+        case "loss":
+            return scenario._replace(network=network._replace(loss=setting.value))
+        case "net":
+            lo, hi = map(int, setting.value.split("-"))
+            return scenario._replace(network=network._replace(lo=lo, hi=hi))
+        case _:
+            return scenario.mended()

@@ -1,0 +1,442 @@
+"""What the page shows beside an event, and what can be derived from the events before it.
+
+That is the node's status and what it waits for, if they have changed, the look of an arrow, the
+words at the lifeline, a key moment, the situation, what a fault did, “Try this”, the buttons, the
+requests that a node would ignore, the changes of the state views, the earlier event that a reason
+refers to, where quiet ticks begin and end, and for a violation the events and the cells that
+contradict each other, and who is guilty.
+It is computed on demand and is no part of the event.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterator, Mapping, Sequence
+from copy import copy
+from functools import partial
+from typing import Any, Final, Self
+
+from protocols.kernel.authoring.declarations import declared_in
+from protocols.kernel.authoring.diagram import DeclaredPhases, Phase
+from protocols.kernel.authoring.evidence import DeclaredEvidence
+from protocols.kernel.authoring.free_play import FreePlay, free_play_of
+from protocols.kernel.authoring.message import Message, Sending, instance_of
+from protocols.kernel.authoring.node import Node, Reason
+from protocols.kernel.authoring.node_status import Status, Waits
+from protocols.kernel.authoring.property import Violation
+from protocols.kernel.authoring.state_view import MISSING, StateView
+from protocols.kernel.common.twins import identity, is_second_copy
+from protocols.kernel.common.wording import quoted
+from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.simulation.event import Event, channel_of
+from protocols.kernel.simulation.world_state import Onset
+from protocols.story.facts.violations import is_only_pending
+from protocols.story.readers.fault_effects import FaultEffects
+from protocols.story.readers.guilt import GuiltReader
+from protocols.story.readers.network_views import Moments
+from protocols.story.readers.outcomes import Outcomes
+from protocols.story.readers.quiet import QuietTicks
+from protocols.story.readers.request_button import FurtherButtons, request_button
+from protocols.story.readers.request_trials import RequestTrials
+from protocols.story.readers.situation import Question, SituationReader
+from protocols.story.readers.step_labels import StepLabels, in_plural
+from protocols.story.readers.tries import Tries
+from protocols.story.readers.view_changes import ViewChanges
+from protocols.views.default_view import views_of
+from protocols.views.palette import Palette
+from protocols.views.past import ROUTINE, Past, Replay
+from protocols.views.tracker import ViewTracker
+from protocols.views.view_state import ShownCell, ViewState
+
+NUMBERS: Final = re.compile(r"\d+")
+CHECKPOINT_EVENTS: Final = 512
+ARROWS_MAX: Final = 256
+"""looks of arrows in the cache of one run"""
+Shown = dict[str, Any]
+NOTHING: Final[Shown] = {"waits": None, "status": None}
+
+
+class Annotations:
+    """Reads the events of one run, from the first one to the last that was asked for.
+
+    In a live run, events below `first_laid_out` that have yet to be read say only that they change
+    a state view, and not how. Nothing else depends on that.
+    """
+
+    def __init__(
+        self,
+        machine: StateMachine,
+        events: Sequence[Event],
+        replay: Replay | None = None,
+        *,
+        delay_max: int = 0,
+        effective: Mapping[str, Onset] | None = None,
+    ) -> None:
+        """`events` and `effective`, as in World, may still grow. For `replay`, which a live run
+        has, see Past. `delay_max` is the network's longest delay, by default the protocol's.
+        """
+        delay_max = delay_max or machine.protocol.network.hi
+        self._first_reader = partial(_Reader, machine, is_live=bool(replay), delay_max=delay_max)
+        self._effective = {} if effective is None else effective
+        self.questions: list[Question] = []  # of the events that have been read
+        self.first_laid_out = 0
+        self._replay = replay
+        self._events = events
+        self._news: list[Shown] = []
+        self._reader: _Reader | None = None
+        self._checkpoints: dict[int, _Reader] = {}  # by the number of events that they have read
+
+    def beside(self, number: int) -> Shown:
+        """The annotations of the event with that number. The caller must not change them."""
+        if 0 <= number < len(self._news):
+            return self._news[number]
+        number = range(len(self._events))[number]
+        while (count := len(self._news)) <= number:
+            reader = self._reader or self._reader_after(count)
+            self._reader = None  # if reading raises, the next call starts from a checkpoint
+            if count % CHECKPOINT_EVENTS == 0:
+                self._checkpoints[count] = reader.copy()
+            self._news.append(reader.read(self._events, count, omits=count < self.first_laid_out))
+            self._reader = reader
+            if (question := reader.situation.question) and question.asked == count:
+                self.questions.append(question)
+        return self._news[number]
+
+    def views_at(self, number: int) -> dict[str, ViewState]:
+        """The views that are shown after the event with that number, by their ids."""
+        count = range(len(self._events))[number] + 1
+        current = self._reader if count == len(self._news) else None
+        views = (current or self._reader_after(count)).views
+        return {one.id: one.state for one in views if one.state}
+
+    def laid_out(self, start: int, stop: int) -> Iterator[Shown]:
+        """What each of these events changes in the views. The first one has them whole."""
+        if start >= stop:
+            return
+        reader = self._reader_after(start + 1)
+        yield {one.id: one.whole() for one in reader.views}
+        for number in range(start + 1, stop):
+            yield reader.read(self._events, number, omits=False).get("views", {})
+
+    def adopt(self, other: Annotations, count: int) -> None:
+        """Takes over what another run knows about the first `count` events, which both share."""
+        self._news, self.first_laid_out = other._news[:count], other.first_laid_out
+        self.questions = [one for one in other.questions if one.asked < count]
+        self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
+
+    def checkpoint(self) -> None:
+        """Lets a branch go on after the last annotated event without reading an earlier one."""
+        count = len(self._news)
+        self._checkpoints[count] = (self._reader or self._reader_after(count)).copy()
+
+    def forget(self, start: int, stop: int, kept: Container[int]) -> None:
+        """Frees the annotations of these events, and all checkpoints but those in `kept`."""
+        self._news[start:stop] = [NOTHING] * (stop - start)
+        self._checkpoints = {at: one for at, one in self._checkpoints.items() if at in kept}
+
+    def _reader_after(self, count: int) -> _Reader:
+        start = max((at for at in self._checkpoints if at <= count), default=0)
+        reader = self._checkpoints[start].copy() if start else self._first_reader()
+        reader.follow(self._replay, self._effective)
+        for number in range(start, count):
+            reader.read(self._events, number, omits=True)
+        return reader
+
+
+class _Reader:
+    """Annotates one event after the other."""
+
+    def __init__(self, machine: StateMachine, *, is_live: bool, delay_max: int) -> None:
+        protocol = machine.protocol
+        self._past = Past(machine)
+        self._is_live = is_live
+        self._moments = Moments(self._past)
+        self.situation = SituationReader(self._moments, is_live=is_live)
+        self._effects, self._survived = FaultEffects(protocol, delay_max), ""
+        self._outcomes = Outcomes(protocol, is_live=is_live)
+        self._effective: Mapping[str, Onset] = {}
+        self._tries = Tries(self._moments) if is_live else None
+        self._noun = (free_play_of(type(protocol)) or FreePlay()).instance
+        self._instance = 1  # the latest of which a message was sent
+        self._now = dict.fromkeys(machine.places, NOTHING)
+        self._button = request_button(protocol)
+        trials = RequestTrials(protocol)
+        self._further = FurtherButtons(protocol, trials) or None
+        self._trials = trials if is_live else None
+        self._ignored: dict[str, Shown] = {}  # by node
+        self._labels = StepLabels(type(protocol))
+        self._quiet = QuietTicks(machine, delay_max, is_live=is_live)
+        self._phases = declared_in(type(protocol), DeclaredPhases)
+        evidence = declared_in(type(protocol), DeclaredEvidence)
+        self._guilt = GuiltReader(evidence, self._past) if evidence else None
+        self._delivery: Event | None = None
+        self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
+        # Where colour has no other meaning, it tells the kinds of message apart.
+        self._by_kind = all(
+            not k.tint and k.drawn_as is Message.drawn_as for k in protocol.messages
+        )
+        self.views = [
+            self._view(view, node)
+            for view in views_of(type(protocol))
+            for node in _subjects(machine, view.per)
+        ]
+
+    def copy(self) -> Self:
+        made = copy(self)
+        made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
+        made._moments = self._moments.copy(made._past)
+        made.situation = self.situation.copy(made._moments)
+        made._effects, made._quiet = self._effects.copy(), self._quiet.copy()
+        made._outcomes = self._outcomes.copy()
+        made._tries = self._tries and self._tries.copy(made._moments)
+        made._guilt = self._guilt and self._guilt.copy(made._past)
+        made._button = self._button.copy() if self._button else None
+        made._further = self._further and self._further.copy()
+        made._ignored = dict(self._ignored)
+        made.views = [view.copy(made._past) for view in self.views]
+        return made
+
+    def follow(self, replay: Replay | None, effective: Mapping[str, Onset]) -> None:
+        """A checkpoint may come from another run with the same beginning."""
+        self._past.replay, self._effective = replay, effective
+
+    def read(self, events: Sequence[Event], number: int, *, omits: bool) -> Shown:
+        event = events[number]
+        kind, node = event.kind, event.node
+        before = self._past.states[node] if node and self._labels.concerns(event) else None
+        skipped = number > 0 and self._past.skip(event)
+        news = {} if skipped else self._changes(event)
+        if before is not None:
+            news |= self._labels.read(self._past, before, event, number)
+        if event.countdown:
+            news["countdown"] = {"deadline": event.countdown[0], "longest": event.countdown[1]}
+        if kind == "message-delivered":
+            self._delivery = event
+        elif kind == "message-duplicated":
+            original = next(events[at] for at in range(number, -1, -1) if events[at].kind != kind)
+            news["arrow"] = self._arrow(original)
+        elif kind in ("message-sent", "message-withheld"):
+            news["arrow"] = self._arrow(event)
+        elif kind == "property-violated":
+            news["between"] = contradicting(self._past.machine, events, number)
+        if isinstance(event.why, Reason) and node:
+            cause = _last_change(events, number, node, event.why.field)
+            news |= {"recalls": cause} if cause else {}
+        self._add_story(news, event)
+        protocol = self._past.machine.protocol
+        if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
+            self._add_views(news, events, number, omits=omits and self._is_live)
+        self._effects.read(events, number, self._moments)
+        self._add_situation(news, events, number)
+        if self._effects.line != self._survived:
+            news["survived"] = self._survived = self._effects.line
+        guilt = self._guilt and self._guilt.read(events, number)
+        return news | {"guilt": guilt} if guilt else news
+
+    def _add_story(self, news: Shown, event: Event) -> None:
+        """Before the views add their marks: key moments and folds must not depend on views."""
+        if moment := self._outcomes.read(event, news):
+            news["moment"] = moment
+        if quiet := self._quiet.read(event, news):
+            news |= quiet
+
+    def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
+        event = events[number]
+        kind, moments = event.kind, self._moments
+        if not self._noun and moments.skip(event):
+            return  # nearly every event of a long run
+        if event.by or kind not in ROUTINE:
+            self.situation.note(event)
+        if kind == "request-made" and self._tries:
+            self._tries.note(event)
+        if self._noun and event.body is not None and instance_of(event.body) > self._instance:
+            self._instance = instance_of(event.body)
+            news["instance"] = f"{self._noun} {self._instance}"
+            moments.outdate()
+        if not moments.read(events, number) and number:
+            return
+        if situation := self.situation.read(events, number):
+            news["situation"] = situation
+        if self._tries:
+            instance = self._noun and f"{self._noun} {self._instance}"
+            if saved := self._tries.follow(self._effective, number, self.situation.shown):
+                self._effects.replace(saved)
+            if tries := self._tries.read(instance):
+                news["tries"] = tries
+
+    def _add_views(self, news: Shown, events: Sequence[Event], number: int, *, omits: bool) -> None:
+        if self._past.twins and events[number].kind == "node-started":
+            self._copy_views(events[number].node or "")
+        for view in self.views:
+            if found := view.read(number, events[number], omits=omits):
+                change, cells = found
+                if change:
+                    news.setdefault("views", {})[view.id] = change
+                between = news.get("between", ())
+                if cells and (marks := list(_marks(cells, events, number, between))):
+                    news.setdefault("marks", []).extend(marks)
+
+    def _view(self, declared: StateView, node: str | None) -> ViewChanges:
+        return ViewChanges(ViewTracker(declared, node, self._past), is_live=self._is_live)
+
+    def _copy_views(self, node: str) -> None:
+        """A second copy gets the views that each node of its role has."""
+        if is_second_copy(node):
+            own = [one.tracker.declared for one in self.views if one.tracker.node == identity(node)]
+            self.views += [self._view(one, node) for one in own]
+
+    def _changes(self, event: Event) -> Shown:
+        """What has changed of the event's node, and of the buttons for the usual requests."""
+        self._past.read(event)
+        changed = event.state or event.kind in ("node-started", "node-crashed", "node-recovered")
+        news = self._node_news(event.node, event.at) if event.node and changed else {}
+        if self._trials and event.node and changed:
+            ignored = self._trials.ignored_by(event.node, self._past.states[event.node])
+            if ignored != self._ignored.get(event.node, {}):
+                news["ignored"] = self._ignored[event.node] = ignored
+        if button := self._button and self._button.read(event, self._past):
+            news["button"] = button
+        if further := self._further and self._further.read(event, self._past):
+            news["further_buttons"] = further
+        return news
+
+    def _node_news(self, node: str, now: int) -> Shown:
+        past, old, new = self._past, self._now.get(node, NOTHING), NOTHING
+        if identity(node) not in past.down:
+            new = {
+                "waits": _waiting(past.machine.waits(node, past.states[node]), old["waits"], now),
+                "status": _status(past.statuses[node], old["status"], now, past.palette),
+            }
+        self._now[node] = new
+        return {key: new[key] for key in NOTHING if new[key] != old[key]}
+
+    def _arrow(self, event: Event) -> Shown:
+        message, delivery = event.body or event.honest, self._delivery
+        assert message is not None
+        cause = (
+            delivery.body if delivery and event.cause == f"delivered {delivery.message}" else None
+        )
+        key = (message, event.sender or "", event.receiver or "", cause)
+        shown = self._arrows.get(key)
+        if shown is None:
+            if len(self._arrows) >= ARROWS_MAX:
+                self._arrows.clear()
+            sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
+            arrow = message.drawn_as(sending)
+            colour = str(arrow.colour or (message.kind if self._by_kind else ""))
+            shown = self._arrows[key] = {
+                "label": str(arrow.label),
+                "colour": colour,
+                "hue": self._past.palette[colour],
+                "weight": "quiet" if arrow.quiet else "reply" if arrow.reply else "request",
+            }
+            protocol = self._past.machine.protocol
+            if phase := self._phases and self._phases.phase_of(protocol, message, sending):
+                shown["phase"] = _phase(phase, self._past.palette)
+        return shown | {"weight": "reply"} if event.honest and shown["weight"] == "quiet" else shown
+
+
+def _phase(phase: object, palette: Palette) -> Shown:
+    if not isinstance(phase, Phase):
+        raise TypeError(f"@message_phase returns a Phase or None, not {quoted(phase)}")
+    words = {"name": str(phase.name), "detail": str(phase.detail)}
+    return words | {"hue": palette[str(phase.colour)], "replaces_label": bool(phase.replaces_label)}
+
+
+def _subjects(machine: StateMachine, role: type[Node[Any]] | None) -> list[str | None]:
+    if role is None:
+        return [None]
+    return [node for node, place in machine.places.items() if issubclass(place.seat.role, role)]
+
+
+def _marks(
+    cells: Sequence[ShownCell], events: Sequence[Event], number: int, between: Sequence[str]
+) -> Iterator[Shown]:
+    """The cells for the lifelines.
+
+    A broken cell stands at its writer's event among `between`, or else where it was written.
+    """
+    involved = (
+        {events[at].node: at for at in range(number) if events[at].name in between}
+        if between
+        else {}
+    )
+    for cell in cells:
+        if cell.wrote is None or not cell.note or events[cell.wrote].node is None:
+            continue
+        writers = [at for at in (cell.final, cell.wrote) if at is not None]
+        parts = (
+            max(at, involved[events[at].node]) for at in writers if events[at].node in involved
+        )
+        seq = next(parts, None if cell.state == MISSING else cell.wrote)
+        if seq is None:
+            continue
+        look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
+        words = {"label": cell.note, "plural": in_plural(cell.note)}
+        yield {"seq": seq, **look, **words, "broken": cell.broken}
+
+
+def _waiting(found: Waits | None, old: Shown | None, now: int) -> Shown | None:
+    """The wait as JSON; it is the same wait while only the numbers in its text change."""
+    if found is None:
+        return None
+    goes_on = old is not None and _words(old["what"]) == _words(found.what)
+    since = old["since"] if old is not None and goes_on else now
+    return {"what": found.what, "of": list(found.of), "since": since}
+
+
+def _status(found: Status | None, old: Shown | None, now: int, palette: Palette) -> Shown | None:
+    """The status as JSON; it is the same one while only its detail and its reason change."""
+    if found is None:
+        return None
+    shown = {**found._asdict(), "lasts": str(found.lasts or ""), "hue": palette[found.colour]}
+    goes_on = old is not None and all(old[key] == shown[key] for key in ("name", "lasts"))
+    return {**shown, "since": old["since"] if old is not None and goes_on else now}
+
+
+def _words(what: str) -> str:
+    return NUMBERS.sub("#", what)
+
+
+def contradicting(machine: StateMachine, events: Sequence[Event], number: int) -> list[str]:
+    """The names of the events that contradict each other in a violation.
+
+    For each node, or field of a node, that the property names: the last event that changed it. A
+    field with its initial value has no such event. If the property names none, these are the nodes
+    that its sentence names, otherwise those that changed in its tick.
+    """
+    reason = dict(events[number].more).get("reason", "")
+    named = reason.subjects if isinstance(reason, Violation) else ()
+    subjects = named or _nodes_in(machine, reason) or _changed(events, number)
+    parts = (subject.partition(".") for subject in subjects)
+    names = (_last_change(events, number, node, field) for node, _, field in parts)
+    return list(dict.fromkeys(name for name in names if name is not None))
+
+
+def _nodes_in(machine: StateMachine, sentence: str) -> tuple[str, ...]:
+    """The nodes whose titles a sentence contains, in the order of the lifelines."""
+    titles = {place.seat.title: node for node, place in machine.places.items()}
+    longest = sorted(map(re.escape, titles), key=len, reverse=True)
+    found = set(re.findall(rf"(?<!\w)(?:{'|'.join(longest)})(?!\w)", sentence))
+    return tuple(node for title, node in titles.items() if title in found)
+
+
+def _changed(events: Sequence[Event], number: int) -> tuple[str, ...]:
+    at = events[number].at
+    found: dict[str, None] = {}
+    while number >= 0 and events[number].at == at:
+        event = events[number]
+        if event.node is not None and event.state:
+            found[event.node] = None
+        number -= 1
+    return tuple(found)
+
+
+def _last_change(events: Sequence[Event], number: int, node: str, field: str) -> str | None:
+    for at in range(number - 1, -1, -1):
+        event = events[at]
+        if event.node != node or (field and event.kind == "node-started"):
+            continue
+        if any(field in ("", changed) for changed, _ in event.state):
+            return event.name
+    return None

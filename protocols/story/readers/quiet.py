@@ -1,0 +1,320 @@
+"""Decides which ticks of a run are quiet, so that diagrams can fold them.
+
+An event is loud if it is the user's doing, a violation or an outcome, or if it shows something that
+has not been seen since the user's last action: a message, a labelled step, a status. Texts that
+differ only in numbers and in names of nodes count as the same. All other events are quiet.
+During a partition the sides go different ways, so the steps of each side count.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterator, Mapping
+from copy import copy
+from functools import lru_cache
+from typing import Any, Final, NamedTuple, Self
+
+from protocols.kernel.authoring.declarations import declared_in
+from protocols.kernel.authoring.diagram import DeclaredLabels
+from protocols.kernel.authoring.epochs import InEpochs, is_paced
+from protocols.kernel.authoring.property import Nature
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.twins import identity
+from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.simulation.event import Event, channel_of
+from protocols.kernel.simulation.world_state import Pair
+from protocols.story.facts.folds import FOLD_MIN_TICKS
+from protocols.story.facts.traffic import separated
+
+Shown = Mapping[str, Any]
+
+ROUND_MAX_DELAYS: Final = 4
+"""what led to a loud event stays visible with it, if it began at most so many delays earlier"""
+VARIANTS_MAX: Final = 4
+"""so often a node's message is new with other numbers, within one exchange that seeks a goal"""
+COUNTED_ROUNDS_MAX: Final = 12
+"""in a protocol with no more synchronous rounds, each round is a part of the algorithm"""
+SEEN_MAX: Final = 4_096
+NAMED_KINDS_MAX: Final = 2
+NUMBER: Final = r"\w*\d\w*(?:\.\d+)?\*?"
+NUMBERED: Final = re.compile(rf"(?:{NUMBER}(?:, )?)+")
+SENDS: Final = frozenset({"message-sent", "message-withheld"})
+ARRIVALS: Final = frozenset({"message-delivered", "message-dropped"})
+BY_ITSELF: Final = SENDS | {
+    *("message-delivered", "timer-set", "timer-fired", "timer-cancelled", "coin-tossed"),
+    *("round-started", "property-satisfied", "property-pending"),
+}
+"""kinds of event that nobody has asked for"""
+
+
+class Flight(NamedTuple):
+    """A message on its way. `began`: the tick of the timeout or request that has led to it."""
+
+    sent: int
+    began: int
+    is_loud: bool
+
+
+class Summary(NamedTuple):
+    """What was sent in a quiet stretch."""
+
+    routine: str = ""  # the shortest label of a quiet arrow
+    kinds: tuple[str, ...] = ()  # of the other messages; "" for those whose arrows do not name it
+    retried: tuple[str | None, str] | None = None  # sender and label, while all requests have them
+    retries: int = 0
+    retried_at: int = -1
+
+    @property
+    def words(self) -> str:
+        """“heartbeats and 11 retries of “Prepare 3””."""
+        parts = [_in_plural(self.routine)] if self.routine else []
+        if self.retried:
+            noun = "retry" if self.retries == 1 else "retries"
+            parts.append(f"{self.retries} {noun} of “{self.retried[1]}”")
+        elif self.kinds:
+            names = f"{' and '.join(self.kinds)} " if all(self.kinds) else ""
+            parts.append(f"repeated {names}messages")
+        return " and ".join(parts) or "repeated timeouts"
+
+
+class QuietTicks:
+    """Reads events in order. It looks at no later event, no situation and no state view.
+
+    Nor does it look at the link, because a client keeps equal events with their annotations.
+    """
+
+    def __init__(self, machine: StateMachine, delay_max: int, *, is_live: bool) -> None:
+        protocol = machine.protocol
+        titles = sorted((one.seat.title for one in machine.places.values()), key=len, reverse=True)
+        names = "|".join(map(re.escape, titles))
+        self._variable = re.compile(rf"(?:(?<!\w)(?:{names}|[A-Z]|{NUMBER})(?!\w)(?:, )?)+")
+        self._delay_max = delay_max
+        self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
+        self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
+        self._is_live = is_live
+        self._paced_words = _paced_words(protocol)
+        self._folds_turns = False  # of a paced protocol, in which the nodes lead one after another
+        self._pending = frozenset(
+            one.name for one in protocol.properties if one.nature is Nature.LIVENESS
+        )
+        self._held = frozenset[Pair]()
+        self._apart = frozenset[Pair]()
+        self._flights: dict[str | None, Flight] = {}
+        self._statuses: Mapping[str | None, str] = {}  # their names, by node
+        self._seen: set[Hashable] = set()  # since the user's last action
+        self._met = frozenset[Hashable]()  # how messages have met faults, since the last fault
+        self._exchanges: dict[Hashable, tuple[int, int]] = {}  # its `began`, and the variants in it
+        self._step = Flight(0, 0, is_loud=False)  # what has caused the present step
+        self._loud_at = 0
+        self._summary: Summary | None = None  # None until a tick begins quietly
+        self._words = ""
+
+    def copy(self) -> Self:
+        """A copy that can read other events."""
+        made = copy(self)
+        made._flights, made._seen = dict(self._flights), set(self._seen)
+        made._exchanges = dict(self._exchanges)
+        return made
+
+    def read(self, event: Event, news: Shown) -> Shown | None:
+        """`quiet` or `loud`, if they change. `news` has the event's arrow, words and status."""
+        kind = event.kind
+        if kind in SENDS:
+            is_loud = self._read_send(event, news["arrow"])
+        else:
+            is_loud = self._read_step(event) if kind != "timer-set" else False
+            if news or event.state:
+                is_loud = sum(self._read_signs(event, news)) > 0 or is_loud
+        if is_loud or "moment" in news:
+            return self._end_stretch(event.at)
+        if event.at == self._loud_at:
+            return None
+        before = self._summary
+        summary = before or Summary()
+        if kind in SENDS:
+            summary = _with_send(summary, event, news["arrow"])
+        self._summary = summary
+        if summary is before:
+            return None
+        words = self._paced_words or summary.words
+        if words == self._words:
+            return None
+        self._words = words
+        return {"quiet": self._words}
+
+    def _end_stretch(self, now: int) -> Shown | None:
+        was_quiet = self._summary is not None
+        self._loud_at, self._summary, self._words = now, None, ""
+        if not was_quiet:
+            return None
+        earliest = now - ROUND_MAX_DELAYS * self._delay_max
+        return {
+            "loud": next(at for at in (self._step.began, self._step.sent, now) if at >= earliest)
+        }
+
+    def _read_send(self, event: Event, arrow: Shown) -> bool:
+        is_loud = arrow["weight"] != "quiet" and self._is_new_message(event, arrow["label"])
+        if self._held and channel_of(event) in self._held:
+            is_loud = self._meets("hold") or is_loud
+        if event.kind == "message-sent":
+            self._flights[event.message] = Flight(event.at, self._step.began, is_loud)
+        return is_loud
+
+    def _is_new_message(self, event: Event, label: str) -> bool:
+        what = (event.kind, event.honest is None, _shape(self._variable, label))
+        shape, began = (event.node, what), self._step.began
+        if shape not in self._seen:
+            is_new = self._is_new_at(event, what)
+            self._exchanges[shape] = (began, 1 if is_new else VARIANTS_MAX)
+            self._seen.add((shape, label))
+            return is_new
+        # An election on a ring passes on other numbers; the next election only repeats it.
+        first_began, variants = self._exchanges[shape]
+        goes_on = self._pending and first_began == began and variants < VARIANTS_MAX
+        if not (goes_on and self._is_new((shape, label))):
+            return False
+        self._exchanges[shape] = (began, variants + 1)
+        return True
+
+    def _read_step(self, event: Event) -> bool:
+        kind, now = event.kind, event.at
+        if kind in ARRIVALS:
+            self._step = flight = self._flights.pop(event.message, Flight(now, now, is_loud=True))
+            if event.by == "you":
+                return self._read_action(event)
+            if event.by:
+                return (
+                    self._meets((event.by, event.by == "crash" and event.receiver))
+                    or flight.is_loud
+                )
+            is_late = now - flight.sent > self._delay_max
+            link = ("delay", event.sender, event.receiver)
+            return (is_late and self._meets(link)) or flight.is_loud
+        if kind in ("property-pending", "property-satisfied"):
+            name = {dict(event.more)["property"]}
+            self._pending = (
+                self._pending | name if kind.endswith("pending") else self._pending - name
+            )
+        elif kind not in ("timer-cancelled", "coin-tossed", "property-violated"):
+            self._step = Flight(now, now, is_loud=False)
+        if kind == "round-started":
+            return self._counts_rounds
+        return kind not in BY_ITSELF and self._read_action(event)
+
+    def _read_action(self, event: Event) -> bool:
+        """After a request, a fault, a repair or a violation, everything is new again."""
+        self._seen.clear()
+        self._exchanges.clear()
+        if event.kind != "request-made":
+            self._met = frozenset()
+        if event.kind not in ("request-made", "node-started"):
+            self._keep_fault_visible()
+        if event.kind in ("network-cut", "network-held"):
+            self._apart |= separated(event)
+        if event.kind == "network-held":
+            self._held |= separated(event)
+        elif event.kind == "network-healed":
+            self._held = self._apart = frozenset()
+        return True
+
+    def _read_signs(self, event: Event, news: Shown) -> Iterator[bool]:
+        """For each thing that the diagram shows at the event's lifeline, whether it is new."""
+        node = event.node
+        for mark in news.get("marks", ()):
+            step = _shape(self._variable, mark["label"])
+            # Every miner finds a block sooner or later, but a late commit matters.
+            is_timed = event.kind == "timer-fired"
+            yield self._is_new_at(event, step) if is_timed else self._is_new((node, step))
+            # Without requests, each new block is an outcome that the user waits for.
+            if self._paced_words and not self._folds_turns:
+                yield self._is_new((node, mark["label"]))
+            if self._apart:
+                yield self._is_new_apart(node, mark["label"])
+        if "status" in news:
+            name = (news["status"] or {}).get("name", "")
+            if name != self._statuses.get(node, ""):
+                self._statuses = {**self._statuses, node: name}
+                who = None if self._folds_turns else node
+                yield bool(name) and self._is_new((who, "status", _shape(self._variable, name)))
+            elif name:
+                yield self._is_new_at(event, ("detail", _shape(self._variable, name)))
+        if not self._has_labels:
+            for field, value in event.state:
+                shown = value if isinstance(value, bool | str) else value is None
+                yield self._is_new((node, field, shown))
+        if note := news.get("note"):
+            yield self._is_new_at(event, _shape(self._variable, note))
+
+    def _is_new_apart(self, node: str | None, label: str) -> bool:
+        """A step counts once for each side; one about another node counts each time it differs."""
+        step = _shape(NUMBERED, label)
+        side = frozenset(other for one, other in self._apart if one == identity(node or ""))
+        names_node = step != _shape(self._variable, label)
+        return self._is_new((node if names_node else side, "apart", step))
+
+    def _is_new_at(self, event: Event, what: Hashable) -> bool:
+        """That one more node does what another has done does not interrupt a fold."""
+        is_new_here, is_new_anywhere = self._is_new((event.node, what)), self._is_new(what)
+        is_soon = event.at - self._loud_at < FOLD_MIN_TICKS and not self._folds_turns
+        return is_new_anywhere or (is_new_here and is_soon)
+
+    def _is_new(self, sign: Hashable) -> bool:
+        if sign in self._seen:
+            return False
+        if len(self._seen) >= SEEN_MAX:
+            self._seen.clear()
+            self._exchanges.clear()
+        self._seen.add(sign)
+        return True
+
+    def _meets(self, fault: Hashable) -> bool:
+        """Whether this is the first message to meet the fault."""
+        is_first = fault not in self._met
+        if is_first:
+            self._met |= {fault}
+            self._keep_fault_visible()
+        return is_first
+
+    def _keep_fault_visible(self) -> None:
+        """In free play, new blocks would soon push it off the screen."""
+        self._folds_turns = self._is_live and bool(self._paced_words)
+
+
+def _paced_words(protocol: Protocol) -> str:
+    """For a quiet stretch whose messages are new ones and no retries; empty in other protocols."""
+    if any(issubclass(role, InEpochs) for role in protocol.roles):
+        return "similar epochs"
+    return "similar messages" if is_paced(protocol) else ""
+
+
+@lru_cache(4_096)
+def _shape(variable: re.Pattern[str], text: str) -> str:
+    return variable.sub("#", text)
+
+
+def _with_send(summary: Summary, event: Event, arrow: Shown) -> Summary:
+    """The same object if the message adds nothing."""
+    label = arrow["label"]
+    if arrow["weight"] == "quiet":
+        is_shorter = not summary.routine or len(label) < len(summary.routine)
+        return summary._replace(routine=label) if is_shorter else summary
+    if arrow["weight"] == "reply" and event.honest is None:
+        return summary
+    request = (event.node, label)
+    if not summary.kinds:
+        summary = summary._replace(retried=request)
+    if summary.retried == request and summary.retried_at != event.at:
+        summary = summary._replace(retries=summary.retries + 1, retried_at=event.at)
+    elif summary.retried not in (request, None):
+        summary = summary._replace(retried=None)
+    message = event.body or event.honest
+    kind = message.kind if message and message.kind.lower() in label.lower() else ""
+    if kind not in summary.kinds and len(summary.kinds) < NAMED_KINDS_MAX:
+        summary = summary._replace(kinds=(*summary.kinds, kind))
+    return summary
+
+
+def _in_plural(label: str) -> str:
+    if "heartbeat" in label.lower():
+        return "heartbeats"
+    return f"{label.lower()}s" if re.fullmatch(r"[A-Za-z ]*[a-rt-w]", label) else "routine messages"

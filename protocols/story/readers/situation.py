@@ -1,0 +1,366 @@
+"""The situation after each step of a run: the protocol's own, the general one, or a violation.
+
+playground/infrastructure/wire/view_shapes.py describes the JSON.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from copy import copy
+from typing import Any, Final, NamedTuple, Self
+
+from protocols.kernel.authoring.declarations import declared_in
+from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.network_view import NetworkView
+from protocols.kernel.authoring.property import Nature, Property
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Problem, WayOut
+from protocols.kernel.authoring.state_warning import state_warning
+from protocols.kernel.common.author_lines import first_line
+from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
+from protocols.kernel.common.wording import quoted
+from protocols.kernel.scenario.intervention_grammar import parse_intervention
+from protocols.kernel.scenario.validation import legal
+from protocols.kernel.simulation.event import Event
+from protocols.story.facts.periods import periods
+from protocols.story.readers.display_mistakes import raised_in, stop_json
+from protocols.story.readers.general_situation import Verdict, general_situation
+from protocols.story.readers.network_views import Moments
+from protocols.story.readers.twin_situation import with_both_copies
+from protocols.story.words.tolerance import traitor_warning
+
+Json = dict[str, Any]
+STARTING: Final = "The nodes start."
+NETWORK_KEYS: Final = ("net", "loss", "fifo")
+FAULTS: Final = frozenset(
+    [
+        "node-crashed",
+        "node-paused",
+        "node-turned",
+        "clock-changed",
+        "network-cut",
+        "network-held",
+        "message-duplicated",
+    ]
+)
+ACTIONS: Final = frozenset({"request-made", "node-recovered", "network-healed"})
+"""what a user does to make a system work again"""
+TOLERANCE_TICKS: Final = 40
+"""by which a problem may come earlier or later, and is still the same one"""
+
+
+class ProblemKey(NamedTuple):
+    """What makes a problem the same in another run. Its sentence does not count.
+
+    `broken` has the violated properties; the first is the one that the sentence is about.
+    """
+
+    word: str
+    kind: tuple[str, ...]
+    broken: tuple[str, ...]
+
+    def is_among(self, others: Iterable[ProblemKey | None]) -> bool:
+        """Whether one of them is this problem, perhaps at more nodes or with more violations."""
+        return any(one and self._is_part_of(one) for one in others)
+
+    def _is_part_of(self, other: ProblemKey) -> bool:
+        if self.broken:
+            return self.broken[0] in other.broken and set(self.kind) - {""} <= set(other.kind)
+        # The same harm may be a violation in one run, and allowed in another.
+        is_alike = other.word == self.word or (other.word == "Broken" and any(self.kind))
+        return is_alike and set(self.kind) <= set(other.kind)
+
+
+class Question(NamedTuple):
+    """Asks for the causes of the problem after the event with the number `asked`, at that tick.
+
+    `is_at_end`: the problem is a liveness property that a run has not reached by its end.
+    """
+
+    asked: int
+    at: int
+    problem: ProblemKey
+    is_at_end: bool
+
+
+class Violated(NamedTuple):
+    """A safety property, the tick and sentence with which its violation began, and its last one.
+
+    `is_answered`: the user has made a request or repaired something since it began.
+    """
+
+    at: int
+    first_reason: str
+    reason: str
+    is_over: bool = False
+    is_answered: bool = False
+
+
+class SituationReader:
+    """After a mistake in the protocol's method it says so, and shows the general situation.
+
+    `problem` is what is shown now. `question` asks for its causes: anew after each fault or repair,
+    and when the nodes come to rest.
+    """
+
+    def __init__(self, moments: Moments, *, is_live: bool) -> None:
+        """Reads nothing yet."""
+        self.problem: ProblemKey | None = None
+        self.question: Question | None = None
+        self._questions: dict[ProblemKey, Question] = {}  # since the last fault or repair
+        self._moments, self._is_live = moments, is_live
+        self._protocol = moments.past.machine.protocol
+        self._declared = declared_in(type(self._protocol), DeclaredSituation)
+        self._budget = self._protocol.budget()
+        self._state_warning = state_warning(self._protocol)
+        self._violated: dict[str, Violated] = {}
+        self._was_repaired = False  # whether the user's last change was a repair
+        self._never_reached: dict[str, str] = {}  # the first liveness property, with its reason
+        self._disturbances = (
+            0  # faults and actions from the first fault on; random loss counts once
+        )
+        self._verdict = Verdict()
+        self._stated: str | Problem = STARTING
+        self.shown: Json = {}
+
+    def copy(self, moments: Moments) -> Self:
+        """A copy that follows a copy of the moments."""
+        made = copy(self)
+        made._moments, made._violated = moments, dict(self._violated)
+        return made
+
+    def note(self, event: Event) -> None:
+        """Reads an event that may be a fault, an action or a violation."""
+        is_action, is_fault = event.kind in ACTIONS, event.kind in FAULTS or event.by == "you"
+        if is_fault or event.kind in ("node-recovered", "network-healed", "node-resumed"):
+            self._questions = {}
+        if is_action:
+            self._disturbances += bool(self._disturbances)
+            self._was_repaired = event.kind != "request-made"
+            answered = self._violated.items()
+            self._violated = {name: one._replace(is_answered=True) for name, one in answered}
+        elif is_fault or event.by in ("loss", "late"):
+            self._disturbances += event.by != "loss" or not self._disturbances
+            self._was_repaired = False
+        elif event.kind == "property-violated":
+            name, reason = (dict(event.more).get(key, "") for key in ("property", "reason"))
+            if any(p.name == name and p.nature is Nature.SAFETY for p in self._protocol.properties):
+                self._violated[name] = Violated(event.at, reason, reason)
+            elif not self._is_live:
+                self._never_reached = self._never_reached or {name: reason}
+
+    def read(self, events: Sequence[Event], number: int) -> Json | None:
+        """The situation after this event, if it has changed."""
+        moments, stopped = self._moments, {}
+        broken = self._broken() if self._violated else {}
+        view = moments.moment(frozenset(broken))
+        if not moments.is_starting:
+            try:
+                is_unexpected = view.traitors and not moments.past.expects_traitors
+                stated = self._with_twins(view) if is_unexpected else self._own(view)
+            except (Exception, SystemExit) as error:
+                stated, stopped = None, {"stopped": stop_json(self._mistake(error))}
+            self._stated = stated or self._general(view)
+        stated = self._with_violations(self._stated, broken)
+        if isinstance(stated, str):
+            ends = events[number].kind == "run-ended" and not self._is_live
+            stated = self._at_end(stated, view, events) if ends else self._warned(stated, view)
+        self._ask(stated, broken, number, is_idle=view.idle)
+        shown = self._json(self._with_state_warning(stated)) | stopped
+        if isinstance(stated, str) and view.traitors and view.idle:
+            lies = self._protocol._collusion(view)
+            shown |= {"collusion": lies} if lies and not view.lost(Message) else {}
+        if moments.past.twins and not self._violated and self._may_do_harm(view):
+            shown |= {"find_harm": True}
+        changed, self.shown = shown != self.shown, shown
+        return shown if changed else None
+
+    def _own(self, view: NetworkView) -> str | Problem | None:
+        if self._declared is None:
+            return None
+        stated = _checked(self._declared.describe(self._protocol, view), self._protocol)
+        if view.paused and isinstance(stated, Problem) and _only_repairs(stated.way_out):
+            stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
+        return None if _word(stated) == "Broken" and not view.broken else stated
+
+    def _with_twins(self, view: NetworkView) -> str | Problem | None:
+        if view.broken:  # the protocol would blame a cause that it knows, and offer its remedy
+            return Problem("Broken")
+        if self._declared is None:
+            return None
+        first, second = (self._own(self._moments.with_one_copy(second=s)) for s in (False, True))
+        general = self._general(view) if view.idle else None
+        return with_both_copies(self._moments.past, first, second, general)
+
+    def _general(self, view: NetworkView) -> str | Problem:
+        try:
+            disturbances, known = self._disturbances, self._verdict
+            stated, self._verdict = general_situation(self._moments, view, disturbances, known)
+        except Interrupted:
+            raise
+        except (Exception, SystemExit):
+            # Authors write properties and `result_of` for the end of a tick. If they fail there
+            # too, the run reports it.
+            return self._stated
+        return stated
+
+    def _broken(self) -> dict[str, str]:
+        """The sentence of each violation that is shown.
+
+        In a live run, one that is over gives way once the user goes on.
+        """
+        for one in self._protocol.properties:
+            if old := self._violated.get(one.name):
+                self._violated[one.name] = self._judged(one, old)
+        return {
+            name: f"At tick {one.at}: {one.first_reason}" if one.is_over else str(one.reason)
+            for name, one in sorted(self._violated.items(), key=lambda pair: pair[1].is_over)
+            if not (self._is_live and one.is_over and one.is_answered)
+        }
+
+    def _judged(self, one: Property, old: Violated) -> Violated:
+        try:
+            reason = one.judge(self._protocol, self._moments.moment())
+        except Interrupted:
+            raise
+        except (Exception, SystemExit):
+            return old  # as in `_general`
+        if not reason:
+            return old._replace(is_over=True)
+        # After a repair, old timers and messages can bring a violation back for a moment.
+        is_same = self._was_repaired or not old.is_over
+        began = (self._moments.now, reason) if old.is_over else (old.at, old.first_reason)
+        return Violated(*began, reason, is_answered=old.is_answered and is_same)
+
+    def _with_violations(self, stated: str | Problem, broken: dict[str, str]) -> str | Problem:
+        if not (broken or self._never_reached):
+            return stated
+        own = stated if isinstance(stated, Problem) else Problem("Broken")
+        if broken:
+            own = own if own.word == "Broken" else Problem("Broken")
+            return own._replace(sentence=own.sentence or next(iter(broken.values())))
+        explains = own.word in ("Waiting", "Stuck")
+        reason = next(iter(self._never_reached.values()))
+        return own._replace(word="Broken") if explains else Problem("Broken", reason)
+
+    def _warned(self, sentence: str, view: NetworkView) -> str:
+        warning = view.traitors and self._traitor_warning(view)
+        return f"{sentence} {warning}" if warning else sentence
+
+    def _may_do_harm(self, view: NetworkView) -> bool:
+        has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)
+        return has_safety and bool(self._budget.nothing or self._traitor_warning(view))
+
+    def _traitor_warning(self, view: NetworkView) -> str:
+        return traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
+
+    def _with_state_warning(self, stated: str | Problem) -> str | Problem:
+        """Warns of a given state at the start, and with every violation."""
+        warning = self._state_warning
+        if warning is None:
+            return stated
+        if isinstance(stated, Problem):
+            warned = stated._replace(sentence=f"{stated.sentence} {warning.headline}")
+            return warned if stated.word == "Broken" else stated
+        if self._moments.now > 0:
+            return stated
+        return str(warning) if warning.reason else f"{stated} {warning.headline}"
+
+    def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
+        """A run with an end says how long it was out of service, then what it has not reached."""
+        protocol = self._protocol
+        if self._moments.past.twins:  # periods know only the first copies
+            sentence = self._warned(sentence, view)
+        else:
+            sentence = protocol.outage_of(view, periods(protocol.places, events)) or sentence
+        pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
+        return f"{sentence} {pending[0]} is not reached." if pending else sentence
+
+    def _ask(
+        self, stated: str | Problem, broken: dict[str, str], number: int, *, is_idle: bool
+    ) -> None:
+        if isinstance(stated, str):
+            self.problem = self.question = None
+            return
+        names, now = tuple(broken or self._never_reached), self._moments.now
+        kind = stated.kind if isinstance(stated.kind, tuple) else (stated.kind,)
+        problem = ProblemKey(stated.word, tuple(map(str, kind)), names)
+        known = self._questions.get(problem)
+        if known and now > known.at:
+            has_returned = problem != self.problem and now - known.at > TOLERANCE_TICKS
+            known = None if is_idle or has_returned else known
+        self.problem = problem
+        self.question = known or Question(number, now, problem, bool(names and not broken))
+        self._questions = self._questions | {problem: self.question}
+
+    def _json(self, stated: str | Problem) -> Json:
+        if isinstance(stated, str):
+            return {"word": "", "text": str(stated), "way_out": None}
+        assert self.question
+        return {
+            "word": stated.word,
+            "text": str(stated.sentence),
+            "way_out": stated.way_out and way_out_json(stated.way_out),
+            "kind": list(self.question.problem.kind),
+            "broken": list(self.question.problem.broken),
+            "asked": self.question.asked,
+        }
+
+    def _mistake(self, error: BaseException) -> ProtocolMistake:
+        """Also stops using the method."""
+        assert self._declared is not None
+        method, self._declared = self._declared.describe, None
+        what = f"the situation `{method.__name__}`"
+        found = raised_in(
+            method, error, f"in {what} at tick {self._moments.now}", self._moments.past
+        )
+        return found or ProtocolMistake(f"Parley cannot show {what}: {error}.", *first_line(method))
+
+
+def way_out_json(way_out: WayOut) -> Json:
+    """The button as the page gets it."""
+    return way_out._asdict() | {"do": list(way_out.do), "remove": []}
+
+
+def _only_repairs(way_out: WayOut | None) -> bool:
+    if way_out is None or way_out.parameters:
+        return False
+    return all(one.startswith(("heal", "recover:")) for one in way_out.do)
+
+
+def _word(stated: object) -> str:
+    return stated.word if isinstance(stated, Problem) else ""
+
+
+def _checked(stated: object, protocol: Protocol) -> str | Problem | None:
+    """What the author's method has returned. Raises TypeError or ValueError."""
+    if stated is None or isinstance(stated, str):
+        return stated
+    if not isinstance(stated, Problem):
+        raise TypeError(f"it returned {quoted(stated)}. Return a sentence, a Problem or None")
+    if stated.word not in WORDS:
+        raise ValueError(f"the word of a Problem is {', '.join(WORDS)}, not {quoted(stated.word)}")
+    if not (stated.sentence or stated.word == "Broken"):
+        raise ValueError(f"a Problem with the word {stated.word} needs a sentence")
+    if stated.way_out is not None:
+        _check_way_out(stated.way_out, protocol)
+    return stated
+
+
+def _check_way_out(way_out: object, protocol: Protocol) -> None:
+    if not isinstance(way_out, WayOut) or type(way_out.do) not in (tuple, list):
+        example = '`WayOut("Restart A", ("recover:a",))`'
+        raise TypeError(f"a way out is written {example}, not {quoted(way_out)}")
+    known = {one.name: one for one in protocol.parameters}
+    try:
+        for one in way_out.do:
+            legal(protocol, parse_intervention(f"{one}@0"))
+        for name, _, value in (
+            pair.partition("=") for pair in way_out.parameters.split("&") if pair
+        ):
+            if name in known:
+                known[name].parse(value)
+            elif name not in NETWORK_KEYS:
+                raise ValueError(f"there is no parameter “{name}”. Known: {', '.join(known)}")
+    except Refused as refused:
+        raise ValueError(f"its way out is not possible: {refused}".rstrip(".")) from None

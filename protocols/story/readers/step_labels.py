@@ -1,0 +1,126 @@
+"""The words at a lifeline for one step of its node: the protocol's own, or general ones."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable
+from typing import Any, Final
+
+from protocols.kernel.authoring.declarations import declared_in
+from protocols.kernel.authoring.diagram import DeclaredLabels, Step
+from protocols.kernel.authoring.state_view import FINAL, Cell, CellState
+from protocols.kernel.common.limits import view_text_max_chars
+from protocols.kernel.common.twins import identity
+from protocols.kernel.common.values import freeze, text
+from protocols.kernel.common.wording import quoted
+from protocols.kernel.simulation.event import Event, copied_node
+from protocols.story.words.events import request_label
+from protocols.views.past import Past
+
+NAMED: Final = frozenset({"timer-fired", "request-made", "coin-tossed"})
+"""kinds of event that have a symbol and a name of their own"""
+IRREGULAR_PLURALS: Final = {"is": "are", "has": "have", "does": "do", "goes": "go", "its": "their"}
+SINGULAR_VERB: Final = re.compile(
+    r"(?:^(?:\w+ly |no longer )?|(?<= and ))([a-z-]*[a-rt-z]s)\b|\bits\b"
+)
+
+
+class StepLabels:
+    """Keeps nothing of a run, so all readers of the run can share it."""
+
+    def __init__(self, protocol: type) -> None:
+        self._declared = declared_in(protocol, DeclaredLabels)
+
+    def concerns(self, event: Event) -> bool:
+        """Whether the event can have words."""
+        if self._declared is None:
+            return event.kind in NAMED
+        is_step = event.kind in NAMED or event.kind == "message-delivered" or bool(event.state)
+        return is_step and event.kind != "node-crashed" and not (event.more and copied_node(event))
+
+    def read(
+        self, past: Past, before: tuple[Hashable, ...], event: Event, number: int
+    ) -> dict[str, Any]:
+        """The `note` and the `marks` of an event that the past has just read.
+
+        `before` is the state that its node had. Raises whatever the author's method raises.
+        """
+        said = None
+        if self._declared:
+            said = self._declared.label_of(past.machine.protocol, _step(past, before, event))
+        is_named = event.kind in NAMED
+        if said is None:
+            note = _general_note(past, event)
+            return {"note": note} if note else {}
+        if isinstance(said, str):
+            if is_named:
+                return {"note": said[:view_text_max_chars]}
+            said = Cell(state=FINAL, note=said)
+        given: object = said
+        if not isinstance(given, Cell):
+            raise TypeError(f"@step_label returns a text, a Cell or None, not {quoted(given)}")
+        marks = {"marks": [_mark(past, said, number)]} if said.note else {}
+        return marks | ({"note": ""} if is_named else {})
+
+
+def in_plural(label: str) -> str:
+    """“executes a” becomes “execute a”. Empty if the label does not begin with such a verb."""
+    if not SINGULAR_VERB.match(label) or label.startswith("its "):
+        return ""
+    return SINGULAR_VERB.sub(lambda found: _plural_ending(found[0]), label)
+
+
+def _plural_ending(words: str) -> str:
+    adverb, space, verb = words.rpartition(" ")
+    regular = re.sub(r"(?<=\w[^aeiou])ies$", "y", verb)
+    regular = re.sub(r"(?:(?<=ss|sh|ch|ho)|(?<=x))es$|s$", "", regular)
+    return adverb + space + IRREGULAR_PLURALS.get(verb, regular)
+
+
+def _step(past: Past, before: tuple[Hashable, ...], event: Event) -> Step:
+    node, more = event.node or "", dict(event.more)
+    place = past.machine.places[node]
+    was = place.thawed(before, None)
+    now = place.thawed(past.states[node], None) if event.state else was
+    match event.kind:
+        case "message-delivered":
+            return Step(was, now, event.body, identity(event.sender or ""))
+        case "timer-fired":
+            return Step(was, now, timer=more["timer"].split(".")[1])
+        case "request-made":
+            return Step(was, now, request=more["request"], args=dict(more["args"]))
+        case "coin-tossed":
+            return Step(was, now, choice=more["coin"].split(".")[1], outcome=more["outcome"])
+        case _:
+            return Step(was, now)
+
+
+def _general_note(past: Past, event: Event) -> str:
+    """A timer needs none, because the description of its role has its title."""
+    more = dict(event.more)
+    match event.kind:
+        case "request-made":
+            places, node, request = past.machine.places, event.node or "", more["request"]
+            choices = places[node].seat.role.handlers.requests[request].args
+            # Fixed choices are values, even if one of them is also the id of a node.
+            values = ", ".join(
+                past.titles.get(value, value) if callable(choices[name]) else text(value)
+                for name, value in more["args"].items()
+            )
+            label = request_label(places, node, request)
+            return f"{label}: {values}" if values else label
+        case "coin-tossed" if more["coin"].split(".")[1] == "coin":
+            return f"tosses a coin: {more['outcome']}"
+        case "coin-tossed":
+            return f"picks {past.titles.get(more['outcome'], more['outcome'])} at random"
+        case _:
+            return ""
+
+
+def _mark(past: Past, cell: Cell, number: int) -> dict[str, Any]:
+    shown, colour, label = (
+        (one if isinstance(one, str) else text(freeze(one)))[:view_text_max_chars]
+        for one in (cell.text, "" if cell.colour is None else cell.colour, cell.note)
+    )
+    look = {"text": shown, "hue": past.palette[colour], "state": str(CellState(cell.state))}
+    return {"seq": number, **look, "label": label, "plural": in_plural(label), "broken": False}

@@ -1,0 +1,1 @@
+"""The JSON of a protocol and of a run, for pages, pictures and the command line."""

@@ -1,0 +1,231 @@
+"""The report about a run: counts, verdicts, nodes, fault budget, interventions without effect."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Final
+
+from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes, for_faulty
+from protocols.kernel.authoring.property import Nature, Roles
+from protocols.kernel.authoring.seat import with_second_copies
+from protocols.kernel.authoring.state_warning import state_warning
+from protocols.kernel.common.values import plain
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.live_run import LiveRun
+from protocols.kernel.simulation.property_check import global_state, is_idle, twin_views
+from protocols.story.facts.periods import periods
+from protocols.story.report.report_shapes import (
+    Budget,
+    Counts,
+    End,
+    Ineffective,
+    NodeReport,
+    PropertyLine,
+    PropertyStatus,
+    PropertyType,
+    Report,
+    Result,
+)
+from protocols.story.words.events import intervention_sentence
+from protocols.story.words.faults import nodes_named
+from protocols.story.words.tolerance import traitor_warning
+
+TIMING: Final = (Fault.DELAY, Fault.PAUSE, Fault.TIMER)
+TYPES: Final[dict[Nature, PropertyType]] = {
+    Nature.SAFETY: "safety",
+    Nature.LIVENESS: "liveness",
+    Nature.WITNESS: "witness",
+}
+
+
+def report(live: LiveRun) -> Report:
+    """The report as JSON; complete once the run has ended."""
+    return {
+        "counts": counts(live),
+        "properties": properties(live),
+        "nodes": nodes(live),
+        "budget": budget(live),
+        "ineffective": ineffective(live),
+        "end": end(live),
+        "result": result(live),
+    }
+
+
+def report_basis(live: LiveRun) -> tuple[object, ...]:
+    """While this stays equal, only `counts` and `end` change in the report of a live run."""
+    world = live.world
+    properties = (world.verdicts, dict(world.broken), dict(world.reached))
+    faults = (dict(world.used), set(world.effective))
+    states = (global_state(live, is_idle(live)), *world.states.values())  # also of second copies
+    return (world.now < 0, *states, *properties, *faults)
+
+
+def end(live: LiveRun) -> End:
+    """The last tick so far, and why the run has ended there."""
+    return {"at": max(live.world.now, 0), "reason": live.world.ended}
+
+
+def result(live: LiveRun) -> Result:
+    """What the run has led to, as a headline, and whether it violates a property.
+
+    The headline begins with the first violated property, safety before liveness, or else with the
+    first liveness property that the run has not reached by its end. The rest is the protocol's.
+    A live run has no end in this sense. Its headline describes a violation as it is now, or says
+    that it is over, and warns if the properties hold although there are too many traitors.
+    After a violation it says that a given state may be unreachable.
+    """
+    found = _result(live)
+    warning = state_warning(live.scenario.protocol) if found["broken"] else None
+    return {"broken": True, "text": f"{found['text']} {warning.headline}"} if warning else found
+
+
+def _result(live: LiveRun) -> Result:
+    rows = properties(live)
+
+    def first(nature: Nature, status: str) -> PropertyLine | None:
+        return next((row for row in rows if (row["type"], row["status"]) == (nature, status)), None)
+
+    for row, verdict in zip(rows, live.world.verdicts, strict=False):
+        reason = verdict if live.scenario.live else row["reason"]
+        if (row["type"], row["status"]) == (Nature.SAFETY, "violated") and reason is not None:
+            return {"broken": True, "text": str(reason)}
+    earlier = first(Nature.SAFETY, "violated")
+    if live.world.now < 0:
+        return {"broken": False, "text": ""}
+    protocol, ended = live.scenario.protocol, bool(live.world.ended) and not live.scenario.live
+    violated = first(Nature.LIVENESS, "violated")
+    try:
+        text = _protocols_words(live, ended=ended, is_violated=bool(violated))
+    except (Exception, SystemExit) as error:
+        live.raise_bug("in the result of a run", error)
+    if violated:
+        text = f"{violated['reason']} {text}" if text else violated["reason"] or ""
+    elif ended and (unmet := first(Nature.LIVENESS, "pending")):
+        text = f"{unmet['title']} is not reached. {text or unmet['reason']}"
+    elif live.scenario.live and not earlier:
+        text = f"{text} {traitor_warning(protocol, live.world.traitors, live.world.twins)}".strip()
+    if earlier:
+        text = f"At tick {earlier['at']}: {earlier['reason']}" + (text and f" Now: {text}")
+    return {"broken": bool(violated or earlier), "text": text}
+
+
+def _protocols_words(live: LiveRun, *, ended: bool, is_violated: bool) -> str:
+    protocol = live.scenario.protocol
+    found = global_state(live, is_idle(live) if live.scenario.live else ended)
+    if twins := twin_views(live, found):
+        return "" if is_violated else twins.result(protocol)
+    view = live.machine.view(found)
+    outage = protocol.outage_of(view, periods(live.places, live.events)) if ended else ""
+    return outage if outage or is_violated else protocol.result_of(view)
+
+
+def counts(live: LiveRun) -> Counts:
+    """How many messages were sent, delivered, dropped and so on; `by_kind` counts sends."""
+    world = live.world
+    by_kind: Counter[str] = Counter()
+    for channel, count in world.numbers.items():
+        by_kind[channel.rpartition(".")[2]] += count
+    by_kind -= Counter(world.withheld)
+    return {
+        "sent": world.sent,
+        "delivered": world.delivered,
+        "dropped": world.dropped,
+        "duplicated": world.duplicated,
+        "in_flight": world.in_flight,
+        "by_kind": dict(sorted(by_kind.items())),
+    }
+
+
+def properties(live: LiveRun) -> list[PropertyLine]:
+    """Each property with its verdict, the event at which it changed, and the reason."""
+    verdicts = live.world.verdicts or ("",) * len(live.scenario.protocol.properties)
+    shown = []
+    for number, one in enumerate(live.scenario.protocol.properties):
+        at, seq, reason = live.world.broken.get(number, (None, None, verdicts[number] or ""))
+        status = _status(one.nature, number in live.world.broken, verdicts[number])
+        if status == "holds" and number in live.world.reached:
+            at, seq = live.world.reached[number]
+        shown.append(
+            PropertyLine(
+                name=one.name,
+                title=one.title,
+                sentence=one.sentence,
+                type=TYPES[one.nature],
+                status=status,
+                at=at,
+                seq=seq,
+                reason=str(reason),
+            )
+        )
+        if one.trusts and status == "holds":
+            _note_unjudged(shown[-1], live, one.trusts)
+    return shown
+
+
+def _note_unjudged(line: PropertyLine, live: LiveRun, trusts: Roles) -> None:
+    places = live.places
+    if ids := [one for one in live.world.traitors if issubclass(places[one].seat.role, trusts)]:
+        traitor = nodes_named(live.scenario.protocol, ids[:1])
+        line.update({"unjudged_with": ids, "reason": f"Not judged while {traitor} is a traitor."})
+
+
+def _status(nature: Nature, turned: bool, verdict: str | None) -> PropertyStatus:
+    match nature:
+        case Nature.SAFETY:
+            return "violated" if turned else "holds"
+        case Nature.WITNESS:
+            return "witnessed" if turned else "pending"
+        case Nature.LIVENESS:
+            return "violated" if turned else ("holds" if verdict is None else "pending")
+
+
+def nodes(live: LiveRun) -> dict[str, NodeReport]:
+    """Each node at the end: its role, whether it is faulty and up, and its state."""
+    world = live.world
+    return {
+        node: {
+            "role": place.seat.role.__name__,
+            "title": place.seat.title,
+            "faulty": place.seat.id in world.traitors or node in world.crashed,
+            "up": node not in world.down,
+            "state": {name: plain(v) for name, v in live.machine.fields(node, world.states[node])},
+        }
+        for node, place in with_second_copies(live.places, world.twins).items()
+    }
+
+
+def budget(live: LiveRun) -> Budget:
+    """The faults used and tolerated, and the assumptions that the run broke."""
+    protocol, world = live.scenario.protocol, live.world
+    counted = counted_nodes(live.budget, world.hits)
+    faulty = [node for node in live.places if node in counted]
+    broken = live.budget.broken(
+        world.used, [live.places[node].seat.title for node in faulty], faulty
+    )
+    used = {str(kind): count for kind, count in sorted(world.used.items()) if count}
+    return {
+        "used": {"nodes": len(faulty), **used},
+        "at_will": [str(kind) for kind in Fault if kind in at_will(live.scenario)],
+        "tolerated": for_faulty(live.budget, faulty).tolerated(protocol.faults),
+        "inside": not broken,
+        "broken": broken,
+    }
+
+
+def ineffective(live: LiveRun) -> list[Ineffective]:
+    """The interventions that had no effect in this run."""
+    idle = [one for one in live.scenario.do if str(one) not in live.world.effective]
+    protocol = live.scenario.protocol
+    return [{"text": str(one), "sentence": intervention_sentence(one, protocol)} for one in idle]
+
+
+def at_will(scenario: Scenario) -> frozenset[AnyFault]:
+    """The faults that only change timing, where the protocol assumes nothing about timing.
+
+    They do not count: neither for a search nor in a challenge.
+    """
+    protocol = scenario.protocol
+    if protocol.rounds() or protocol.tolerates().patient:
+        return frozenset()
+    order = [] if scenario.network.fifo else [Fault.OVERTAKE]
+    return protocol.faults.intersection([*TIMING, *order])

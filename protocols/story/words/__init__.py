@@ -1,0 +1,1 @@
+"""Makes sentences of facts. No decision about a run depends on them."""

@@ -1,0 +1,142 @@
+"""Lays out a Ledger: lines with their cells at the right, a cursor, and totals under a rule."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from math import ceil
+from typing import Final
+
+from protocols.graphics.shapes import Line, Text
+from protocols.kernel.authoring.state_view import Ledger, StateView
+from protocols.kernel.common.values import text
+from protocols.views.layout import parts
+from protocols.views.layout.parts import (
+    FOLD,
+    RIGHT_PX,
+    SMALL_PX,
+    Body,
+    Group,
+    Groups,
+    small,
+    widest,
+)
+from protocols.views.view_state import MAIN, ShownRow, ViewState
+
+CELL_MAX_PX: Final = 120
+LINES_MAX: Final = 10
+LINES_MIN: Final = 4  # empty slots fill up to so many lines
+LARGE_PITCH_PX: Final = 32
+PITCH_PX: Final = 23
+
+
+def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
+    """The body of the view. Few lines are larger if they fit the height `room`."""
+    if room and len(state.rows) * LARGE_PITCH_PX <= room:
+        large = _body(state, ledger, whole, LARGE_PITCH_PX)
+        if large.height <= room + LARGE_PITCH_PX:
+            return large
+    return _body(state, ledger, whole, PITCH_PX)
+
+
+def _body(state: ViewState, ledger: Ledger, whole: bool, pitch: int) -> Body:
+    keys = [key for key in state.rows if key not in ledger.totals]
+    numbered = bool(keys) and all(type(key) is int for key in keys)
+    first = "no." if numbered else "tick" if state.declared.keep else ""
+    if not whole:
+        pinned = {key for key, _ in state.marks} | set(ledger.cursor[:1] if ledger.cursor else ())
+        keys = parts.folded(keys, pinned, max(LINES_MIN, LINES_MAX - len(ledger.totals)))
+    numbers = {
+        k: str(k if numbered else state.rows[k].since) for k in keys if first and k is not FOLD
+    }
+    left = ceil(widest([first, *numbers.values()])) + 8 if first else 0
+    headings = (
+        Line(0, 17, RIGHT_PX, 17, "lane", 1),
+        small(0, 7, first, "start"),
+        small(left, 7, str(ledger.headings[0]), "start"),
+        small(RIGHT_PX, 7, str(ledger.headings[1]), "end"),
+    )
+    groups, y = (
+        ({"headings": Group(0, 0, headings)}, 21) if first or any(ledger.headings) else ({}, 5)
+    )
+    shown = [state.rows[key] for key in (*keys, *ledger.totals) if key is not FOLD]
+    even = max((_cell_width(row, pitch) for row in shown), default=0)
+    for place, key in enumerate(keys):
+        if key is FOLD:
+            groups[f"fold {place}"] = parts.fold_group(left, y - 2)
+            y += parts.FOLD_PX - 2
+            continue
+        number = numbers.get(key, "")
+        line, height = _line(state.declared, state.rows[key], number, (left, y, pitch, even), False)
+        groups |= line
+        y += height
+        if ledger.cursor and ledger.cursor[0] == key:
+            groups["cursor"] = _cursor(ledger.cursor[1], y + 9)
+            y += 19
+    # Totals alone are a complete view.
+    has_lines = keys or any(ledger.headings) or not ledger.totals
+    if pitch == LARGE_PITCH_PX and has_lines:
+        for place in range(len(keys), min(LINES_MIN, LINES_MIN + 2 - len(ledger.totals))):
+            groups[f"slot {place}"] = Group(0, y + 2, (parts.slot(0, 0, RIGHT_PX, pitch - 4),))
+            y += pitch
+    if ledger.totals and has_lines:
+        groups["rule"] = Group(0, y + 2, (Line(0, 0, RIGHT_PX, 0, "text", 1),))
+        y += 7
+    for key in ledger.totals:
+        line, height = _line(state.declared, state.rows[key], "", (0, y, pitch, even), True)
+        groups |= line
+        y += height
+    return Body(groups, RIGHT_PX, y + 3)
+
+
+@lru_cache(128)
+def _line(
+    declared: StateView,
+    row: ShownRow,
+    number: str,
+    measures: tuple[int, int, int, int],
+    total: bool,
+) -> tuple[Groups, int]:
+    """The groups of a line, and its height. Its cell is `even` px wide if the text allows it."""
+    (left, y, pitch, even), cell = measures, row.cells.get(MAIN)
+    size, width = _text_size(pitch), _cell_width(row, pitch)
+    if (
+        cell
+        and max(widest([row.detail], size, total), widest([cell.note])) < RIGHT_PX - left - even - 6
+    ):
+        width = even
+    room, step = RIGHT_PX - left - width - 6, size + 2
+    lines = parts.wrap(row.detail, room, size, total, 2)
+    notes = parts.wrap(cell.note if cell else "", room, SMALL_PX, False, 2)
+    count = len(lines) + len(notes)
+    height = max(pitch, 7 + step * count)
+    top = (height - step * (count - 1)) // 2 if count else pitch // 2
+    texts = (
+        *parts.stacked([number], small(0, top, "", "start")),
+        *parts.stacked(lines, Text(left, top, "", "text", total, "start", size), step),
+        *parts.stacked(notes, small(left, top + step * len(lines), "", "start"), step),
+    )
+    groups = {f"line {text(row.key)}": Group(0, y, texts)}
+    if cell:
+        name, box = (
+            parts.spoken(declared, cell, row.detail),
+            (RIGHT_PX - width, y + 2, width, pitch - 4),
+        )
+        groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(cell, name, box, size)
+    return groups, height
+
+
+def _text_size(pitch: int) -> int:
+    return SMALL_PX if pitch == PITCH_PX else SMALL_PX + 1
+
+
+def _cell_width(row: ShownRow, pitch: int) -> int:
+    cell = row.cells.get(MAIN)
+    inside = ceil(widest([cell.text], _text_size(pitch), True)) + 12 if cell else 0
+    return min(CELL_MAX_PX, max(pitch + 9, inside)) if cell else 0
+
+
+def _cursor(words: str, y: int) -> Group:
+    words = parts.shorten(words, RIGHT_PX - 26, SMALL_PX, True)
+    end = ceil(widest([words], bold=True)) + 20
+    rules = (Line(0, 0, 10, 0, "accent"), Line(end, 0, RIGHT_PX, 0, "accent"))
+    return Group(0, y, (*rules, Text(15, 0, words, "accent", True, "start", SMALL_PX)))

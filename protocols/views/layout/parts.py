@@ -1,0 +1,324 @@
+"""What the layouts of all kinds are made of: cells, titles of rows, and folding.
+
+Colours are the names of tokens in static/css/tokens.css.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from functools import lru_cache
+from typing import Any, Final, NamedTuple
+
+from protocols.graphics import text_width
+from protocols.graphics.shapes import Box, Line, Symbol, Text
+from protocols.kernel.authoring.state_view import FINAL, GONE, MISSING, CellState, StateView
+from protocols.kernel.common.values import text
+from protocols.views.view_state import CellKey, ShownCell, ShownRow, ViewState
+
+WIDTH_PX: Final = 290
+RIGHT_PX: Final = WIDTH_PX - 6  # leaves room for the mark of a violation
+BODY_PX: Final = 226  # the height that a view without its legend grows to
+PITCH_MAX_PX: Final = 54
+LARGE_PX: Final = 16
+SMALL_PX: Final = 11
+SMALLEST_PX: Final = 9
+LINE_PX: Final = 13
+FOLD_PX: Final = 18
+TITLES_MAX_PX: Final = 96
+LARGE_TITLES_PX: Final = 62  # titles get larger type as long as they fit this width
+NOTES_MIN_PX: Final = 54  # so that cells do not move when a node becomes a “candidate”
+ROWS_MAX: Final = 8
+EMPTY_ROWS: Final = 3
+CUT_MIN_CHARS: Final = 5  # a shorter beginning of a text says nothing
+FOLD: Final = ...
+"""stands for the rows or columns that are folded away"""
+SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
+
+width_of = lru_cache(4096)(text_width.text_width)
+shorten = lru_cache(1024)(text_width.shorten)
+wrap = lru_cache(1024)(text_width.wrap)
+Shape = Box | Line | Symbol | Text
+
+
+class Group(NamedTuple):
+    """Shapes with their origin at (x, y). Groups without a cell lie behind the others.
+
+    A group with a spoken `name` can be selected within `size`: it is a `cell`, or else a fold.
+    In a Dag, a block has `related`: a line of text and the keys of groups, for each set of blocks
+    that pointing shows. Its edges have `ends`: its own key, then a parent's for each subpath.
+    """
+
+    x: float
+    y: float
+    shapes: tuple[Shape, ...]
+    name: str = ""
+    size: tuple[float, float] = (0, 0)
+    cell: ShownCell | None = None
+    related: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    ends: tuple[str, ...] = ()
+
+
+Groups = dict[str, Group]
+
+
+class Body(NamedTuple):
+    """A view without its legend. `rows` has the middles of rows beside which a mark may stand."""
+
+    groups: Groups
+    width: float
+    height: float
+    rows: dict[Any, float] | None = None
+
+
+class Titles(NamedTuple):
+    """The column with the titles of the rows: its width with the space after it, and its type."""
+
+    width: int
+    size: int
+
+
+def cell_id(at: CellKey) -> str:
+    """The key of a cell's group."""
+    return f"cell {text(at[0])}/{text(at[1])}"
+
+
+def spoken(declared: StateView, cell: ShownCell, *place: str) -> str:
+    """“S1, index 2, 2b, committed”."""
+    meaning = declared.meanings[cell.state] or (cell.state if cell.state != "held" else "")
+    shown = cell.colour if cell.text == cell.colour[:1].upper() else cell.text
+    flags = ("a lie" * cell.lie, "of a traitor" * cell.of_twin, "breaks a property" * cell.broken)
+    return ", ".join(filter(None, (*place, shown, meaning, cell.note, *flags)))
+
+
+def cell_group(
+    cell: ShownCell, name: str, box: tuple[float, ...], size: float = 12, radius: float = 4
+) -> Group:
+    """A cell in the box (left, top, width, height), without its note."""
+    x, y, width, height = map(round, box)
+    look = Look(cell.text, cell.hue, cell.state, cell.lie, cell.broken, cell.of_twin)
+    return Group(x, y, cell_shapes(look, width, height, size, radius), name, (width, height), cell)
+
+
+class Look(NamedTuple):
+    """What decides the shapes of a cell."""
+
+    text: str
+    hue: int | None
+    state: CellState
+    lie: bool = False
+    broken: bool = False
+    of_twin: bool = False
+
+
+@lru_cache(2048)
+def cell_shapes(
+    look: Look, width: float, height: float, size: float = 12, radius: float = 4
+) -> tuple[Box | Line | Text, ...]:
+    """The shapes of a cell with its top left corner at the origin."""
+    x, y, grey = width / 2, height / 2, look.hue is None
+    stroke, fill = ("muted", "raised") if grey else (f"hue-{look.hue}", f"wash-{look.hue}")
+    ink, dashes = "text" if grey else stroke, ""
+    if look.state == FINAL:
+        fill, ink = stroke, "panel"
+    elif look.state == MISSING and not grey:
+        fill, dashes = "panel", "2 2"
+    elif look.state == MISSING:
+        stroke, fill, ink, dashes = "edge", "panel", "muted", "2 2"
+    elif look.state == GONE:
+        stroke, fill = "edge", "panel"
+    if is_traitors := look.lie or look.of_twin:
+        stroke, dashes = "traitor", "4 2"
+    radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
+    boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if is_traitors else 1, dashes)]
+    bold = look.state != MISSING
+    words, size = _fitted(look.text, width - 3, height, size, bold)
+    texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)
+    free = (widest(words, size, bold) + 4, len(words) * (size + 1) + 2) if words else (0, 0)
+    lines = _strike(width, height, *free) if look.state == GONE else []
+    if look.broken:
+        boxes.append(Box(x, y, width + 5, height + 5, "none", "bad", 0, radius + 2, 2))
+    if look.broken and height > LINE_PX:
+        boxes.append(Box(width - 1, -1, 12, 12, "bad", "panel", 0, 6))
+        texts.append(Text(width - 1, -1, "!", "panel", True, size=SMALLEST_PX))
+    if look.lie and width > 3 * LINE_PX and height > 2 * LINE_PX and len(words) == 1:
+        boxes.append(Box(width - 12, height - 2, 20, 11, "traitor", "", 0, 5))
+        texts.append(Text(width - 12, height - 2, "lie", "panel", True, size=SMALLEST_PX))
+    return (*boxes, *lines, *texts)
+
+
+def _strike(width: float, height: float, free_width: float, free_height: float) -> list[Line]:
+    """The diagonal of a cell, without the part in the free box at its centre."""
+    reach = max(0.15, (1 - min(free_width / width, free_height / height)) / 2)
+    dx, dy = round(width * reach), round(height * reach)
+    return [
+        Line(width - 2, 2, width - dx, dy, "edge"),
+        Line(dx, height - dy, 2, height - 2, "edge"),
+    ]
+
+
+def slot(x: float, y: float, width: float, height: float, radius: float = 4) -> Box:
+    """A place without a cell, from its top left corner. A cell of the same size covers it."""
+    left, top, width, height = round(x), round(y), round(width), round(height)
+    return Box(left + width / 2, top + height / 2, width, height, "raised", "line", 0, radius)
+
+
+@lru_cache(2048)
+def largest_size(words: str, width: float, height: float) -> int:
+    """The largest type in which a cell's text has space around it."""
+    most = int(min(LARGE_PX, height / 2))
+    _, size = _fitted(words, width - 9, height - 6, most, True)
+    return int(size)
+
+
+def cut(words: str, width: float, size: float, bold: bool = False) -> str:
+    """The text or its beginning; nothing if too little of it would be left."""
+    short = shorten(words, width, size, bold)
+    return short if short == words or len(short) > CUT_MIN_CHARS else ""
+
+
+def _fitted(
+    words: str, width: float, height: float, size: float, bold: bool
+) -> tuple[Sequence[str], float]:
+    """The lines and the size at which a text fits a box; no lines if the box is tiny."""
+    if not words or height < SMALLEST_PX:
+        return (), size
+    for smaller in range(int(min(size, height)), SMALLEST_PX - 1, -1):
+        if width_of(words, smaller, bold) <= width:
+            return (words,), smaller
+        lines = two_lines(words)
+        if 2 * smaller + 4 <= height and widest(lines, smaller, bold) <= width:
+            return lines, smaller
+    if short := cut(words, width, SMALLEST_PX, bold):
+        return (short,), SMALLEST_PX
+    letter = words if len(words) == 1 else sign_in(words)
+    fits = letter and width_of(letter, SMALLEST_PX, bold) <= width + 2  # it may use the padding
+    return ((letter,) if fits else ()), SMALLEST_PX
+
+
+def sign_in(words: str) -> str:
+    """The sign in a text such as “×” or “✓2”; empty for words and numbers."""
+    return words[0] if SIGN.fullmatch(words) else ""
+
+
+@lru_cache(1024)
+def two_lines(words: str) -> tuple[str, ...]:
+    """The text, broken at the space that makes it narrowest."""
+    splits = [(words[:at], words[at + 1 :]) for at, letter in enumerate(words) if letter == " "]
+    return min(splits, key=widest) if splits else (words,)
+
+
+def widest(texts: Iterable[str], size: float = SMALL_PX, bold: bool = False) -> float:
+    """The width of the widest text."""
+    return max((width_of(one, size, bold) for one in texts), default=0)
+
+
+def small(x: float, y: float, words: str, anchor: str = "middle", fill: str = "muted") -> Text:
+    """A heading or a note."""
+    return Text(round(x), round(y), words, fill, False, anchor, SMALL_PX)
+
+
+def centred(lines: Sequence[str], like: Text, pitch: float = LINE_PX) -> list[Text]:
+    """Lines in the style of `like`, around its height."""
+    return stacked(lines, like._replace(y=like.y - pitch * (len(lines) - 1) / 2), pitch)
+
+
+def stacked(lines: Sequence[str], like: Text, pitch: float = LINE_PX) -> list[Text]:
+    """Lines in the style of `like`, from its height downwards."""
+    return [
+        like._replace(y=like.y + pitch * at, text=line) for at, line in enumerate(lines) if line
+    ]
+
+
+def fold_group(x: float, y: float, width: float = FOLD_PX, height: float = FOLD_PX) -> Group:
+    """The “…” that opens the whole view."""
+    dots = Text(width / 2, height / 2 - 3, "…", "accent", True, size=13)
+    return Group(round(x), round(y), (dots,), "Show the whole view", (width, height))
+
+
+def folded(
+    keys: Sequence[Any],
+    pinned: Collection[Hashable],
+    room: float,
+    size_of: Callable[[Any], float] = lambda _: 1,
+) -> list[Any]:
+    """The pinned and then the last keys that fit the room, in order, with FOLD for each gap."""
+    first = [at for at, key in enumerate(keys) if key in pinned] if pinned else []
+    chosen: set[int] = set()
+    for at in (*first, *range(len(keys) - 1, -1, -1)):
+        if at not in chosen:
+            room -= size_of(keys[at])
+            if room < 0 and chosen:
+                break
+            chosen.add(at)
+    shown: list[Any] = []
+    for at in sorted(chosen):
+        shown += [FOLD, keys[at]] if at and at - 1 not in chosen else [keys[at]]
+    return [*shown, FOLD] if keys and len(keys) - 1 not in chosen else shown
+
+
+def visible_rows(state: ViewState, whole: bool) -> list[Any]:
+    """The keys of the rows, with FOLD for old ones. Nodes are never folded away."""
+    keys = list(state.rows)
+    if whole or len(keys) <= ROWS_MAX:
+        return keys
+    nodes = state.nodes.keys() & keys
+    return folded(keys, nodes | {key for key, _ in state.marks}, ROWS_MAX + len(nodes))
+
+
+def row_pitch(count: int, whole: bool, room: float = 0) -> int:
+    """The distance between rows: the more rows, the lower each. Few rows grow into the room."""
+    if whole or count <= ROWS_MAX:
+        least = 35 if whole or count < ROWS_MAX - 2 else 30
+        return max(least, min(PITCH_MAX_PX, int(room / max(1, count))))
+    return max(5, min(28, 330 // count))
+
+
+def titles_of(
+    state: ViewState,
+    keys: Iterable[Any],
+    pitch: float,
+    large_within: float = 0,
+    notes_min: int = NOTES_MIN_PX,
+) -> Titles:
+    """The column for these rows, with larger type if that fits the width `large_within`."""
+    rows = [state.rows[key] for key in keys if key is not FOLD]
+    texts, bold = [row.title for row in rows], pitch > LINE_PX
+    size = SMALL_PX
+    if pitch > 2 * LINE_PX and (width := widest(texts, SMALL_PX, bold)):
+        size = max(size, int(min(LARGE_PX - 2, pitch / 2.6, size * (large_within - 1) / width)))
+    notes = widest([row.note for row in rows], _note_size(size)) if pitch > 2 * LINE_PX else 0
+    least = notes_min if rows and rows[0].key in state.nodes else 0
+    return Titles(
+        round(min(TITLES_MAX_PX, max(widest(texts, size, bold) + size - SMALL_PX, notes, least)))
+        + 6,
+        size,
+    )
+
+
+def _note_size(title_size: float) -> float:
+    return min(SMALL_PX, title_size - 1)
+
+
+def title_group(row: ShownRow, middle: float, titles: Titles, pitch: float) -> Groups:
+    """The title of a row with its note."""
+    shapes = _title_shapes(row.title, row.note, titles, pitch)
+    return {f"title {text(row.key)}": Group(0, round(middle), shapes)}
+
+
+@lru_cache(512)
+def _title_shapes(title: str, note: str, titles: Titles, pitch: float) -> tuple[Shape, ...]:
+    fault = {"down": "muted", "paused": "muted", "traitor": "traitor"}.get(note)
+    width, bold = titles.width - 4, pitch > LINE_PX
+    size = min(titles.size, max(SMALLEST_PX, pitch - 1))
+    like = Text(0, 0, "", fault or "text", bold, "start", size)
+    if pitch <= 2 * LINE_PX:
+        words = f"{title.rpartition(' ')[2]} {note}" if fault else title
+        return (like._replace(text=shorten(words, width, size), bold=False),)
+    if not note:
+        return tuple(centred(wrap(title, width, size, bold, 2), like))
+    lower = _note_size(size)
+    under = Text(
+        0, size // 2 + 2, shorten(note, width, lower), fault or "muted", False, "start", lower
+    )
+    return (like._replace(y=-6, text=shorten(title, width, size, bold)), under)

@@ -1,0 +1,198 @@
+"""Lays out a Tree from left to right. A first child continues the line of its parent."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import accumulate
+from math import ceil
+from typing import Any, Final
+
+from protocols.graphics.shapes import Line
+from protocols.kernel.authoring.state_view import StateView, Tree
+from protocols.kernel.common.values import text
+from protocols.views.layout import parts
+from protocols.views.layout.parts import (
+    FOLD,
+    FOLD_PX,
+    LINE_PX,
+    RIGHT_PX,
+    SMALL_PX,
+    Body,
+    Group,
+    Groups,
+    small,
+    widest,
+)
+from protocols.views.view_state import MAIN, ShownRow, ViewState
+
+CELL_PX: Final = 22
+LARGE_CELLS_PX: Final = (40, 30)
+CELL_MAX_PX: Final = 90
+EDGE_PX: Final = 10
+NOTE_PX: Final = 62
+NOTE_LINES_MAX: Final = 4
+CHAIN_SLOTS: Final = 5
+
+
+def lay_out(state: ViewState, tree: Tree, whole: bool, room: int) -> Body:
+    """The body of the view, with the largest cells that fit the height `room`.
+
+    Raises ValueError if a cell is its own ancestor.
+    """
+    depths = _depths(state)
+    with_inputs = sum(len(row.cells) > 1 for row in state.rows.values())
+    for height in LARGE_CELLS_PX:
+        if max(1, with_inputs) * height < room:
+            body = _body(state, tree, whole, depths, height)
+            if body.height <= room:
+                return body
+    return _body(state, tree, whole, depths, CELL_PX)
+
+
+def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], height: int) -> Body:
+    rows = state.rows
+    levels: dict[int, list[ShownRow]] = defaultdict(list)
+    for key, depth in depths.items():
+        levels[depth].append(rows[key])
+
+    def width_of(level: Any) -> int:
+        if level is FOLD:
+            return FOLD_PX
+        heading = ceil(widest(tree.headings[level : level + 1]))
+        return max(heading, *(_width(row, height) for row in levels[level])) + EDGE_PX
+
+    shown: list[Any] = list(range(len(levels)))
+    if not whole and FOLD in parts.folded(shown, (), RIGHT_PX, width_of):
+        pinned = {depths[key] for key, _ in state.marks}
+        shown = parts.folded(shown, pinned, RIGHT_PX - FOLD_PX * (1 + len(pinned)), width_of)
+    starts = list(accumulate(map(width_of, shown), initial=4))
+    xs, end = dict(zip(shown, starts, strict=False)), starts[-1]
+    parents, lines = _lines(state, depths, xs)
+    heights = [height + 6] * (max(lines.values(), default=0) + 1)
+    branching = {parent for key, parent in parents.items() if lines[key] != lines[parent]}
+    for key, line in lines.items():
+        below = LINE_PX * len(_note_lines(rows[key])) - height * (key in branching)
+        heights[line] = max(heights[line], height + 10 + below if below else 0)
+    ys = list(accumulate(heights, initial=22 if tree.headings else 8))
+
+    places = {**xs, len(levels): end}
+    headings = [
+        small(places[at], 7, one, "start") for at, one in enumerate(tree.headings) if at in places
+    ]
+    groups = {"headings": Group(0, 0, tuple(headings))}
+    folds = [place for place, level in enumerate(shown) if level is FOLD]
+    groups |= {f"fold {at}": parts.fold_group(starts[at] - 4, ys[0] - 6) for at in folds}
+    with_inputs = [rows[key] for key in lines if len(rows[key].cells) > 1]
+    pitches = [(RIGHT_PX - end - _side_note(row)) // (len(row.cells) - 1) for row in with_inputs]
+    pitch = max(3, min([height - 2, *pitches]))
+    widths = {level: width_of(level) - EDGE_PX for level in xs}
+    for key, line in lines.items():
+        depth, parent = depths[key], parents.get(key)
+        box = (xs[depth], ys[line], widths[depth], height)
+        under = f"child of {rows[rows[key].detail].cells[MAIN].text}" if depth else ""
+        groups |= _node(state.declared, rows[key], under, box, pitch)
+        if depth:
+            x = xs[depths[parent]] + widths[depths[parent]] if key in parents else 4
+            rise = ys[lines.get(parent, line)] - ys[line]
+            edge = _edge(x - xs[depth], rise, "" if depth - 1 in xs else "2 2")
+            groups[f"edge {text(key)}"] = Group(xs[depth], ys[line] + height // 2, edge)
+    if height > CELL_PX and len(heights) == 1 and not with_inputs and not tree.headings:
+        groups["slots"] = Group(0, ys[0], _slots(end, height, CHAIN_SLOTS - len(levels)))
+    return Body(groups, max(end - EDGE_PX, RIGHT_PX if with_inputs else 0), ys[-1])
+
+
+def _slots(left: int, side: int, count: int) -> tuple[parts.Shape, ...]:
+    """Empty places that continue a short chain."""
+    lefts = range(left, RIGHT_PX - side, side + EDGE_PX)[: max(0, count)]
+    return tuple(parts.slot(x, 0, side, side) for x in lefts)
+
+
+def _depths(state: ViewState) -> dict[Any, int]:
+    """The depth of each key, in pre-order. A cell whose parent is unknown is a root."""
+    children = defaultdict(list)
+    for key, row in reversed(list(state.rows.items())):
+        children[row.detail if row.detail in state.rows else FOLD].append(key)
+    depths, stack = {}, [(key, 0) for key in children[FOLD]]
+    while stack:
+        key, depth = stack.pop()
+        depths[key] = depth
+        stack += [(child, depth + 1) for child in children[key]]
+    if len(depths) < len(state.rows):
+        raise ValueError("a cell of the tree is its own ancestor")
+    return depths
+
+
+def _lines(
+    state: ViewState, depths: dict[Any, int], visible: dict[Any, int]
+) -> tuple[dict[Any, Any], dict[Any, int]]:
+    """For the visible cells: the nearest visible ancestor, if there is one, and the line."""
+    nearest: dict[Any, Any] = {}
+    parents, lines, line, previous = {}, {}, -1, None
+    for key, depth in depths.items():
+        above = nearest[key] = nearest.get(state.rows[key].detail, FOLD)
+        if depth in visible:
+            line += above != previous or len(state.rows[above].cells) > 1
+            nearest[key], lines[key], previous = key, line, key
+            if above is not FOLD:
+                parents[key] = above
+    return parents, lines
+
+
+def _note_lines(row: ShownRow) -> Sequence[str]:
+    """The note under a cell, with a new line after each semicolon."""
+    if len(row.cells) > 1:
+        return ()
+    pieces = row.cells[MAIN].note.split("; ")
+    return [
+        line for one in pieces for line in parts.wrap(one, NOTE_PX, SMALL_PX, False, NOTE_LINES_MAX)
+    ]
+
+
+def _side_note(row: ShownRow) -> int:
+    return ceil(widest([row.cells[MAIN].note]))
+
+
+@lru_cache(256)
+def _width(row: ShownRow, height: int) -> int:
+    inside = widest([row.cells[MAIN].text], _text_size(height), True) + 10
+    return ceil(min(CELL_MAX_PX, max(_least_width(height), inside, widest(_note_lines(row)) - 6)))
+
+
+def _least_width(height: int) -> int:
+    return max(26, height)
+
+
+def _text_size(height: int) -> int:
+    return SMALL_PX + (height - CELL_PX) // 6
+
+
+def _edge(x: float, y: float, dashes: str) -> tuple[Line, ...]:
+    """From the parent at (x, y) to the origin."""
+    bend = x + EDGE_PX // 2
+    corners = [(x, y, bend, y), (bend, y, bend, 0), (bend, 0, 0, 0)] if y else [(x, 0, 0, 0)]
+    return tuple(Line(x1, y1, x2, y2, "edge", 1.2, dashes) for x1, y1, x2, y2 in corners)
+
+
+@lru_cache(256)
+def _node(
+    declared: StateView, row: ShownRow, place: str, box: tuple[int, int, int, int], pitch: int
+) -> Groups:
+    x, y, width, height = box
+    cell = row.cells[MAIN]
+    group = parts.cell_group(cell, parts.spoken(declared, cell, place), box, _text_size(height))
+    around: list[parts.Shape] = [*parts.stacked(_note_lines(row), small(width / 2, height + 9, ""))]
+    if len(row.cells) > 1:
+        around.append(Line(width, height // 2, width + EDGE_PX, height // 2, "edge", 1.2))
+        around.append(small(parts.WIDTH_PX - x - 1, height / 2, cell.note, "end"))
+    groups = {parts.cell_id((row.key, MAIN)): group._replace(shapes=(*group.shapes, *around))}
+    for at, one in row.cells.items():
+        if at != MAIN:
+            name = parts.spoken(declared, one, cell.note, f"input {at + 1}")
+            tall = min(height - 4, max(CELL_PX - 4, pitch))
+            leaf = (x + width + EDGE_PX + at * pitch, y + (height - tall) // 2, pitch - 2, tall)
+            groups[parts.cell_id((row.key, at))] = parts.cell_group(
+                one, name, leaf, _text_size(height), 3
+            )
+    return groups

@@ -1,0 +1,163 @@
+"""What the events of a run up to one of them say about the nodes and the messages."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from copy import copy
+from itertools import islice
+from typing import Any, Final, Self
+
+from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node import Node
+from protocols.kernel.authoring.node_status import Status
+from protocols.kernel.authoring.property import View
+from protocols.kernel.authoring.scene import Transfer
+from protocols.kernel.authoring.seat import with_second_copies
+from protocols.kernel.common.twins import Sides, identity, is_second_copy, second_copy
+from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.simulation.event import Event, channel_of, copied_node, sides_of
+from protocols.views.palette import palette_of
+
+Replay = Callable[[], Iterator[Event]]
+"""Simulates the events of a run again."""
+ROUTINE: Final = frozenset(
+    {"message-sent", "message-delivered", "message-dropped", "timer-set", "timer-fired"}
+)
+"""kinds of event that concern a node only if they change one of its fields"""
+
+
+class Past:
+    """Reads events in order. It never sees a later one, so nothing drawn from it reveals one.
+
+    With `replay`, messages are kept only once a view has asked for some: a live run has many.
+    The second copy of a twin has its own title, state and status, but shares its node's faults.
+    """
+
+    def __init__(self, machine: StateMachine) -> None:
+        self.machine = machine
+        self.palette = palette_of(machine.protocol)
+        self.titles = {node: place.seat.title for node, place in machine.places.items()}
+        self.states = {node: place.fresh() for node, place in machine.places.items()}
+        self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
+        self.down = self.paused = self.traitors = self.crashed = self.faulty = frozenset[str]()
+        self.twins: Mapping[str, Sides] = {}
+        self.expects_traitors = Fault.TRAITOR in machine.protocol.faults
+        self.unstarted = frozenset(machine.places)  # that have neither started nor crashed
+        self.replay: Replay | None = None
+        self._skipped = 0  # events whose messages were not kept
+        self._asked = False
+        self._transfers: dict[tuple[str, str], list[Transfer]] = {}  # by kind of event and node
+        self._honest: dict[str, Message] = {}
+
+    def copy(self) -> Self:
+        """A copy that can read other events."""
+        made = copy(self)
+        made.palette, made._honest = copy(self.palette), dict(self._honest)
+        made.states, made.statuses = dict(self.states), dict(self.statuses)
+        made._transfers = {key: list(messages) for key, messages in self._transfers.items()}
+        return made
+
+    def read(self, event: Event) -> None:
+        """Reads the next event."""
+        if self.replay and not self._asked:
+            self._skipped += 1
+        else:
+            self._keep_transfer(event)
+        node = event.node
+        if node is None:
+            return
+        if event.body is not None and event.honest is not None:
+            self._honest[event.message or ""] = event.honest
+        if concerns_node(event):
+            if event.kind.startswith("node-"):
+                self._read_fault(event, node)
+            numbers = self.machine.places[node].seat.role.field_numbers
+            state = list(self.states[node])
+            for name, value in event.state:
+                state[numbers[name]] = value
+            self.states[node] = tuple(state)
+            up = identity(node) not in self.down
+            self.statuses[node] = self.machine.status(node, self.states[node]) if up else None
+
+    def skip(self, event: Event) -> bool:
+        """Reads the next event if it changes nothing that a view has read; else returns False.
+
+        Most events of a live run are such: heartbeats, and the timers that they set.
+        """
+        if event.state or event.honest or self._asked or not self.replay:
+            return False
+        skips = event.kind in ROUTINE
+        self._skipped += skips
+        return skips
+
+    def transfers(self, kind: str, node: str) -> Sequence[Transfer]:
+        """The messages of this kind of event at the node."""
+        if self.replay and not self._asked:
+            self._asked = True
+            for event in islice(self.replay(), self._skipped):
+                self._keep_transfer(event)
+        return self._transfers.get((kind, node), ())
+
+    def honest_version(self, event: Event) -> Message | None:
+        """What the sender should have sent, if the event's message, or its original, is a lie."""
+        return self._honest.get((event.message or "").partition("*")[0])
+
+    def view_of(self, nodes: dict[str, Node[Any]]) -> View:
+        """These nodes with the faults so far. To code that expects no traitor, a twin is none."""
+        if self.twins and not self.expects_traitors:
+            return View(nodes, self.down, self.crashed, frozenset(), quiet=False, idle=False)
+        return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
+
+    def fault_of(self, node: object) -> str:
+        """“down”, “traitor”, “paused” or nothing."""
+        if self.twins and node in self.titles:
+            node = identity(str(node))
+        if node in self.down:
+            return "down"
+        return "traitor" if node in self.traitors else "paused" if node in self.paused else ""
+
+    def _keep_transfer(self, event: Event) -> None:
+        if event.node is not None and event.body is not None:
+            transfer = Transfer(event.at, *channel_of(event), event.body)
+            self._transfers.setdefault((event.kind, event.node), []).append(transfer)
+        elif original := copied_node(event):
+            for kind, node in [key for key in self._transfers if key[1] == original]:
+                self._transfers[kind, second_copy(node)] = list(self._transfers[kind, node])
+
+    def _add_twin(self, node: str, sides: Sides) -> None:
+        if node not in self.twins:
+            second = second_copy(node)
+            places = with_second_copies(self.machine.places, {*self.twins, node})
+            self.titles = {one: place.seat.title for one, place in places.items()}
+            self.states[second], self.statuses[second] = self.states[node], None
+        self.twins = {**self.twins, node: sides}
+
+    def _read_fault(self, event: Event, node: str) -> None:
+        if is_second_copy(node):
+            return
+        match event.kind:
+            case "node-started":
+                self.unstarted -= {node}
+            case "node-crashed":
+                self.unstarted -= {node}
+                self.down |= {node}
+                self.crashed |= {node}
+                self.faulty |= {node}
+                self.paused -= {node}
+            case "node-recovered":
+                self.down -= {node}
+            case "node-turned":
+                self.traitors |= {node}
+                self.faulty |= {node}
+                if sides := sides_of(event):
+                    self._add_twin(node, sides)
+            case "node-paused":
+                self.paused |= {node}
+            case "node-resumed":
+                self.paused -= {node}
+
+
+def concerns_node(event: Event) -> bool:
+    """Whether the event changes the fields of its node, or starts, stops or turns the node."""
+    return bool(event.state) or event.kind.startswith("node-")

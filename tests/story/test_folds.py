@@ -1,0 +1,87 @@
+"""Which ticks are folded: never those that tell the story of a run."""
+
+from itertools import pairwise
+
+import pytest
+
+import protocols
+from protocols import Run
+from protocols.story.facts.folds import FOLD_MIN_TICKS, Fold, folds
+from protocols.story.report.key_moments import key_moments
+from tests.support.kernel.campaign import EVERY, scenarios
+from tests.support.library.player import Player
+from tests.support.library.preset_runs import annotated
+
+PARTITION = (
+    "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
+    "&do=request:s5:submit:command=a@14&do=request:s5:submit:command=b@47"
+)
+ROUTINE = ("message-", "timer-", "coin-", "round-", "property-satisfied", "property-pending")
+RANDOM_RUNS = 3
+
+
+def folds_of(run: Run, count: int | None = None) -> list[Fold]:
+    return folds(run.events, annotated(run).beside, count or len(run.events))
+
+
+def assert_only_routine_is_folded(run: Run) -> None:
+    events, found = run.events, folds_of(run)
+    # The events do not show a delay, a moved timer or a chosen coin where the link sets it.
+    moments = {one.seq for one in key_moments(run, len(events)) if one.sort != "fault"}
+    for fold in found:
+        where = f"{run.scenario.text}: {fold.text}"
+        inside = range(fold.start, fold.stop)
+        assert fold.last_tick - fold.first_tick + 1 >= FOLD_MIN_TICKS, where
+        assert fold.start == 0 or events[fold.start - 1].at < fold.first_tick, where
+        assert moments.isdisjoint(inside), where
+        for seq in inside:
+            assert events[seq].kind.startswith(ROUTINE), where
+            assert events[seq].by != "you", where
+            assert "moment" not in run.beside(seq), where
+    assert all(one.stop <= after.start for one, after in pairwise(found))
+
+
+@pytest.mark.parametrize("slug", EVERY)
+def test_no_fold_holds_a_fault_a_request_an_outcome_or_a_violation(slug):
+    if slug in protocols.catalogue():
+        player = Player(slug).wait(30)
+        player.request()
+        assert_only_routine_is_folded(player.wait(30).run)
+    for scenario in scenarios(slug, count=RANDOM_RUNS):
+        assert_only_routine_is_folded(Run(scenario).finish())
+
+
+def test_a_band_names_its_heartbeats_and_retries():
+    texts = [one.text for one in folds_of(Run(protocols.parse(PARTITION)).finish())]
+    assert texts == [
+        "ticks 9–13: heartbeats",
+        "ticks 17–29: heartbeats",
+        "ticks 50–80: heartbeats and 11 retries of “AppendEntries: 1b at index 2”",
+    ]
+
+
+def test_a_delayed_heartbeat_divides_its_fold():
+    old = Run(protocols.parse(PARTITION)).finish()
+    sent = (one for one in old.events if one.at > 60 and one.kind == "message-sent")
+    heartbeat = next(one for one in sent if one.sender == "s3" and one.receiver == "s1")
+    new = Run(old.scenario.add(f"delay:{heartbeat.message}:1")).finish()
+    assert len(folds_of(new)) == len(folds_of(old)) + 1
+
+
+def test_the_last_fold_grows_with_the_run_and_earlier_ones_stay():
+    run = Run(protocols.parse(PARTITION)).finish()
+    *earlier, last = folds_of(run)
+    *same, shorter = folds_of(run, last.stop - 50)
+    assert same == earlier
+    assert (shorter.start, shorter.stop) == (last.start, last.stop - 50)
+
+
+@pytest.mark.parametrize("slug", ["gossip", "hotstuff", "nakamoto", "raft", "token-ring"])
+def test_a_protocol_that_never_rests_ends_in_a_long_fold(slug):
+    last = folds_of(Player(slug).wait(200).run)[-1]
+    assert last.last_tick - last.first_tick > 120
+
+
+@pytest.mark.parametrize("slug", ["byzantine-generals", "reliable-broadcast", "two-phase-commit"])
+def test_a_short_run_in_which_each_message_counts_has_no_fold(slug):
+    assert folds_of(Run(protocols.preset(slug, protocols.get(slug).presets[0].name)).finish()) == []
