@@ -1,7 +1,7 @@
 """What the situation costs in a long live run: `python -m benchmarks.situation [SLUG]`.
 
-The run is simulated and turned into frames as for a page, in turn with and without the situation,
-its second line and “Try this”. The main button is pressed at regular intervals.
+The run is simulated and turned into frames as for a page, in turn with and without the situation
+and “Try this”. The main button is pressed at regular intervals.
 """
 
 from __future__ import annotations
@@ -34,10 +34,11 @@ def long_run(slug: str) -> Scenario:
 
 
 def seconds(scenario: Scenario, *, with_situation: bool) -> float:
-    parts = ((annotations._Reader, "_add_situation"), (annotations.FaultEffects, "read"))
     with ExitStack() as left_out:
-        for owner, method in () if with_situation else parts:
-            left_out.enter_context(patch.object(owner, method, lambda *_: None))
+        if not with_situation:
+            left_out.enter_context(
+                patch.object(annotations._Reader, "_add_situation", lambda *_: None)
+            )
         began, revisions = process_time(), Revisions()
         revisions.open(scenario)
         while stream := revisions.stream:

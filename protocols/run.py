@@ -7,7 +7,8 @@ snapshot before the tick at which the change first has an effect.
 from __future__ import annotations
 
 from array import array
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator
 from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
@@ -22,7 +23,8 @@ from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.annotations import Annotations
-from protocols.story.replay.finder import CauseFinder
+from protocols.story.replay.replays import Checkpoint
+from protocols.story.report.account import RunAccount
 from protocols.story.report.run_report import report
 from protocols.story.words.events import EventNarrator
 from protocols.views.view_state import ViewState
@@ -38,6 +40,8 @@ class Run:
 
     forgotten = 0
     """how many of the first events are no longer kept; see frontends/stage/rolling_run.py"""
+    _keeps_readers = False
+    """whether each snapshot has a checkpoint of the annotations, from which a replay can begin"""
 
     def __init__(self, scenario: Scenario, machine: StateMachine | None = None) -> None:
         """Simulates nothing yet. A run with a state machine of its own can use another thread."""
@@ -61,8 +65,10 @@ class Run:
             replay,
             delay_max=scenario.network.hi,
             effective=live.world.effective,
+            moved={*live.schedule.delays, *live.schedule.delivers, *live.schedule.copies},
         )
-        self._causes = CauseFinder(live, lambda: annotations.questions)
+        starts = partial(_replay_starts, snapshots, annotations)
+        self._account = RunAccount(live, annotations, starts if self._keeps_readers else tuple)
 
     @property
     def events(self) -> list[Event]:
@@ -157,14 +163,16 @@ class Run:
     def situation_at(self, number: int) -> dict[str, Any] | None:
         """The situation after the event with that number, as `beside` last gave it; or None.
 
-        A problem also has its `causes`, which takes replays, and their `way_out` if it has none.
+        A problem also has its `causes`, which takes replays, and their `way_out` if it has
+        none that removes them.
         """
-        besides = map(self.beside, range(range(len(self.events))[number], -1, -1))
+        number = range(len(self.events))[number]
+        besides = map(self.beside, range(number, -1, -1))
         found = next((one["situation"] for one in besides if "situation" in one), None)
         if found is None or "asked" not in found:
             return found
-        causes = self._causes.answer(found["asked"])
-        return {**found, "causes": causes, "way_out": found["way_out"] or causes["way_out"]}
+        causes = account_of(self, number + 1).causes(number, self.events[number].at)
+        return {**found, "causes": causes, "way_out": causes["way_out"] or found["way_out"]}
 
     def views_at(self, number: int) -> dict[str, ViewState]:
         """The state views that are shown after the event with that number, by their ids."""
@@ -206,7 +214,7 @@ class Run:
         made._snapshot_due = count + self._spacing
         made._narrator = self._narrator
         made._adopt(self, count)
-        made._causes.adopt(self._causes, count)
+        made._account.adopt(self._account, world.now)
         return made
 
     def _adopt(self, other: Run, count: int) -> None:
@@ -220,7 +228,7 @@ class Run:
     def _remember(self) -> None:
         self._snapshots.append((len(self.events), self._simulation.snapshot()))
         if len(self._snapshots) >= snapshots_max:
-            self._snapshots = self._snapshots[1::2]
+            del self._snapshots[::2]
             self._spacing *= 2
         self._snapshot_due = self._snapshots[-1][0] + self._spacing
 
@@ -280,13 +288,27 @@ class Run:
         return None if self.done else self.world.now + 1
 
 
-def causes_of(run: Run) -> CauseFinder:
-    """For the front ends and pictures. It is no method, because those of Run are public."""
-    return run._causes
+def account_of(run: Run, count: int) -> RunAccount:
+    """Ready for the ticks of the first `count` events. A method of Run would be public."""
+    if count:
+        while count < len(run.events) and run.events[count].at == run.events[count - 1].at:
+            count += 1
+        run.beside(count - 1)
+    return run._account
+
+
+def count_after_tick(run: Run, tick: int) -> int:
+    """How many events there are up to the end of the tick."""
+    return bisect_right(run.events, tick, key=lambda event: event.at)
+
+
+def _replay_starts(snapshots: list[Snapshot], annotations: Annotations) -> Iterator[Checkpoint]:
+    for count, world in snapshots[:0:-1]:
+        yield Checkpoint(count, world, annotations.situation_after(count))
 
 
 def annotations_of(run: Run) -> Annotations:
-    """For the front ends and pictures, as `causes_of`."""
+    """For the front ends and pictures, as `account_of`."""
     return run._annotations
 
 

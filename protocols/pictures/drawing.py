@@ -103,7 +103,12 @@ def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False)
     y = max(layout.bottom, _lowest(result)) + 6
     fixed += draw_legend(timeline, styles, lanes.width, y + 22, theme)
     y = max(y, _lowest(fixed)) + 4
-    moments = [one for one in story.moments if one.seq in timeline.shown or one.note]
+    moments = story.moments
+    if story.account_title and not story.title:
+        result += _paragraph(
+            heading._replace(y=y + 30, text=story.account_title, size=LIST_PX + 2), room
+        )
+        y = _lowest(result)
     result += story_shapes.draw_list(moments, (MARGIN_PX, y + 12), room, LIST_PX, theme)
     y = max(y, _lowest(result) + 4)
     stop = selected_events(run, options).stop

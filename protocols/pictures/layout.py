@@ -246,7 +246,7 @@ class _Rows:
         """A number stands at its event, or below the number before it."""
         layout, y = self.layout, self.layout.top - NUMBER_PX / 2
         for moment in self._timeline.story.moments:
-            if moment.seq in self._timeline.shown:
+            if moment.number and moment.seq in self._timeline.shown:
                 at = layout.note_y.get(moment.seq) or layout.y.get(moment.seq)
                 y = max(at or layout.ticks.get(self._events[moment.seq].at, y), y + NUMBER_PX + 2)
                 layout.moments.append((moment, y))

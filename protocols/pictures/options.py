@@ -10,8 +10,8 @@ from protocols.kernel.common.errors import Malformed
 from protocols.kernel.scenario.link_notes import Notes, read_notes
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.pictures.themes import THEMES
-from protocols.story.report.storyboard_ticks import PANELS_MAX
 
+PANELS_MAX: Final = 6
 ORIGIN: Final = re.compile(r"https?://[\w.:\[\]-]{1,260}", re.ASCII)
 VIEW_ID: Final = re.compile(r"[\w:-]{0,120}")
 CHALLENGE: Final = re.compile(r"goal=[\w.=,-]+(?:&with=[\w.,]+)?(?:&locked)?|", re.ASCII)

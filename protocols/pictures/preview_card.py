@@ -21,11 +21,12 @@ from protocols.pictures.preview_faults import fault_map
 from protocols.pictures.preview_map import draw_map, fitted
 from protocols.pictures.preview_summary import PreviewArrow, PreviewNode, Summary, summarize
 from protocols.pictures.selection import headline, preset_title
+from protocols.pictures.story import account_after
 from protocols.pictures.themes import LIGHT
 from protocols.pictures.twins import TWIN_STATUS
 from protocols.run import Run
-from protocols.story.report.key_moments import story_summary, story_title
 
+SUMMARY_FAULTS_MAX: Final = 3
 WIDTH: Final = 1200
 HEIGHT: Final = 630
 MARGIN: Final = 40
@@ -75,9 +76,14 @@ def preview_headline(run: Run) -> str:
 
 
 def preview_story(run: Run) -> tuple[str, str]:
-    """A title and a summary that name fault and outcome; empty for a preset or without faults."""
-    count = len(run.finish().events)
-    return ("", "") if preset_title(run) else (story_title(run, count), story_summary(run, count))
+    """The account's title, and the latest faults with the situation at the end.
+
+    Both are empty for a preset, and without faults.
+    """
+    told = account_after(run, 0 if preset_title(run) else len(run.finish().events))
+    faults = [f"{one.text}." for one in told.lines if one.number][-SUMMARY_FAULTS_MAX:]
+    ending = headline(run, DEFAULT_OPTIONS, with_causes=False).text
+    return told.title, " ".join([*faults, f"At the end: {ending}"]) if faults else ""
 
 
 def preview_svg(run: Run, *, is_beginning: bool = False) -> str:

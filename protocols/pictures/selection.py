@@ -17,7 +17,7 @@ from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.themes import Theme
-from protocols.run import Run, causes_of
+from protocols.run import Run, account_of
 from protocols.story.facts.violations import is_only_pending
 
 PROTOCOLS_KEPT: Final = 64  # with their parsed presets; each edit of an own protocol is another
@@ -90,8 +90,9 @@ def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> 
     found = next((one["situation"] for one in besides if "situation" in one), None)
     if found is None:
         return Headline(run.scenario.protocol.title)
-    has_causes = with_causes and found["word"]
-    causes = causes_of(run).answer(found["asked"])["text"] if has_causes else ""
+    causes = ""
+    if with_causes and found["word"]:
+        causes = account_of(run, count).causes(count - 1, run.events[count - 1].at)["text"]
     return Headline(found["text"], found["word"], causes)
 
 

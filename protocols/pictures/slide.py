@@ -119,7 +119,9 @@ def _column(
     if noted and height(noted, size) > bottom - top:
         bottom -= SOURCE_SIZE + 4  # for the sentence that says so
     while listed and height(listed, size) > bottom - top:
-        listed.remove(min(listed, key=lambda one: (bool(one.note), one.sort != "outcome")))
+        listed.remove(
+            min(listed, key=lambda one: (bool(one.note), one.number > 0, one.sort != "outcome"))
+        )
     yield from draw_list(listed, (left + MARGIN, top), room, size, theme)
     if remark := missing_notes(sum(one not in listed for one in noted)):
         yield Text(left + MARGIN, bottom + 12, remark, theme.accent, True, "start", SOURCE_SIZE)

@@ -117,7 +117,7 @@ def _laid_out(timeline: Timeline, size: tuple[int, int], theme: Theme) -> Part:
 def _indent(timeline: Timeline) -> float:
     """The part of the axis that the numbers of its ticks and moments do not need."""
     last = timeline.run.events[max(timeline.shown.stop - 1, 0)].at
-    has_moments = any(one.seq in timeline.shown for one in timeline.story.moments)
+    has_moments = any(one.number and one.seq in timeline.shown for one in timeline.story.moments)
     return max(AXIS_PX - 22 - text_width(str(last), NOTE_PX) - has_moments * (NUMBER_PX + 2), 0)
 
 

@@ -1,19 +1,21 @@
-"""What an export tells besides the events: the sender's title, the key moments, and the folds."""
+"""What an export tells besides the events: the sender's title, the account, and the folds."""
 
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Iterator
 from typing import NamedTuple
 
+from protocols.kernel.scenario.link_notes import tick_of_key
 from protocols.pictures.options import PictureOptions, sender_notes
 from protocols.pictures.selection import selected_events
-from protocols.run import Run
+from protocols.run import Run, account_of, count_after_tick
 from protocols.story.facts.folds import Fold, folds
-from protocols.story.report.key_moments import key_moments
+from protocols.story.report.account import NOTHING, Told
 
 
 class Moment(NamedTuple):
-    """A key moment with the number that it has on the stage, and the sender's note or ""."""
+    """A line of the story, with the sender's note or "". Only a fault has a number above 0."""
 
     number: int
     sort: str
@@ -24,20 +26,27 @@ class Moment(NamedTuple):
 
     @property
     def is_intervention(self) -> bool:
-        """Whether the user did this; its number is then dark and its sentence bold."""
-        return self.sort in ("fault", "repair", "request")
+        """Whether the user did this; its sentence is then bold."""
+        return self.sort in ("fault", "request")
 
     @property
     def words(self) -> str:
         """The number, the sentence and the note as plain text."""
-        return f"({self.number}) {self.text}" + (f" Note: {self.note}" if self.note else "")
+        number = f"({self.number}) " if self.number else ""
+        return number + self.text + (f" Note: {self.note}" if self.note else "")
 
 
 class Story(NamedTuple):
-    """The moments and the folds are in the order of their events."""
+    """`moments` are the lines of the account and the notes. `title` is the sender's.
+
+    `stops` are in the order of their events: the same without details and verdicts, or in a run
+    without faults its requests and decisive steps.
+    """
 
     title: str = ""
+    account_title: str = ""
     moments: tuple[Moment, ...] = ()
+    stops: tuple[Moment, ...] = ()
     folds: tuple[Fold, ...] = ()
 
     def fold_at(self, number: int) -> Fold | None:
@@ -53,11 +62,37 @@ class Story(NamedTuple):
 def read_story(run: Run, options: PictureOptions) -> Story:
     """That of the selected events. It reveals nothing later, not even a note."""
     selected, sent = selected_events(run, options), sender_notes(options)
-    moments = tuple(
-        Moment(number, one.sort, one.text, one.tick, one.seq, sent.notes.get(one.key, ""))
-        for number, one in enumerate(key_moments(run, selected.stop, sent.notes), 1)
-        if one.seq in selected
-    )
+    told, notes = account_after(run, selected.stop), dict(sent.notes)
+    moments, stops = [], []
+    for line in told.lines:
+        note = notes.pop(line.key, "") if line.number else ""
+        moments.append(Moment(line.number, line.sort, line.sentence, line.tick, line.seq, note))
+        if line.sort != "verdict":
+            stops.append(moments[-1]._replace(text=line._replace(detail="").sentence))
+    added = []
+    for key, note in sorted(notes.items(), key=lambda one: tick_of_key(one[0])):
+        tick = tick_of_key(key)
+        is_present = selected.stop > 0 and run.events[selected.stop - 1].at == tick
+        if (seq := (selected.stop if is_present else count_after_tick(run, tick)) - 1) in selected:
+            added.append(Moment(0, "added", f"Tick {tick}.", tick, seq, note))
+    stops = [
+        one for one in (*(stops or event_moments(run, selected)), *added) if one.seq in selected
+    ]
+    stops.sort(key=lambda one: one.seq)
     shows_all = options.show_all or options.ticks is not None
     quiet = () if shows_all else folds(run.events, run.beside, selected.stop)
-    return Story(sent.title, moments, tuple(quiet))
+    return Story(sent.title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
+
+
+def account_after(run: Run, count: int) -> Told:
+    """The account of the first `count` events."""
+    told = account_of(run, count).at(run.events[count - 1].at) if count else NOTHING
+    lines = [one for one in told.lines if one.seq < count]
+    return told if lines == told.lines else told._replace(title="", lines=lines)
+
+
+def event_moments(run: Run, numbers: range) -> Iterator[Moment]:
+    """The requests, decisive steps and violations among these events."""
+    for seq in numbers:
+        if one := run.beside(seq).get("moment"):
+            yield Moment(0, one["sort"], one["text"] or run.tell(seq), run.events[seq].at, seq, "")

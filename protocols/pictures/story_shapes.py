@@ -1,4 +1,4 @@
-"""Draws the story of a run: the numbers of its moments, their list, and the bands of folds."""
+"""Draws the story of a run: the numbers of its faults, its account, and the bands of folds."""
 
 from __future__ import annotations
 
@@ -16,24 +16,21 @@ from protocols.views.layout.parts import stacked
 
 LINE_HEIGHT_EM: Final = 1.35
 NUMBER_EM: Final = 1.45  # the diameter of a number in the list
-NOTE_LINES_MAX: Final = 24  # enough for the longest note in the widest letters
+LINES_MAX: Final = 24  # enough for the longest note in the widest letters
 TOOTH_PX: Final = 8  # of the torn edges of a fold
 
 
 def draw_number(moment: Moment, x: float, y: float, diameter: float, theme: Theme) -> list[Shape]:
-    """A circle: dark for what the user did, and red for a violation."""
-    fill, outline, ink = theme.panel, theme.edge, theme.text
-    if moment.sort == "violation":
-        fill, outline, ink = theme.bad, theme.bad, theme.panel
-    elif moment.is_intervention:
-        fill, outline, ink = theme.text, theme.text, theme.panel
+    """A dark circle for a fault, and nothing for any other moment."""
+    if not moment.number:
+        return []
     size = diameter * (0.62 if moment.number < 100 else 0.42)
-    circle = Box(x, y, diameter, diameter, fill, outline, radius=diameter / 2)
-    return [circle, Text(x, y, str(moment.number), ink, True, size=size)]
+    circle = Box(x, y, diameter, diameter, theme.text, theme.text, radius=diameter / 2)
+    return [circle, Text(x, y, str(moment.number), theme.panel, True, size=size)]
 
 
 def draw_margin(layout: Layout, x: float, theme: Theme) -> Iterator[Shape]:
-    """The number of each moment, at the height of its event."""
+    """The number of each fault, at the height of its event."""
     for moment, y in layout.moments:
         yield from draw_number(moment, x, y, NUMBER_PX, theme)
 
@@ -48,12 +45,12 @@ def draw_list(
     for moment in moments:
         y += size / 2
         yield from draw_number(moment, left + diameter / 2, y + pitch / 2, diameter, theme)
-        ink = theme.bad if moment.sort == "violation" else theme.text
-        for line in wrap(moment.text, room, size, moment.is_intervention, lines_max=4) or [""]:
+        ink = {"violation": theme.bad, "problem": theme.warn}.get(moment.sort, theme.text)
+        for line in wrap(moment.text, room, size, moment.is_intervention, LINES_MAX):
             yield Text(x, y + pitch / 2, line, ink, moment.is_intervention, "start", size)
             y += pitch
         if moment.note:
-            lines = wrap(labelled_note(moment.note), room - size, size, lines_max=NOTE_LINES_MAX)
+            lines = wrap(labelled_note(moment.note), room - size, size, lines_max=LINES_MAX)
             bar, start = (x + room, x) if is_right_to_left(moment.note) else (x + 1, x + size * 0.8)
             yield Line(bar, y + 2, bar, y + len(lines) * pitch, theme.accent, size / 5)
             like = Text(start, y + pitch / 2, "", theme.text, False, "start", size)

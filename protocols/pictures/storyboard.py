@@ -189,7 +189,7 @@ def _count_missing_notes(
         for text, topic in panel.caption.items()
     )
     if sender_notes(options).notes and not options.panels:
-        later = (one for one in read_story(run, options).moments if one.seq > panels[-1].event)
+        later = (one for one in read_story(run, options).stops if one.seq > panels[-1].event)
         count += sum(bool(one.note) for one in later)
     return count
 
@@ -230,7 +230,7 @@ def _draw_panels(
         for column, n in enumerate(row):
             x = MARGIN + column * (width + GAP)
             ink = theme.bad if Topic.VIOLATION in panels[n].caption.values() else theme.text
-            numbered = panels[n].moments[:NUMBERS_MAX]
+            numbered = [one for one in panels[n].moments if one.number][:NUMBERS_MAX]
             for place, moment in enumerate(numbered):
                 yield from draw_number(moment, x + NUMBER_STEP * place + 13, y + 10, 26, theme)
             after = x + NUMBER_STEP * len(numbered) + 4 * bool(numbered)

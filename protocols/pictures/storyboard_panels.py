@@ -12,20 +12,20 @@ from protocols.kernel.common.wording import quantity
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import sides_of
 from protocols.pictures.event_labels import caption_of
-from protocols.pictures.options import PictureOptions, sender_notes
+from protocols.pictures.options import PictureOptions
 from protocols.pictures.selection import headline, is_violation, selected_events, selected_ticks
 from protocols.pictures.story import Moment, read_story
-from protocols.pictures.text_direction import labelled_note
-from protocols.pictures.twins import partner_changes, side_text
-from protocols.run import Run
-from protocols.story.readers.network_views import ends_step
-from protocols.story.report.storyboard_ticks import (
+from protocols.pictures.storyboard_ticks import (
     ViewHistory,
     fault_events,
     storyboard_ticks,
     view_histories,
     waits,
 )
+from protocols.pictures.text_direction import labelled_note
+from protocols.pictures.twins import partner_changes, side_text
+from protocols.run import Run
+from protocols.story.readers.network_views import ends_step
 from protocols.views.view_state import ViewState
 
 
@@ -75,9 +75,9 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
     panels, start, told = [], selected.start, ""
     faults, waiting = fault_events(run, len(events)), waits(run, len(events))
     story = read_story(run, options)
+    has_account = any(one.number for one in story.moments)
     drawn = selected or range(len(events) - 1, len(events))
-    noted = sender_notes(options).notes
-    for tick in sorted(set(options.panels)) or storyboard_ticks(run, view, drawn, noted):
+    for tick in sorted(set(options.panels)) or storyboard_ticks(run, view, drawn, story.stops):
         stop = max(bisect_right(events, tick, key=lambda event: event.at), 1)
         state = run.views_at(stop - 1).get(view.id)
         remark = state.content.caption if state else view.stopped or "The view is empty."
@@ -88,9 +88,9 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
         since = [n for n in faults if n in numbers]
         own = [n for n in since if events[n].at == tick][:1]
         topics |= dict.fromkeys(since[-2:], Topic.OTHER_FAULT) | dict.fromkeys(own, Topic.FAULT)
-        moments = [one for one in story.moments if one.seq in numbers]
+        moments = [one for one in story.stops if one.seq in numbers]
         own_moments = _shown_moments(moments, tick)
-        caption = _moment_sentences(moments, own_moments, tick) | caption
+        caption = _moment_sentences(moments, own_moments, tick, has_ticks=has_account) | caption
         # The first moment of a twin does not name its sides.
         said = {one.seq for one in own_moments if not sides_of(events[one.seq])}
         said |= {n for n in since for one in own_moments if _is_about_sending(one, n, run)}
@@ -126,13 +126,22 @@ def _is_about_sending(moment: Moment, number: int, run: Run) -> bool:
     )
 
 
-def _moment_sentences(moments: list[Moment], shown: tuple[Moment, ...], tick: int) -> Caption:
-    """Those of the shown moments, and of others that have a note but no panel."""
+def _moment_sentences(
+    moments: list[Moment], shown: tuple[Moment, ...], tick: int, *, has_ticks: bool
+) -> Caption:
+    """Those of the shown moments, and of others that have a note but no panel.
+
+    `has_ticks`: their sentences name their ticks, as those of an account do.
+    """
     caption: Caption = {}
     for one in moments:
-        if one in shown or one.note:
+        if (one in shown or one.note) and not (one.sort == "added" and one.tick == tick):
             topic = Topic.FAULT if one.is_intervention else Topic.OUTCOME
-            text = one.text if one.tick == tick else f"Tick {one.tick}: {one.text}"
+            text = (
+                one.text
+                if has_ticks or one.sort == "added" or one.tick == tick
+                else f"Tick {one.tick}: {one.text}"
+            )
             caption[text] = Topic.VIOLATION if one.sort == "violation" else topic
         if one.note:
             caption[labelled_note(one.note)] = Topic.NOTE

@@ -113,11 +113,12 @@ class Drawing:
         return event.kind == "run-ended"
 
     def _moments(self, number: int) -> list[Row]:
-        """The number of each moment stands in the column of the ticks."""
+        """The number of each fault stands in the column of the ticks."""
         rows = []
-        for one in self.story.moments:
+        for one in self.story.stops:
             if one.seq == number:
-                rows += self.canvas.across(f"({one.number})", "", one.text, "head")
+                if one.number:
+                    rows += self.canvas.across(f"({one.number})", "", one.text, "head")
                 rows += self.canvas.across("", "", f"Note: {one.note}") if one.note else []
         return rows
 

@@ -58,6 +58,10 @@ class Past:
         made._transfers = {key: list(messages) for key, messages in self._transfers.items()}
         return made
 
+    def keep_no_messages(self) -> None:
+        """For a past from which no view is drawn."""
+        self.replay, self._asked, self._transfers = lambda: iter(()), False, {}
+
     def read(self, event: Event) -> None:
         """Reads the next event."""
         if self.replay and not self._asked:

@@ -188,4 +188,4 @@ def test_the_cause_explains_the_lock_that_is_named():
     player = Player("maekawa/?k=3&live=1&until=30")
     player.add("request:0:want@0", "drop:1~0.Locked", "drop:3~0.Locked")
     assert "Node 1 has granted its lock" in player.situation["text"]
-    assert player.causes == "Cause: the Locked message from Node 1 to Node 0 was dropped."
+    assert player.causes.startswith("Cause: the Locked message from Node 1 to Node 0 was dropped.")

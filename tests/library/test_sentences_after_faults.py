@@ -14,7 +14,7 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
         ("ben-or/?n=3&f=1&ones=1&seed=8&do=cut:1~0,2@3&do=traitor:2:split@7",
          "A traitor's initial value does not count."),
         (("pbft/?endless=1&patience=8&do=crash:2@9&do=cut:1,3~0,2,client@11&do=pause:client@12-212"
-         "&do=request:client:submit@7"), "each enough alone"),
+         "&do=request:client:submit@7"), "Cause: 2. Also in the way: 3."),
         (f"causal-broadcast/?{POSTS}&do=crash:0@24&do=crash:1@24&do=recover:0@36&do=recover:1@54",
          "Nodes 0 and 1 have forgotten earlier broadcasts"),
         (f"ricart-agrawala/?keep=0&mutation=no-tie-break&net=1-3&do=cut:0,1/2@8&{WANTS}",
@@ -32,14 +32,14 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
         ("chain-replication/?rejoin=1&do=cut:c1,m,s2,s3/s1@20&do=cut:c1,s1,s2,s3~m@24",
          "S2 cannot rejoin the chain. Cause: the links from"),
         ("ben-or/?n=3&f=1&ones=1&seed=8&do=crash:1@3&do=cut:0,1/2@4&do=recover:1@6",
-         "Causes: Node 1 crashed and restarted; a partition"),
+         "Also involved: Node 1 crashed and restarted"),
         ("byzantine-generals/?net=3&do=crash:2@3&do=crash:3@3&do=cut:0,1~2,3@4",
          "Cause: Lieutenants 2 and 3 are down."),
         ("zab/?start=empty&do=delay:z3~z2.Commit:14&do=request:z3:submit:value=a@14",
-         "The Commit message from Z3 to Z2 was delayed"),
+         "from Z3 to Z2 was delayed by 14 ticks"),
     ],
     ids=lambda value: value.partition("/")[0] if "/?" in value else "",
 )  # fmt: skip
 def test_the_situation_tells_the_whole_reason(link, words):
     player = Player(f"{link}&live=1&until=71")
-    assert words in f"{player} {player.survived}"
+    assert words in f"{player} {player.account}"

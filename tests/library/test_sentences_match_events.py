@@ -176,6 +176,6 @@ def test_what_saved_a_run_is_not_said_after_further_faults():
     assert "extend the order" not in player.survived and "traitor" in player.survived
 
 
-def test_only_the_arrival_of_a_delayed_message_is_said_to_change_nothing():
+def test_a_delay_that_causes_an_indirect_probe_has_a_reaction():
     player = played("swim/?period=9&patience=1&rejoin=1&until=24&do=delay:c~b.Ack:8")
-    assert player.survived.endswith("took 9 ticks. Its arrival changed nothing.")
+    assert "No effect" not in player.account[0] and "Member B" in player.account[1]

@@ -331,7 +331,7 @@ def test_no_loss_or_crash_breaks_agreement_among_many_transactions(presume):
 
 def test_a_fault_that_blocks_one_site_is_no_cause_of_blocking_all():
     player = playing("crash:c@2", "pause:p1@2-200", until=40)
-    assert player.causes == "Cause: the Coordinator is down."
+    assert player.causes == "Cause: the Coordinator is down. Also in the way: Site 1 is paused."
 
 
 def test_a_paused_coordinator_collects_no_votes():

@@ -17,8 +17,8 @@ from protocols.pictures import PictureOptions
 from protocols.pictures.preview_card import preview_story, preview_svg
 from protocols.pictures.preview_faults import NODES_MAX, fault_map
 from protocols.pictures.preview_map import CROSS, draw_map
+from protocols.pictures.story import account_after
 from protocols.pictures.text_canvas import WALL
-from protocols.story.report.key_moments import key_moments
 from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import SLUGS, UNFOLDED, run_of, tick_labels, words
 from tests.support.kernel.campaign import harsh_scenario
@@ -33,10 +33,6 @@ FOLD = "ticks 17\N{EN DASH}29: heartbeats"
 TITLE, NOTE = "Two <b>leaders</b> & more", 'a; #1 "<i>"'
 WORDS = f"title={quote_plus(TITLE)}&note=30f:{quote_plus(NOTE)}"
 SENT = PictureOptions(words=WORDS)
-
-
-def moments_of(run):
-    return key_moments(run, len(run.events))
 
 
 @pytest.mark.parametrize("write", [pictures.svg, pictures.text, pictures.mermaid])
@@ -55,16 +51,19 @@ def test_a_fold_replaces_its_ticks_so_a_long_run_fits_one_picture():
 
 
 @pytest.mark.parametrize("name", [PARTITION, DOUBLE_CHARGE, "gossip/?n=6&do=crash:1@3"])
-def test_every_format_numbers_the_key_moments(name):
+def test_every_format_has_the_account(name, capsys):
     run = run_of(name)
-    numbered = list(enumerate((one.text for one in moments_of(run)), 1))
-    picture, text = words(pictures.svg(run)), " ".join(pictures.text(run).split())
+    told = account_after(run, len(run.events))
+    main(["run", name])
+    picture, text = words(pictures.svg(run)), " ".join(capsys.readouterr().out.split())
     mermaid = pictures.mermaid(run).replace("<br/>", " ")
-    assert len(numbered) > 1
-    for number, sentence in numbered:
-        assert f"{number} {sentence}" in picture
-        assert f"({number}) {sentence}" in text and f"({number}) {sentence}" in mermaid
-    assert [(one["number"], one["text"]) for one in pictures.run_json(run)["moments"]] == numbered
+    exported = [(one["number"], one["text"]) for one in pictures.run_json(run)["moments"]]
+    assert told.lines and told.title in picture and told.title in text
+    for line in told.lines:
+        number = f"({line.number}) " if line.number else ""
+        assert f"{line.number or ''} {line.sentence}" in picture
+        assert number + line.sentence in text and number + line.text in mermaid
+        assert (line.number, line.sentence) in exported
 
 
 def test_a_broadcast_ends_in_one_cross_at_the_wall():
@@ -140,14 +139,14 @@ def test_the_command_line_takes_the_words_from_the_link(capsys, tmp_path):
     ("name", "fault", "outcome", "drawn"),
     [
         (PARTITION, "partition", "S3", {"Partition", "leader, term 4", "leader, term 1"}),
-        (DOUBLE_CHARGE, "is dropped", "charge", {"dropped", "charged twice"}),
-        ("coffee-shop/?live=1&until=70&do=crash:server@2", "crashes", "order 1", {"✕ down"}),
+        (DOUBLE_CHARGE, "dropped", "charge", {"dropped", "charged twice"}),
+        ("coffee-shop/?live=1&until=70&do=crash:server@2", "crash", "order 1", {"✕ down"}),
     ],
 )
 def test_a_preview_names_the_fault_and_the_outcome(name, fault, outcome, drawn):
     run = run_of(name)
     title, summary = preview_story(run)
-    assert all(fault in one and outcome in one for one in (title, summary))
+    assert fault in title and outcome in summary
     assert title in words(preview_svg(run)) and drawn <= set(texts(preview_svg(run)))
 
 

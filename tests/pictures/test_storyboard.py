@@ -10,9 +10,9 @@ import protocols
 from protocols import Refused, pictures
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
+from protocols.pictures.storyboard_ticks import fault_events
 from protocols.story.readers import view_changes
-from protocols.story.report.storyboard_ticks import fault_events
-from tests.pictures.test_story import PARTITION, moments_of
+from tests.pictures.test_story import PARTITION
 from tests.pictures.test_svg import SLUGS, run_of, words
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
@@ -66,14 +66,11 @@ def test_captions_tell_writes_crashes_lies_and_violations():
 
 
 @pytest.mark.slow
-def test_the_panels_are_key_moments_with_their_numbers():
+def test_the_panels_show_the_fault_with_its_number_and_its_reaction():
     run = run_of(PARTITION)
     shown = panels(storyboard_svg(run))
-    assert len(shown) == 6 and {16, 30, 49} <= set(shown)
-    said = words(storyboard_svg(run))
-    for moment, tick in (("S5, the leader, appends command a", 16), ("A partition isolates", 30)):
-        number = next(n for n, one in enumerate(moments_of(run), 1) if moment in one.text)
-        assert f"{number} Tick {tick}" in said and moment in " ".join(shown[tick])
+    assert "1 Tick 30" in words(storyboard_svg(run)) and "A partition" in " ".join(shown[30])
+    assert any("becomes leader" in " ".join(said) for tick, said in shown.items() if tick > 30)
 
 
 def test_a_moment_with_a_note_is_sure_of_a_panel():

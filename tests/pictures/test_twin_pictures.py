@@ -66,10 +66,10 @@ def test_the_renderers_accept_a_twin():
     assert mermaid_errors([pictures.mermaid(run), pictures.mermaid(run_of(TWO_TWINS))]) == ["", ""]
 
 
-def test_a_preview_blames_the_twin_for_a_violation_and_not_a_later_timeout():
+def test_a_preview_names_all_causes_of_a_violation():
     timeouts = "do=fire:s1.election@2&do=fire:s3.election@2"
     title, _ = preview_story(run_of(f"raft/?n=3&net=1&until=8&do=twin:s2:s1/s3@0&{timeouts}"))
-    assert title.startswith("S2 becomes a traitor. Election safety")
+    assert title == "A traitor and two moved timeouts break “Election safety” in Raft"
 
 
 def test_the_text_of_a_late_twin(golden):
@@ -88,7 +88,7 @@ def test_a_second_lifeline_begins_with_its_twin_and_a_wall_stands_beside_both():
 
 def test_a_later_part_names_the_sides_that_hold_there():
     said = texts(pictures.svg(run_of(LATE), PictureOptions(ticks=(33, 35))))
-    assert [one for one in said if "talks" in one] == ["talks only to S3", "talks only to S1"]
+    assert [one for one in said if "talks only" in one] == ["talks only to S3", "talks only to S1"]
 
 
 def test_twins_with_mirrored_sides_name_the_copy_that_they_reach():

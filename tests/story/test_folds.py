@@ -7,7 +7,6 @@ import pytest
 import protocols
 from protocols import Run
 from protocols.story.facts.folds import FOLD_MIN_TICKS, Fold, folds
-from protocols.story.report.key_moments import key_moments
 from tests.support.kernel.campaign import EVERY, scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
@@ -26,14 +25,11 @@ def folds_of(run: Run, count: int | None = None) -> list[Fold]:
 
 def assert_only_routine_is_folded(run: Run) -> None:
     events, found = run.events, folds_of(run)
-    # The events do not show a delay, a moved timer or a chosen coin where the link sets it.
-    moments = {one.seq for one in key_moments(run, len(events)) if one.sort != "fault"}
     for fold in found:
         where = f"{run.scenario.text}: {fold.text}"
         inside = range(fold.start, fold.stop)
         assert fold.last_tick - fold.first_tick + 1 >= FOLD_MIN_TICKS, where
         assert fold.start == 0 or events[fold.start - 1].at < fold.first_tick, where
-        assert moments.isdisjoint(inside), where
         for seq in inside:
             assert events[seq].kind.startswith(ROUTINE), where
             assert events[seq].by != "you", where

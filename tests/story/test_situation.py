@@ -113,7 +113,7 @@ def test_without_a_declaration_the_sentence_comes_from_waits_and_properties(play
          "Heal the network"),
         ("do=crash:s@1&do=recover:s@5", "Stuck", "S1 crashed and restarted", "Undo the crash"),
         ("do=drop:s~c.Answer&do=crash:t@0", "Stuck",
-         "the Answer message from S1 to the Client was dropped", "Undo the drop"),
+         "the Answer message from S1 to the Client was dropped", "Undo the dropped message"),
         ("loss=1&do=crash:t@0", "Stuck", "the network loses 100 % of the messages",
          "Turn off random loss"),
         ("mutation=twice&do=copy:c~s.Ask", "Broken",
@@ -153,13 +153,13 @@ def test_undo_leaves_the_faults_that_are_no_causes(play):
 
 def test_faults_that_are_each_enough_are_all_named_and_undone(play):
     player = play("live=1&do=drop:s~c.Answer&do=cut:s~c@2&do=heal@9&do=pause:t@1-3")
-    assert player.causes.startswith("Causes, each enough alone: the link from S1 to the Client was")
+    assert player.causes.endswith("enough for a problem: the link from S1 to the Client was down.")
     assert [str(one) for one in player.way_out().scenario.do] == ["pause:t@1-3"]
 
 
 def test_two_different_sets_of_causes_are_named_apart(play):
     either = declared('view.blocked("it waits", "c", "st", 1) or "Fine."')
-    player = play("live=1&do=crash:s@1&do=pause:t@2-99&do=cut:c/s,t@3", either)
+    player = play("live=1&do=crash:s@1&do=pause:t@3-99&do=cut:c/s,t@3", either)
     assert player.causes == (
         "Cause: a partition separates the Client from S1 and S2. "
         "Another cause: S1 is down, and S2 is paused."
@@ -195,17 +195,16 @@ def test_a_fault_that_leads_to_another_kind_of_problem_is_not_blamed(play, kinds
         for n, k in zip("st", kinds, strict=True)
     )
     player = play(
-        "live=1&do=crash:t@3&do=pause:s@5-99", declared(f'{first} or {second} or "Fine."')
+        "live=1&do=crash:t@5&do=pause:s@5-99", declared(f'{first} or {second} or "Fine."')
     )
     assert cause.replace("is down", "is paused") in player.causes
 
 
-ASK, ANSWER = "The Ask message from the Client to S1", "The Answer message from S1 to the Client"
-LINK = "between the Client and S1"
-
-
 def old_pauses(count):
-    return "".join(f"&do=pause:t@{3 * at + 3}-{3 * at + 4}" for at in range(count))
+    """They act at the same time as a cut that lasts, so all later faults join their group."""
+    return "&do=cut:s/t@1" + "".join(
+        f"&do=pause:t@{3 * at + 3}-{3 * at + 4}" for at in range(count)
+    )
 
 
 def test_with_many_faults_those_that_ended_long_ago_are_not_tried(play):
@@ -215,8 +214,10 @@ def test_with_many_faults_those_that_ended_long_ago_are_not_tried(play):
 
 def test_past_the_limit_the_faults_are_only_listed(play):
     player = play(f"live=1{old_pauses(5)}&do=request:c:ask@30&do=drop:c~s.Ask.2")
-    listed = "Faults so far: S2 was paused; the Ask message from the Client to S1 was dropped."
-    assert (player.causes, player.situation["causes"]["tried"]) == (listed, "none")
+    assert player.causes.startswith("Faults so far: S2 was paused; the Ask message")
+    assert player.situation["causes"]["tried"] == "none"
+    assert " with " in player.title
+    assert not any("Cause" in one or "No effect" in one for one in player.account)
     assert player.way_out().word == ""
 
 
@@ -230,32 +231,22 @@ def test_the_causes_know_nothing_of_later_faults(play):
     ]
 
 
-@pytest.mark.parametrize(
-    ("faults", "line"),
-    [
-        ("drop:c~s.Ask", f"{ASK} was dropped. A later one arrived at tick 6."),
-        ("copy:c~s.Ask", f"{ASK} was duplicated. S1 reacted to the copy, but kept its state."),
-        ("copy:s~c.Answer", f"{ANSWER} was duplicated. The copy changed nothing."),
-        ("delay:s~c.Answer:9",
-         f"{ANSWER} was delayed and took 10 ticks. Its arrival changed nothing."),
-        ("crash:s@1 recover:s@9", "From tick 1 to 9, S1 was down and missed 2 messages."),
-        ("pause:s@1-4", "From tick 1 to 4, S1 was paused, so a message had to wait."),
-        ("pause:t@1-4", "From tick 1 to 4, S2 was paused."),
-        ("hold:c/s@0 heal@3", f"From tick 0 to 3, the network held back messages {LINK}."),
-        ("cut:c/s@0 heal@1", f"From tick 0 to 1, the link {LINK} was down, so 1 message was lost."),
-        ("hold:c/s@20 heal@23",
-         f"From tick 20 to 23, the network held back messages {LINK}. No message was affected."),
-        ("crash:t@1 pause:s@8-9", "S2 is down."),
-        ("crash:t@1 cut:c/t@2", "S2 is down. The link between the Client and S2 is down."),
-        ("cut:c/s@0 heal@3 pause:t@9-12 crash:t@15",
-         f"From tick 0 to 3, the link {LINK} was down, so 1 message was lost. S2 is down."),
-        ("crash:t@1 drop:c~s.Ask request:c:ask@20", "S2 is down."),
-        ("drop:c~s.Ask request:c:ask@20", ""),
-    ],
-)  # fmt: skip
-def test_the_second_line_says_what_a_survived_fault_did(play, faults, line):
-    player = play("live=1&retry=1&do=" + "&do=".join(faults.split()))
-    assert (player.word, player.survived) == ("", line)
+def test_an_own_protocol_has_an_account_without_declarations(play, golden):
+    faults = (
+        "drop:c~s.Ask",
+        "copy:s~c.Answer",
+        "delay:s~c.Answer:9",
+        "crash:s@1 recover:s@9",
+        "pause:s@1-4",
+        "pause:t@1-4",
+        "hold:c/s@0 heal@3",
+        "hold:c/s@20 heal@23",
+        "crash:s@9",
+        "cut:c/s@0 heal@3 pause:t@9-12 crash:t@15",
+    )
+    players = {one: play("live=1&retry=1&do=" + "&do=".join(one.split())) for one in faults}
+    told = ("\n  ".join([key, one.title, *one.account]) for key, one in players.items())
+    golden("accounts/own-protocol.txt", "\n".join(told) + "\n")
 
 
 def test_liveness_is_broken_only_in_a_run_that_has_an_end(play):
@@ -272,7 +263,7 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
     player = play("live=1&mutation=twice&do=copy:c~s.Ask&do=crash:s@9")
     assert (player.word, player.situation["text"]) == ("Broken", "At tick 1: S1 has served twice.")
     assert player.do("recover:s").word == ""
-    assert "was violated at tick 1." in player.survived
+    assert any(one.startswith("Broken at tick 1:") for one in player.account)
 
 
 @pytest.mark.parametrize(

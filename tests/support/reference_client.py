@@ -9,6 +9,7 @@ from typing import Any
 from playground.features.stage_socket.session import Session, attempt
 from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
+from protocols.run import account_of
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
 BESIDE |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
@@ -25,11 +26,18 @@ def wire_events(run: Run) -> list[dict[str, Any]]:
     ]
 
 
-def wire_causes(run: Run) -> dict[int, dict[str, Any]]:
-    """The causes that a client must end up with, by the seq of their question."""
-    numbers = range(len(run.events))
-    asking = (seq for seq in numbers if run.beside(seq).get("situation", {}).get("asked") == seq)
-    return {seq: run.situation_at(seq)["causes"] for seq in asking}
+def wire_account(run: Run) -> list[dict[str, Any]]:
+    """The changes of the account that a client must end up with."""
+    return account_of(run, len(run.events)).part(0, run.events[-1].at, 10**9)["changes"]
+
+
+def accounts_of(changes: list[dict[str, Any]]) -> dict[int, tuple[str, list[dict[str, Any]]]]:
+    """The title and all lines, by the tick of their change."""
+    lines, found = [], {}
+    for one in changes:
+        lines = lines[: one["keep"]] + one["lines"]
+        found[one["tick"]] = one["title"], lines
+    return found
 
 
 def whole(text: str) -> Run:
@@ -55,7 +63,7 @@ class TraceClient:
         self.digest = sha256(b"").hexdigest()
         self.done = self.partial = False
         self.later_views: dict[int, dict[str, Any]] = {}  # by the seq of their event
-        self.causes: dict[int, dict[str, Any]] = {}  # by the seq of the question
+        self.account: list[dict[str, Any]] = []  # its changes
         self._lines: dict[int, tuple[dict[str, Any], str]] = {}  # by the event's id
 
     def fold(self, trace: dict[str, Any]) -> None:
@@ -65,8 +73,8 @@ class TraceClient:
         if trace["revision"] > self.revision:
             assert "header" in trace, "the first frame of a revision has a header"
             self.former, self.header, self.report = self.events, trace["header"], None
-            self.causes = {}
-        self.causes |= {one["asked"]: one for one in trace.get("causes", ())}
+            self.account = []
+        self.account += trace.get("account", {}).get("changes", ())
         assert trace["keep"] <= len(self.events), "a gap"
         self.events = self.events[: trace["keep"]]
         for entry in trace["events"]:

@@ -15,7 +15,7 @@ from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.run_shapes import WIRE_VERSION, Header, WireEvent
-from playground.infrastructure.wire.view_shapes import Causes, LaterViews
+from playground.infrastructure.wire.view_shapes import AccountPart, LaterViews
 from protocols import errors, limits, report_shapes
 from protocols.frontends.stage import LIVE_EVENTS_MAX, Frame
 
@@ -91,9 +91,9 @@ class FrameTrace(Struct, frozen=True):
     A pair [from, count] among them stands for events of your list as the revision before left it.
     `digest` is that of the whole list so far. The first frame of a revision has a header. The last
     one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
-    frames of the same revision follow. `causes` come in further frames without events, after those
-    of their problems. `explaining`: some are still to come. `partial`: the run is `done` only as
-    far as the playhead needs it.
+    frames of the same revision follow. The `account` follows its events, mostly in further frames,
+    and begins at tick 0 in each revision. `explaining`: more of it is to come. `partial`: the run
+    is `done` only as far as the playhead needs it.
     """
 
     revision: int
@@ -104,7 +104,7 @@ class FrameTrace(Struct, frozen=True):
     header: Header | UnsetType = UNSET
     report: report_shapes.Report | UnsetType = UNSET
     until: int | UnsetType = UNSET
-    causes: list[Causes] | UnsetType = UNSET
+    account: AccountPart | UnsetType = UNSET
     explaining: bool | UnsetType = UNSET
     partial: bool | UnsetType = UNSET
     views: LaterViews | UnsetType = UNSET
@@ -121,7 +121,7 @@ def trace_frame(frame: Frame) -> FrameTrace:
         header=UNSET if frame.header is None else cast(Header, frame.header),
         report=UNSET if frame.report is None else cast(report_shapes.Report, frame.report),
         until=frame.until or UNSET,
-        causes=cast(Any, frame.causes or UNSET),
+        account=cast(Any, frame.account or UNSET),
         explaining=frame.explaining or UNSET,
         partial=frame.partial or UNSET,
         views=cast(Any, frame.views or UNSET),

@@ -199,7 +199,7 @@ class Causes(TypedDict):
 
     Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
     `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
-    claims nothing. `way_out` is for a situation without one.
+    claims nothing. `way_out` is null where the situation's own is the one to offer.
     """
 
     asked: int
@@ -207,6 +207,46 @@ class Causes(TypedDict):
     faults: list[list[str]]
     text: str
     way_out: WayOut | None
+
+
+class AccountLine(TypedDict):
+    """A fault, or something that the faults above it have led to. It begins with the event `seq`.
+
+    Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
+    a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
+    `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+    """
+
+    key: str
+    sort: Literal["fault", "outcome", "problem", "violation", "verdict"]
+    number: int
+    word: str
+    text: str
+    detail: str
+    tick: int
+    seq: int
+    changes: list[str]
+
+
+class AccountChange(TypedDict):
+    """The account from this tick on: the first `keep` lines of the one before, and then `lines`.
+
+    Each of the `causes` holds until a later change has another one with the same `asked`.
+    """
+
+    tick: int
+    title: str
+    keep: int
+    lines: list[AccountLine]
+    causes: list[Causes]
+
+
+class AccountPart(TypedDict):
+    """All changes of the account from the tick `first` to the tick `last`."""
+
+    first: int
+    last: int
+    changes: list[AccountChange]
 
 
 class TryThis(TypedDict):
@@ -228,10 +268,10 @@ class TryThis(TypedDict):
 
 
 class EventMoment(TypedDict):
-    """A key moment that begins with this event. A later event with the same `key` changes it.
+    """A request, a decisive step or a violation: a stop of a run without faults.
 
-    A request has the event's sentence. An outcome without `text` has the situation.
-    `changes`: the request as the link writes it. A `major` outcome is left out last.
+    A request has the event's sentence, and in `changes` itself as the link writes it.
+    `major`: the node has a new status that others may want.
     """
 
     key: str

@@ -10,7 +10,7 @@ from protocols.frontends.stage import Revisions
 from protocols.search.bug_parameters import offer_for_bug
 
 DELAYED: Final = "delayed"
-"""in place of a frame, while Parley looks for the events that the page can keep, or for causes"""
+"""in place of a frame, while Parley looks for the events that the page can keep, or replays"""
 _connections: dict[int, Revisions] = {}
 
 

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.scenario import lifelines
+from protocols.pictures.story import account_after
 from protocols.pictures.text_canvas import Row
 from protocols.run import Run
 from protocols.story.report.protocol_json import header
@@ -171,16 +172,23 @@ def _preset(one: dict[str, Any], width: int) -> Rows:
 
 
 def summary(finished: Run, width: int, run: str) -> Rows:
-    """The summary of a run: messages, verdicts, fault budget, interventions without effect, and
-    the command that shows it again, which begins with `run`.
+    """The summary of a run: account, messages, verdicts, fault budget, interventions without
+    effect, and the command that shows it again, which begins with `run`.
     """
     scenario, report = header(finished.scenario), finished.report()
     counts = report["counts"]
     words = ("sent", "delivered", "dropped", "duplicated", "in_flight")
-    account = ", ".join(f"{counts[word]} {word.replace('_', ' ')}" for word in words)
+    fates = ", ".join(f"{counts[word]} {word.replace('_', ' ')}" for word in words)
     kinds = ", ".join(f"{count} {kind}" for kind, count in counts["by_kind"].items())
+    told = account_after(finished, len(finished.events))
+    if told.lines:
+        yield Row("")
+        yield from paragraph(told.title, width, 0, "head")
+    for line in told.lines:
+        lead = f"({line.number}) " if line.number else " " * 4
+        yield from paragraph(line.sentence, width, 0, lead=lead)
     yield Row("")
-    yield from paragraph(f"Messages: {account}" + (f" ({kinds} sent)" if kinds else ""), width, 0)
+    yield from paragraph(f"Messages: {fates}" + (f" ({kinds} sent)" if kinds else ""), width, 0)
     if senders := "; ".join(_sent_by_each(finished)):
         yield from paragraph(f"Sent by {senders}", width, 0, "faint")
     for one in report["properties"]:

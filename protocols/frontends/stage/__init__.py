@@ -8,9 +8,14 @@ from protocols.frontends.stage.diff import Claim, Held, RunDiff
 from protocols.frontends.stage.digests import PrefixDigests
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
-from protocols.frontends.stage.stream import Frame, RunStream, StartedRun, final_report
+from protocols.frontends.stage.stream import (
+    Frame,
+    RunStream,
+    StartedRun,
+    account_part,
+    final_report,
+)
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
-from protocols.run import causes_of
 
 __all__ = [
     "LIVE_EVENTS_MAX",
@@ -23,8 +28,8 @@ __all__ = [
     "RunDiff",
     "RunStream",
     "StartedRun",
+    "account_part",
     "branch_or_start",
-    "causes_of",
     "final_report",
     "record",
 ]

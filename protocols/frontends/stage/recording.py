@@ -24,11 +24,11 @@ class End(TypedDict):
 
 
 class Recording(TypedDict):
-    """Header, events and causes as /ws/ sends them. Only a live run has several `ends`, rising."""
+    """Header, events and account as /ws/ sends them. Only a live run has several `ends`."""
 
     header: dict[str, Any]
     events: list[dict[str, Any]]
-    causes: list[dict[str, Any]]
+    account: list[dict[str, Any]]
     ends: list[End]
 
 
@@ -42,18 +42,18 @@ def record(
     """
     revisions = Revisions()
     revisions.open(scenario)
-    recording = Recording(header={}, events=[], causes=[], ends=[])
+    recording = Recording(header={}, events=[], account=[], ends=[])
     while stream := revisions.stream:
         frame = stream.turn(FRAME_EVENTS)
         revisions.advanced(stream)
-        if frame is None or frame.causes:
-            recording["causes"] += (frame and frame.causes) or []
+        if frame is None:
             continue
+        recording["account"] += frame.account["changes"] if frame.account else []
         recording["header"] = frame.header or recording["header"]
         recording["events"] += [json.loads(one) for one in frame.events if isinstance(one, bytes)]
         if progress and recording["events"]:
             progress(recording["events"][-1]["at"], max(scenario.until, until))
-        if frame.report is None:
+        if frame.report is None or frame.explaining:
             continue
         reached, count = frame.until or 0, len(recording["events"])
         recording["ends"].append(

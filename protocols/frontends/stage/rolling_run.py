@@ -5,6 +5,7 @@ Of its past it keeps a few snapshots, so a change there simulates only from the 
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from functools import lru_cache
 from hashlib import sha256
 from itertools import pairwise, takewhile
@@ -13,6 +14,7 @@ from typing import Any, Final
 
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
+from protocols.kernel.scenario.intervention import Copy, Delay, Deliver
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event
@@ -33,6 +35,8 @@ TICKS_AFTER_CHANGE: Final = 4
 """ticks after a change that each get a snapshot, because the next change often comes soon"""
 FORGOTTEN_SPACING: Final = 4_096
 """events between two snapshots that stay when their events are forgotten"""
+FORKS_KEPT: Final = 12
+"""faults and repairs before which a snapshot stays"""
 
 
 class RollingRun(Run):
@@ -41,6 +45,7 @@ class RollingRun(Run):
     Each snapshot has a checkpoint of the annotations and a digest at the same event.
     """
 
+    _keeps_readers = True
     _last_report: tuple[object, dict[str, Any]] = (None, {})  # with its `report_basis`
     _last_hash: tuple[int, Hash] = (0, sha256())  # with its number of events
     _changed_at = -TICKS_AFTER_CHANGE  # the first tick that differs from the run before
@@ -74,10 +79,15 @@ class RollingRun(Run):
         if stop == start:
             return
         kept = self._snapshots[:1]
+        # The account replays the run from just before each fault.
+        begun = self.world.effective.items()
+        onsets = (at.event for text, at in begun if not text.startswith("request:"))
+        counts = [count for count, _ in self._snapshots]
+        forks = {counts[bisect_right(counts, one) - 1] for one in [*onsets][-FORKS_KEPT:]}
         for count, world in self._snapshots[1:]:
-            if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING):
+            if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING) or count in forks:
                 kept.append((count, world))
-        self._snapshots, self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
+        self._snapshots[:], self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
         for first, last in pairwise(self._hashes):
             if start < last <= stop:
                 stays = last - first >= FORGOTTEN_SPACING
@@ -111,7 +121,8 @@ class RollingRun(Run):
         ):
             common -= 1  # the situation stands beside the last event of a step
         # A request comes last in its tick, so the state views of that tick need no new layout.
-        if self.forgotten <= count == made._snapshots[-1][0]:
+        is_unseen = any(isinstance(one, Delay | Deliver | Copy) for one in changed)
+        if self.forgotten <= count == made._snapshots[-1][0] and not is_unseen:
             made._adopt(self, common)
         made._changed_at, made._snapshot_due = made.world.now, 0
         if not made.done:

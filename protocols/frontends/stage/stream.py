@@ -14,8 +14,7 @@ from protocols.frontends.stage.digests import continued_digest
 from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.simulation.common_past import is_ahead
-from protocols.run import Run, annotations_of, causes_of, omit_layouts
-from protocols.story.report.fault_moments import fault_moments
+from protocols.run import Run, account_of, annotations_of, omit_layouts
 from protocols.story.report.protocol_json import header
 
 FIRST_EVENTS: Final = 64
@@ -40,8 +39,8 @@ class Frame(NamedTuple):
 
     `digest` is that of the whole list so far. The first frame of a revision has a header, the last
     one is done and has a report. Each frame of a live run has its `until`, and more frames follow
-    when that is raised. The causes of problems take replays, so they come in frames of their own
-    after all events; `explaining` says that some are still to come.
+    when that is raised. The `account` takes replays, so it follows the events, mostly in frames of
+    its own; `explaining` says that more of it is to come.
 
     `partial`: the run is done only as far as the client's playhead needs it. `views` has the state
     views of events that came without them.
@@ -55,19 +54,39 @@ class Frame(NamedTuple):
     header: dict[str, Any] | None
     report: dict[str, Any] | None
     until: int | None = None
-    causes: list[dict[str, Any]] | None = None
+    account: dict[str, Any] | None = None
     explaining: bool = False
     partial: bool = False
     views: dict[str, Any] | None = None
 
 
 def final_report(run: Run) -> dict[str, Any]:
-    """The report with the key moments of the faults, which the events alone do not give."""
-    report = run.report() | {"faults": fault_moments(run.scenario, run.world.effective)}
+    """The report, in which an intervention that is still to come is not without effect."""
+    report = run.report()
     if not run.done:
         later = {str(one) for one in run.scenario.do if is_ahead(one, run.world)}
         report["ineffective"] = [one for one in report["ineffective"] if one["text"] not in later]
     return report
+
+
+class AccountProgress(NamedTuple):
+    """A part of the account if it has changes, the next tick, and whether more is to come."""
+
+    part: dict[str, Any] | None
+    explained: int
+    explaining: bool
+
+
+def account_part(run: Run, explained: int, sent: int, max_events: int) -> AccountProgress:
+    """From the tick `explained` to the last one that is whole among the first `sent` events."""
+    events = run.events
+    last = events[sent - 1].at if sent else -1
+    is_whole = events[sent].at > last if sent < len(events) else run.done
+    last -= not is_whole
+    if last < explained:
+        return AccountProgress(None, explained, explaining=False)
+    part = account_of(run, sent).part(explained, last, max_events)
+    return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
 
 
 class RunStream:
@@ -101,8 +120,8 @@ class RunStream:
         self.sent = 0
         self.diff: RunDiff | None = None
         self.opened = False
-        self.done = False  # whether all events and all causes have been sent
-        self.explained = 0  # events whose causes have been sent
+        self.done = False  # whether all events and the account have been sent
+        self.explained = 0  # ticks whose account has been sent
         self._last: Frame | None = None  # the latest frame, without what is sent only once
         self.near: int | None = None
         self._moves = self._moves_seen = 0
@@ -157,7 +176,7 @@ class RunStream:
         if isinstance(self.run, RollingRun):
             self._forget_received(self.run)
         if last and rests:
-            return self._causes(self.run, last, count)
+            return self._account(self.run, last, count)
         self._follow_client(self.run)
         if not self.opened and not self.claim:
             count = min(count, self.first)
@@ -246,11 +265,13 @@ class RunStream:
         self.opened, self.sent = True, upto
         partial = self._is_far_enough(run) and upto == len(run.events)
         is_last = partial or (run.done and upto == len(run.events))
+        # The effect of a change must not wait for replays, but an extension needs no second frame.
+        account, self.explained, explaining = account_part(
+            run, self.explained, upto, count * self._has_ended
+        )
         if is_last:
             self._has_ended = not partial
             self.base, self.diff = None, RunDiff(None, run)  # the old run may be freed
-        if upto:  # questions are found with the annotations, also of events that the client has
-            run.beside(upto - 1)
         laid_out = annotations_of(run).first_laid_out
         frame = Frame(
             revision=self.number,
@@ -261,23 +282,22 @@ class RunStream:
             header=header(run.scenario) if first else None,
             report=final_report(run) if is_last else None,
             until=run.scenario.until if run.scenario.live else None,
-            explaining=bool(causes_of(run).asked(self.explained, upto)),
+            account=account,
+            explaining=explaining,
             partial=partial,
             views=whole_views(run, laid_out) if max(keep, 1) <= laid_out < upto else None,
         )
-        self._last = frame._replace(keep=upto, events=[], header=None, views=None)
+        self._last = frame._replace(keep=upto, events=[], header=None, views=None, account=None)
         self.done = is_last and not frame.explaining
         return frame
 
-    def _causes(self, run: Run, last: Frame, count: int) -> Frame | None:
-        asked = causes_of(run).asked(self.explained, self.sent)
-        found = causes_of(run).answers(asked, count)
-        self.done = len(found) == len(asked)
-        if not found:
+    def _account(self, run: Run, last: Frame, count: int) -> Frame | None:
+        account, self.explained, explaining = account_part(run, self.explained, self.sent, count)
+        self.done = not explaining
+        if not account and explaining == last.explaining:
             return None
-        self.explained = found[-1]["asked"] + 1
-        self._last = last._replace(explaining=not self.done)
-        return self._last._replace(causes=found)
+        self._last = last._replace(explaining=explaining)
+        return self._last._replace(account=account)
 
     def _hash(self, run: Run, upto: int) -> None:
         """Continue the digest, frame by frame: `run.digest` would begin anew each time."""

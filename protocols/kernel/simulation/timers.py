@@ -154,7 +154,9 @@ def undo_move(live: LiveRun, key: Pair) -> None:
     natural = world.moved.pop(key, None)
     if natural is not None and world.now <= natural:
         name = timer_name(*key, world.timers[key][0])
-        world.effective.pop(f"fire:{name}@{live.schedule.fires[name]}", None)
+        text = f"fire:{name}@{live.schedule.fires[name]}"
+        if onset := world.effective.pop(text, None):
+            world.undone += ((text, onset),)
         world.used[Fault.TIMER] -= 1
 
 

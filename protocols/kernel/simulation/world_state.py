@@ -135,6 +135,7 @@ class World:
     used: dict[AnyFault, int] = field(default_factory=dict)
     hits: set[tuple[str, AnyFault]] = field(default_factory=set)  # a node and a fault that it had
     effective: dict[str, Onset] = field(default_factory=dict)  # by the intervention's text
+    undone: tuple[tuple[str, Onset], ...] = ()  # moves of timers that were cancelled in time
     verdicts: tuple[str | None, ...] = ()
     broken: dict[int, tuple[int, int, str]] = field(default_factory=dict)
     reached: dict[int, tuple[int, int]] = field(default_factory=dict)  # liveness: tick and event

@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from protocols.kernel.authoring.mutation import MUTATION, NONE
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
@@ -33,15 +35,36 @@ class Setting(NamedTuple):
     value: str
     clause: str
     undo: str
+    parts: tuple[do.Intervention, ...] = ()
+    onset: Onset = Onset(0, 0)
+    until: int | None = None
 
 
 RunFault = Incident | Setting
 
 
-def started(scenario: Scenario, effective: Mapping[str, Onset], number: int) -> list[Started]:
-    """The interventions that have taken effect up to the event with that number, in that order."""
+def kind_of_fault(protocol: Protocol, fault: RunFault) -> str:
+    """Its key in the table of words."""
+    if isinstance(fault, Setting):
+        return fault.key
+    match fault.parts:
+        case [*_, do.Wipe()]:
+            return "wipe"
+        case [do.Cut([[_], [_]], oneway), *_] if oneway or len(protocol.places) > 2:
+            return "link"
+        case _:
+            return do.kind_of(fault.parts[0])
+
+
+def link_parts(fault: RunFault) -> list[str]:
+    """Its interventions as a link writes them, or the key of a setting."""
+    return [fault.key] if isinstance(fault, Setting) else [str(one) for one in fault.parts]
+
+
+def started(scenario: Scenario, effective: Mapping[str, Onset]) -> list[Started]:
+    """The interventions that have taken effect, in that order."""
     found = ((effective.get(str(one)), one) for one in scenario.do)
-    known = [(onset, one) for onset, one in found if onset and onset.event <= number]
+    known = [(onset, one) for onset, one in found if onset]
     return sorted(known, key=lambda pair: pair[0])
 
 
@@ -50,8 +73,9 @@ def incidents(known: list[Started], now: int) -> list[Incident]:
     found: list[Incident] = []
     for onset, one in known:
         ended = [at for at, old in enumerate(found) if _belongs_to(old, one)]
-        for at in ended:
-            until = onset.tick if is_repair(one) else None
+        for at in ended if isinstance(one, do.Heal) else ended[-1:]:
+            stops_lying = isinstance(one, do.Traitor) and one.strategy == person.__name__
+            until = onset.tick if is_repair(one) or stops_lying else None
             found[at] = Incident((*found[at].parts, one), found[at].onset, until)
         if isinstance(one, do.Pause):
             found.append(Incident((one,), onset, _end_of_pause(one, known, now)))

@@ -1,7 +1,7 @@
 """What the page shows beside an event, and what can be derived from the events before it.
 
 That is the node's status and what it waits for, if they have changed, the look of an arrow, the
-words at the lifeline, a key moment, the situation, what a fault did, “Try this”, the buttons, the
+words at the lifeline, a key moment, the situation, the faults, “Try this”, the buttons, the
 requests that a node would ignore, the changes of the state views, the earlier event that a reason
 refers to, where quiet ticks begin and end, and for a violation the events and the cells that
 contradict each other, and who is guilty.
@@ -31,15 +31,16 @@ from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.world_state import Onset
 from protocols.story.facts.violations import is_only_pending
-from protocols.story.readers.fault_effects import FaultEffects
+from protocols.story.readers import journal
 from protocols.story.readers.guilt import GuiltReader
+from protocols.story.readers.moments import EventMoments, is_by_user, present_faults
 from protocols.story.readers.network_views import Moments
-from protocols.story.readers.outcomes import Outcomes
 from protocols.story.readers.quiet import QuietTicks
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
-from protocols.story.readers.situation import Question, SituationReader
+from protocols.story.readers.situation import SituationReader
 from protocols.story.readers.step_labels import StepLabels, in_plural
+from protocols.story.readers.steps import held_by, step_of
 from protocols.story.readers.tries import Tries
 from protocols.story.readers.view_changes import ViewChanges
 from protocols.views.default_view import views_of
@@ -71,14 +72,17 @@ class Annotations:
         *,
         delay_max: int = 0,
         effective: Mapping[str, Onset] | None = None,
+        moved: Container[str | None] = (),
     ) -> None:
         """`events` and `effective`, as in World, may still grow. For `replay`, which a live run
         has, see Past. `delay_max` is the network's longest delay, by default the protocol's.
+        `moved` names the messages that are delayed, which their events do not show.
         """
         delay_max = delay_max or machine.protocol.network.hi
         self._first_reader = partial(_Reader, machine, is_live=bool(replay), delay_max=delay_max)
         self._effective = {} if effective is None else effective
-        self.questions: list[Question] = []  # of the events that have been read
+        self._moved = moved
+        self.journal: list[journal.Entry] = []  # of the events that have been read
         self.first_laid_out = 0
         self._replay = replay
         self._events = events
@@ -98,8 +102,7 @@ class Annotations:
                 self._checkpoints[count] = reader.copy()
             self._news.append(reader.read(self._events, count, omits=count < self.first_laid_out))
             self._reader = reader
-            if (question := reader.situation.question) and question.asked == count:
-                self.questions.append(question)
+            self.journal += reader.entries
         return self._news[number]
 
     def views_at(self, number: int) -> dict[str, ViewState]:
@@ -121,13 +124,17 @@ class Annotations:
     def adopt(self, other: Annotations, count: int) -> None:
         """Takes over what another run knows about the first `count` events, which both share."""
         self._news, self.first_laid_out = other._news[:count], other.first_laid_out
-        self.questions = [one for one in other.questions if one.asked < count]
+        self.journal = [one for one in other.journal if one.seq < count]
         self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
 
     def checkpoint(self) -> None:
         """Lets a branch go on after the last annotated event without reading an earlier one."""
         count = len(self._news)
         self._checkpoints[count] = (self._reader or self._reader_after(count)).copy()
+
+    def situation_after(self, count: int) -> SituationReader:
+        """That of the checkpoint after so many events. The caller must not change it."""
+        return self._checkpoints[count].situation
 
     def forget(self, start: int, stop: int, kept: Container[int]) -> None:
         """Frees the annotations of these events, and all checkpoints but those in `kept`."""
@@ -137,7 +144,7 @@ class Annotations:
     def _reader_after(self, count: int) -> _Reader:
         start = max((at for at in self._checkpoints if at <= count), default=0)
         reader = self._checkpoints[start].copy() if start else self._first_reader()
-        reader.follow(self._replay, self._effective)
+        reader.follow(self._replay, self._effective, self._moved)
         for number in range(start, count):
             reader.read(self._events, number, omits=True)
         return reader
@@ -152,8 +159,13 @@ class _Reader:
         self._is_live = is_live
         self._moments = Moments(self._past)
         self.situation = SituationReader(self._moments, is_live=is_live)
-        self._effects, self._survived = FaultEffects(protocol, delay_max), ""
-        self._outcomes = Outcomes(protocol, is_live=is_live)
+        self._event_moments = EventMoments(protocol, is_live=is_live)
+        self.entries: tuple[journal.Entry, ...] = ()  # of the last event
+        self._shown: tuple[object, ...] = (None, None)  # the journal's question and button
+        self._hit = frozenset[object]()  # the channels in the journal, since the latest fault
+        self._in_flight: dict[str | None, Shown] = {}  # the arrows, by their messages
+        self._moved: Container[str | None] = ()
+        self._survived = ""
         self._effective: Mapping[str, Onset] = {}
         self._tries = Tries(self._moments) if is_live else None
         self._noun = (free_play_of(type(protocol)) or FreePlay()).instance
@@ -186,8 +198,8 @@ class _Reader:
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
         made._moments = self._moments.copy(made._past)
         made.situation = self.situation.copy(made._moments)
-        made._effects, made._quiet = self._effects.copy(), self._quiet.copy()
-        made._outcomes = self._outcomes.copy()
+        made._event_moments, made._quiet = copy(self._event_moments), self._quiet.copy()
+        made._in_flight = dict(self._in_flight)
         made._tries = self._tries and self._tries.copy(made._moments)
         made._guilt = self._guilt and self._guilt.copy(made._past)
         made._button = self._button.copy() if self._button else None
@@ -196,14 +208,18 @@ class _Reader:
         made.views = [view.copy(made._past) for view in self.views]
         return made
 
-    def follow(self, replay: Replay | None, effective: Mapping[str, Onset]) -> None:
+    def follow(
+        self, replay: Replay | None, effective: Mapping[str, Onset], moved: Container[str | None]
+    ) -> None:
         """A checkpoint may come from another run with the same beginning."""
-        self._past.replay, self._effective = replay, effective
+        self._past.replay, self._effective, self._moved = replay, effective, moved
 
     def read(self, events: Sequence[Event], number: int, *, omits: bool) -> Shown:
         event = events[number]
         kind, node = event.kind, event.node
         before = self._past.states[node] if node and self._labels.concerns(event) else None
+        held = held_by(self._past, node) if before is not None or event.state else None
+        self.entries = ()
         skipped = number > 0 and self._past.skip(event)
         news = {} if skipped else self._changes(event)
         if before is not None:
@@ -222,23 +238,44 @@ class _Reader:
         if isinstance(event.why, Reason) and node:
             cause = _last_change(events, number, node, event.why.field)
             news |= {"recalls": cause} if cause else {}
-        self._add_story(news, event)
+        self._add_story(news, event, number, held)
         protocol = self._past.machine.protocol
         if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
             self._add_views(news, events, number, omits=omits and self._is_live)
-        self._effects.read(events, number, self._moments)
         self._add_situation(news, events, number)
-        if self._effects.line != self._survived:
-            news["survived"] = self._survived = self._effects.line
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
 
-    def _add_story(self, news: Shown, event: Event) -> None:
+    def _add_story(self, news: Shown, event: Event, number: int, held: str | None) -> None:
         """Before the views add their marks: key moments and folds must not depend on views."""
-        if moment := self._outcomes.read(event, news):
-            news["moment"] = moment
+        step = None if held is None or not news else step_of(self._past, event, number, news, held)
+        if step or event.by or event.kind not in ROUTINE:
+            if moment := self._event_moments.read(event, step):
+                news["moment"] = moment
+            if is_by_user(event):
+                self._hit = self._hit if event.kind == "request-made" else frozenset()
+                protocol, now = self._past.machine.protocol, Onset(number, event.at)
+                self._add_survived(news, present_faults(protocol, self._effective, now))
+        if event.message:
+            self._follow_message(event, number, news.get("arrow"))
         if quiet := self._quiet.read(event, news):
             news |= quiet
+
+    def _add_survived(self, news: Shown, sentence: str) -> None:
+        if sentence != self._survived:
+            news["survived"] = self._survived = sentence
+
+    def _follow_message(self, event: Event, number: int, sent: Shown | None) -> None:
+        arrow = sent or self._in_flight.pop(event.message)
+        if sent and event.body is not None:
+            self._in_flight[event.message] = sent
+        is_single = event.message in self._moved if sent else event.by == "you"
+        if is_single or event.by or event.honest:
+            is_quiet = arrow["weight"] == "quiet"
+            channel = (event.by, event.sender, event.receiver, is_quiet)
+            if is_single or channel not in self._hit:
+                self._hit = self._hit if is_single else self._hit | {channel}
+                self.entries += (journal.Hit(number, event.at, event, arrow["label"], is_quiet),)
 
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
         event = events[number]
@@ -257,12 +294,20 @@ class _Reader:
             return
         if situation := self.situation.read(events, number):
             news["situation"] = situation
+            self._note_situation(situation, number, event.at)
         if self._tries:
             instance = self._noun and f"{self._noun} {self._instance}"
             if saved := self._tries.follow(self._effective, number, self.situation.shown):
-                self._effects.replace(saved)
+                self._add_survived(news, saved)
+                self.entries += (journal.Saved(number, event.at, saved),)
             if tries := self._tries.read(instance):
                 news["tries"] = tries
+
+    def _note_situation(self, situation: Shown, number: int, tick: int) -> None:
+        question, way_out = shown = self.situation.question, situation["way_out"]
+        if shown != self._shown:
+            self._shown = shown
+            self.entries += (journal.Shown(number, tick, question, situation["text"], way_out),)
 
     def _add_views(self, news: Shown, events: Sequence[Event], number: int, *, omits: bool) -> None:
         if self._past.twins and events[number].kind == "node-started":

@@ -92,8 +92,7 @@ class RequestButton:
         if self._stopped:
             return None
         if event.kind == "request-made" and dict(event.more)["request"] == self._usual.request:
-            self._made += 1
-            self._turns = sorted(self._turns, key=lambda node: node == event.node)
+            self._count(event.node)
         elif self._inputs and not concerns_node(event):
             return None
         if self._refresh(event, past) or event.kind not in ROUTINE:
@@ -106,6 +105,19 @@ class RequestButton:
                 return self._change_to(STARTING)
             self._stopped = True
             return self._shown(STOPPED) | {"stopped": stop_json(self._mistake(error, event, past))}
+
+    def offer_after(self, requests: Iterable[Request], past: Past) -> str:
+        """In place of reading events: the next request without its tick, or "" if there is none."""
+        for one in requests:
+            if one.name == self._usual.request:
+                self._count(one.node)
+        places = self._protocol.places.items()
+        self._nodes = {node: place.thawed(past.states[node], None) for node, place in places}
+        return "".join(self._shown(self._recipients(past))["do"][:1])
+
+    def _count(self, recipient: str | None) -> None:
+        self._made += 1
+        self._turns = sorted(self._turns, key=lambda node: node == recipient)
 
     def _refresh(self, event: Event, past: Past) -> bool:
         """Gives the node its new state, and says whether a field that was read has changed."""

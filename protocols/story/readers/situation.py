@@ -129,6 +129,11 @@ class SituationReader:
         made._moments, made._violated = moments, dict(self._violated)
         return made
 
+    @property
+    def moments(self) -> Moments:
+        """What it follows."""
+        return self._moments
+
     def note(self, event: Event) -> None:
         """Reads an event that may be a fault, an action or a violation."""
         is_action, is_fault = event.kind in ACTIONS, event.kind in FAULTS or event.by == "you"

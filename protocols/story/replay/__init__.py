@@ -1,1 +1,1 @@
-"""Finds the causes of a problem, by replaying its run without some of the faults."""
+"""Finds what the faults of a run did, by replaying it without some of them. It has no words."""

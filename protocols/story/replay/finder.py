@@ -1,166 +1,281 @@
-"""Answers each question of a run: which of its faults cause the problem that it shows?
-
-A fault is a cause if it belongs to a set of faults that produces the same problem, and from which
-none can be left out. playground/infrastructure/wire/view_shapes.py describes the JSON.
-"""
+"""Finds the account of a run at each of its ticks, and the causes of each of its problems."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Sequence
-from itertools import combinations
-from typing import Any, Final
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from functools import wraps
+from itertools import groupby, pairwise
+from typing import Any, Concatenate, Final, ParamSpec, TypeVar
 
 from protocols.kernel.common.limits import ticks_max
-from protocols.kernel.scenario import intervention as do
-from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.simulation.live_run import LiveRun
-from protocols.story.facts.faults import (
-    Incident,
-    RunFault,
-    Setting,
-    Started,
-    incidents,
-    settings,
-    started,
-    without,
+from protocols.story.facts.account import (
+    SEVERITY,
+    Account,
+    Episode,
+    FaultSet,
+    Finding,
+    Group,
+    NoEffect,
+    Row,
+    Step,
 )
-from protocols.story.readers.situation import TOLERANCE_TICKS, Question
-from protocols.story.replay.answer import Finding, answer_json
-from protocols.story.replay.replays import Replays, Unanswered, Window
+from protocols.story.readers.journal import Shown
+from protocols.story.readers.situation import TOLERANCE_TICKS
+from protocols.story.replay.causes import FAULTS_MAX, Inquiry
+from protocols.story.replay.history import CALM_TICKS, History, Source
+from protocols.story.replay.reactions import Comparison, blockers, no_effect, steps_between
+from protocols.story.replay.replays import Tick, Unanswered
 
-FEW_FAULTS: Final = 3
-FAULTS_MAX: Final = 5
-"""of which all subsets are replayed"""
-FEW_FAULTS_EVENTS_MAX: Final = 400_000
-"""events from the first fault on, in all replays of a question. Ten minutes of the busiest free
-play have 24,000, and three faults have eight subsets"""
-MANY_FAULTS_EVENTS_MAX: Final = 64_000
-"""the same for more than FEW_FAULTS, so that a long lecture gets its causes within a second"""
-
-Json = dict[str, Any]
-Work = Generator[int, None, Json]
+HISTORIES_KEPT: Final = 8
+P = ParamSpec("P")
+R = TypeVar("R")
 
 
-class CauseFinder:
-    """The causes of one run. Nothing is replayed until somebody asks."""
+def _kept(
+    method: Callable[Concatenate[Finder, int, P], R],
+) -> Callable[Concatenate[Finder, int, P], R]:
+    """For a result that depends on nothing after the tick that is the first argument."""
 
-    def __init__(self, live: LiveRun, questions: Callable[[], Sequence[Question]]) -> None:
-        """`questions` gives those of the events that have been annotated."""
-        self._live, self._questions = live, questions
-        self._replays = Replays(is_live=live.scenario.live)
-        self._answers: dict[int, Json] = {}
-        self._unfinished: dict[int, Work] = {}
-
-    def adopt(self, other: CauseFinder, count: int) -> None:
-        """Takes over what a run knows that has the same interventions up to `count` events."""
-        self._replays = other._replays
-        if self._live.scenario.live:  # else a replay depends on the last tick too
-            self._answers = {at: one for at, one in other._answers.items() if at < count}
-
-    def asked(self, start: int, stop: int) -> list[int]:
-        """The numbers of the annotated events in this range at which a question is asked."""
-        return [one.asked for one in self._questions() if start <= one.asked < stop]
-
-    def answer(self, asked: int) -> Json:
-        """The causes of the problem at that event. The caller must not change them."""
-        while asked not in self._answers:
-            self.answers([asked], FEW_FAULTS_EVENTS_MAX)
-        return self._answers[asked]
-
-    def answers(self, asked: Sequence[int], max_events: int) -> list[Json]:
-        """The first answers, as many as replaying about `max_events` more events gives."""
-        found = []
-        for number in asked:
-            if number not in self._answers:
-                work = self._unfinished.pop(number, None) or self._work(number)
-                try:
-                    while max_events > 0:
-                        max_events -= next(work) + 1
-                except StopIteration as finished:
-                    self._answers[number] = finished.value
-                else:
-                    self._unfinished[number] = work
-                    break
-            found.append(self._answers[number])
+    @wraps(method)
+    def lookup(finder: Finder, tick: int, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        if (key := (tick, method, *args)) not in finder.results:
+            finder.results[key] = method(finder, tick, *args, **kwargs)
+        found: R = finder.results[key]
         return found
 
-    def _work(self, asked: int) -> Work:
-        question = next(one for one in reversed(self._questions()) if one.asked == asked)
-        scenario = self._live.scenario
-        known = started(scenario, self._live.world.effective, asked)
-        inquiry = _Inquiry(scenario, question, known, self._replays)
-        return answer_json(scenario.protocol, question, (yield from inquiry.finding()))
+    return lookup
 
 
-class _Inquiry:
-    """The replays for one question. They have only what had taken effect when it was asked."""
+class Finder:
+    """Each method may raise TurnOver. `results` may come from a run with the same beginning."""
 
-    def __init__(
-        self, scenario: Scenario, question: Question, known: list[Started], replays: Replays
-    ) -> None:
-        self._scenario, self._question, self._replays = scenario, question, replays
-        self._faults: list[RunFault] = [*settings(scenario), *incidents(known, question.at)]
-        self._requests = [one for _, one in known if isinstance(one, do.Request)]
-        ends = (one.until or 0 for one in self._faults if isinstance(one, Incident))
-        last_change = max([0, *ends, *(onset.tick for onset, _ in known)])
-        first = max(last_change, question.at - TOLERANCE_TICKS)
-        self._window = Window(first, question.at + TOLERANCE_TICKS)
+    def __init__(self, source: Source, results: dict[tuple[Any, ...], Any]) -> None:
+        self._source, self.results = source, results
+        whole = History(source, ticks_max)
+        ends = [whole.end_of(one) or 0 for one in whole.everything]
+        onsets = (onset.tick for onset, _ in source.known)
+        self._changes = sorted({0, *ends, *onsets, *(one.at for one in source.journal)})
+        self._histories: dict[int, History] = {}
+        self.onsets = sorted({one.onset.tick for one in whole.faults})
 
-    def finding(self) -> Generator[int, None, Finding]:
-        """Tries all faults. If that is too much work, those that ended long ago are left in."""
-        faults = self._faults
-        if not faults:
-            return Finding("all", faults, [()])
-        if sets := (yield from self._minimal_sets(faults)):
-            return Finding("all", faults, sets)
-        latest = [one for one in faults if self._is_recent(one)]
-        if 0 < len(latest) < len(faults):
-            sets = yield from self._minimal_sets(latest)
-            if sets and sets != [()]:
-                return Finding("latest", faults, sets)
-        return Finding("none", faults, [tuple(faults)])
+    def next_tick(self, tick: int) -> int | None:
+        """The first tick after this one whose account may be another."""
+        if tick < 0 or any(tick < last for _, last in self._history(tick).watched[-1:]):
+            return tick + 1
+        later = self._changes[bisect_right(self._changes, tick) :]
+        return later[0] if later else None
 
-    def _is_recent(self, fault: RunFault) -> bool:
-        if isinstance(fault, Setting) or fault.until is None:
+    def account(self, now: int) -> Account:
+        """At the end of that tick."""
+        history, starts = self._history(now), self._starts(now)
+        closed = [self._closed(history.faults[b].onset.tick - 1, a) for a, b in pairwise(starts)]
+        groups = [*closed, *(self._group(now, one, is_closed=False) for one in starts[-1:])]
+        return Account(history.faults, groups)
+
+    def causes(self, shown: Shown, now: int) -> Finding:
+        """Of a problem that is shown at some event of the tick `now`."""
+        assert shown.question
+        history = self._history(now)
+        if history.shown[-1].question != shown.question:  # it does not last to the end of the tick
+            if shown.at < now:
+                return self.causes(shown, now - 1)
+            return self._causes(shown.at, shown.seq, shown.seq)
+        # A later request, or a delay, may have met a further obstacle.
+        tick = max(shown.question.at, self._history(self._last_watched(now)).last_change)
+        same = [one for one in history.shown if one.question == shown.question]
+        latest = [one for one in history.shown if one.at <= tick][-1:]
+        if latest and latest[0] in same:
+            return self._causes(tick, latest[0].seq, None)
+        return self._causes(*next((one.at, one.seq) for one in same if one.at > tick), None)
+
+    @_kept
+    def _causes(self, tick: int, seq: int, last_seq: int | None) -> Finding:
+        history = History(self._source, tick, last_seq)
+        shown = next(
+            o for o in reversed(self._source.journal) if o.seq == seq and isinstance(o, Shown)
+        )
+        start = max((one for one in self._starts(tick) if one < len(history.faults)), default=0)
+        return Inquiry(history, shown).finding(_members(history, start))
+
+    def _history(self, now: int) -> History:
+        """It stays the same from one change to the next."""
+        tick = self._changes[max(bisect_right(self._changes, now) - 1, 0)]
+        found = self._histories.pop(tick, None) or History(self._source, tick)
+        self._histories[tick] = found
+        if len(self._histories) > HISTORIES_KEPT:
+            del self._histories[next(iter(self._histories))]
+        return found
+
+    def _last_watched(self, now: int) -> int:
+        watched = self._history(now).watched
+        return min(now, watched[-1][1]) if watched else 0
+
+    def _starts(self, now: int) -> list[int]:
+        """The first fault of each group."""
+        ticks = [one.onset.tick for one in self._history(now).faults]
+        firsts = (n for n, at in enumerate(ticks) if not n or at > ticks[n - 1])
+        return [one for one in firsts if not one or self._has_settled(ticks[one] - 1)]
+
+    @_kept
+    def _has_settled(self, tick: int) -> bool:
+        """Whether all faults have ended, and the nodes have dealt with them."""
+        history = self._history(tick)
+        ends = [history.end_of(one) for one in history.everything]
+        last = max(tick + 1 if one is None else one for one in ends)
+        if last > tick or any(one.question for one in history.shown[-1:]):
+            return False
+        if last + TOLERANCE_TICKS <= tick:
             return True
-        return fault.until >= self._question.at - TOLERANCE_TICKS
+        state = self._state(tick)
+        is_calm = history.faults[-1].onset.tick + CALM_TICKS <= tick
+        return state is not None and not state.is_pending and (is_calm or state.is_idle)
 
-    def _minimal_sets(
-        self, doubted: Sequence[RunFault]
-    ) -> Generator[int, None, list[tuple[RunFault, ...]]]:
-        """Empty past the limit, or if not even all faults together produce the problem again."""
-        if len(doubted) > FAULTS_MAX:
-            return []
-        onsets = [one.onset for one in doubted if isinstance(one, Incident)]
-        common = min(onsets).event if len(onsets) == len(doubted) else 0
-        work = FEW_FAULTS_EVENTS_MAX if len(doubted) <= FEW_FAULTS else MANY_FAULTS_EVENTS_MAX
-        events_max = common + work // 2 ** len(doubted)
-        if self._question.asked > events_max:
-            return []
-        found: list[tuple[RunFault, ...]] = []
-        sizes = range(len(doubted) + 1)
-        for kept in (subset for size in sizes for subset in combinations(doubted, size)):
-            if any(set(smaller) <= set(kept) for smaller in found):
-                continue
-            variant = self._variant([one for one in doubted if one not in kept])
-            forks = (onset.tick for onset in onsets)
-            try:
-                shows = self._replays.shows(
-                    variant, self._question.problem, self._window, forks, events_max
-                )
-                found += [kept] if (yield from shows) else []
-            except Unanswered:
-                return []
-        return found
+    @_kept
+    def _state(self, tick: int) -> Tick | None:
+        history = self._history(tick)
+        with suppress(Unanswered):
+            return history.replay(history.everything, tick + 1).at(tick)
+        return None
 
-    def _variant(self, removed: Sequence[RunFault]) -> Scenario:
-        scenario, question = self._scenario, self._question
-        for setting in removed:
-            scenario = without(scenario, setting) if isinstance(setting, Setting) else scenario
-        kept = (one for one in self._faults if isinstance(one, Incident) and one not in removed)
-        wanted = [*self._requests, *(part for one in kept for part in one.parts)]
-        if question.problem.word != "Broken":
-            # Some properties are judged only once nothing is planned, and would hide the problem.
-            wanted.append(do.Heal(ticks_max + 1))
-        once = tuple({str(one): one for one in wanted}.values())
-        return scenario._replace(do=once, live=not question.is_at_end)
+    @_kept
+    def _closed(self, tick: int, start: int) -> Group:
+        return self._group(tick, start, is_closed=True)
+
+    def _group(self, now: int, start: int, *, is_closed: bool) -> Group:
+        history, last = self._history(now), self._last_watched(now)
+        members = range(start, len(history.faults))
+        episodes = self._episodes(now, history.faults[start].onset.tick)
+        is_well = not is_closed and all(one.end is not None for one in episodes)
+        blocking = self._trial(now, start) if is_well else None
+        findings = [f for one in episodes for f in (one.finding, one.latest)]
+        named = {
+            n
+            for one in [*findings, blocking]
+            if one
+            for n in (*one.causes, *one.further, *one.involved)
+        }
+        rows = []
+        for fault in members:
+            row = self._row(history, fault)
+            if not (row.hit or fault in named or len(members) > FAULTS_MAX):
+                row = row._replace(no_effect=self._no_effect(now, fault, is_closed=is_closed))
+            rows.append(row)
+        group = Group(rows, episodes, blockers=blocking, saved=history.saved)
+        if not group.acting:
+            return group
+        try:
+            return Comparison(self._history(last), group, self._steps(last, start), last).judged()
+        except Unanswered:
+            return group._replace(is_judged=False)
+
+    def _row(self, history: History, fault: int) -> Row:
+        onset, hit = history.faults[fault].onset.tick, history.first_hits[fault]
+        state = self._state(onset - 1) if onset else None
+        return Row(
+            fault, (*state.holders.items(),) if state else (), hit and (hit.event, hit.label)
+        )
+
+    def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
+        """It is followed only to the end of the watched ticks in which it begins."""
+        history = self._history(now)
+        end = next(last for _, last in history.watched if last >= history.faults[fault].onset.tick)
+        found = self._same_without(min(now, end), fault)
+        is_over = found and not found.is_final and (is_closed or now >= end)
+        return found._replace(until=min(now, end)) if found and is_over else found
+
+    @_kept
+    def _same_without(self, tick: int, fault: int) -> NoEffect | None:
+        with suppress(Unanswered):
+            return no_effect(self._history(tick), fault, tick)
+        return None
+
+    def _steps(self, now: int, start: int) -> list[Step]:
+        history = self._history(now)
+        onset = history.faults[start].onset.tick
+        *earlier, (first, _) = [(max(a, onset), b) for a, b in history.watched if b >= onset]
+        steps = [one for since, last in earlier for one in self._earlier_steps(last, since)]
+        return steps + steps_between(history.replay(history.everything, first), first, now)
+
+    @_kept
+    def _earlier_steps(self, last: int, first: int) -> Sequence[Step]:
+        history = self._history(last)
+        return steps_between(history.replay(history.everything, first), first, last)
+
+    def _trial(self, now: int, start: int) -> Finding | None:
+        """While a fault of a live run lasts, the main button is tried once the nodes are calm."""
+        history, last = self._history(now), self._last_watched(now)
+        if not history.scenario.live or all(one.until is not None for one in history.faults):
+            return None
+        change = max([history.last_change, *(one.at for one in history.shown[-1:])])
+        if change > last:
+            return None
+        with suppress(Unanswered):
+            state = history.replay(history.everything, change).at(min(last, change + CALM_TICKS))
+            if state.is_idle or change + CALM_TICKS <= last:
+                return self._blockers(max(state.at, change), start)
+        return None
+
+    @_kept
+    def _blockers(self, tick: int, start: int) -> Finding | None:
+        history = self._history(tick)
+        with suppress(Unanswered):
+            return blockers(history, _members(history, start), tick)
+        return None
+
+    def _episodes(self, now: int, onset: int) -> list[Episode]:
+        """The problem that lasts, after the worst one that has ended unless that is milder."""
+        spans = [one for one in _spans(self._history(now).shown) if (one[1] or now + 1) > onset]
+        lasting = [one for one in spans if one[1] is None]
+        ended = [one for one in spans if one[1] is not None]
+        worst = max(
+            ended, key=lambda one: (_severity(one), (one[1] or 0) - one[0][0].at), default=None
+        )
+        if worst and not (lasting and _severity(worst) <= _severity(lasting[0])):
+            lasting.insert(0, worst)
+        return [self._episode(shown, end, now) for shown, end in lasting]
+
+    def _episode(self, shown: Sequence[Shown], end: int | None, now: int) -> Episode:
+        first, last = shown[0], shown[-1]
+        assert first.question
+        problem = first.question.problem
+        early, late = (
+            self.causes(first, first.at),
+            self.causes(last, now if end is None else end - 1),
+        )
+        return Episode(
+            word=problem.word,
+            at=first.at,
+            seq=first.seq,
+            end=end,
+            text=first.text,
+            is_present=end is None
+            and last.question is not None
+            and last.question.problem == problem,
+            broken="".join(problem.broken[:1]),
+            finding=early,
+            latest=late,
+        )
+
+
+Span = tuple[list[Shown], int | None]
+
+
+def _spans(shown: Sequence[Shown]) -> Iterator[Span]:
+    """What is shown under one word without a break, and the tick at which that ends."""
+    runs = [
+        list(each) for _, each in groupby(shown, lambda o: o.question and o.question.problem.word)
+    ]
+    for run, end in zip(runs, [*(one[0].at for one in runs[1:]), None], strict=False):
+        if run[0].question:
+            yield run, end
+
+
+def _severity(span: Span) -> int:
+    question = span[0][0].question
+    return SEVERITY.index(question.problem.word) if question else 0
+
+
+def _members(history: History, start: int) -> FaultSet:
+    return frozenset(range(start, len(history.faults)))

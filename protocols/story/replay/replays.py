@@ -1,210 +1,359 @@
-"""Says whether variants of a run show a problem. It simulates their common beginnings once."""
+"""Replays variants of a run, each only as far as it is asked for, and their common past once."""
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Generator, Iterable, Sequence
-from copy import copy
-from typing import Final, NamedTuple, Self
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from math import inf
+from operator import attrgetter
+from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import memo_values_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
-from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.property_check import is_idle
-from protocols.kernel.simulation.schedule import schedule
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
+from protocols.story.facts.account import Step, Weight
 from protocols.story.facts.violations import is_only_pending
-from protocols.story.readers.muted import muted
+from protocols.story.readers.muted import may_print, muted
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.situation import ProblemKey, SituationReader
+from protocols.story.readers.step_labels import StepLabels
+from protocols.story.readers.steps import held_by, step_of
 from protocols.views.past import ROUTINE, Past
 
-CHECKPOINTS_MAX: Final = 96
-"""enough for the replays of one question with five faults"""
+REPLAYS_KEPT: Final = 40
+"""between two questions; five faults have 32 subsets"""
+CHECKPOINT_TICKS: Final = 16
+CHECKPOINTS_KEPT: Final = 5
+"""of one replay: so many of the latest, and as many from just before a fault"""
+_AT: Final = attrgetter("at")
 
 
 class Unanswered(Exception):
     """A replay has too many events, or the protocol's code raises an exception in it."""
 
 
-class Window(NamedTuple):
-    """A problem counts if it is shown at the end of the tick `first`, or later up to `last`."""
-
-    first: int
-    last: int
+class TurnOver(Exception):
+    """The replays have used up their `allowance`. The same question goes on where it stopped."""
 
 
-class ProblemReader:
-    """Follows only the situation: state views and labels would cost many times as much."""
+class Tick(NamedTuple):
+    """A replay at the end of a tick, after `length` events.
 
-    def __init__(self, machine: StateMachine, *, is_live: bool) -> None:
-        """`is_live` is that of the run which is being explained."""
-        past = Past(machine)
-        past.replay = lambda: iter(())  # so that it keeps no messages
-        self._moments = Moments(past)
-        self._situation = SituationReader(self._moments, is_live=is_live)
+    `problems` were shown during the tick, and `problem` is at its end. `latest` has the last tick
+    of each kind of step. `deeds` is a hash of the tick's messages, decisive steps, new holders and
+    new problem, or None without any. `state` is a hash of all that later ticks depend on.
+    `steps` are those of honest nodes.
+    """
 
-    @property
-    def problem(self) -> ProblemKey | None:
-        """What is shown after the last event."""
-        return self._situation.problem
-
-    def copy(self) -> Self:
-        """A copy that can read other events."""
-        made = copy(self)
-        made._moments = self._moments.copy(self._moments.past.copy())
-        made._situation = self._situation.copy(made._moments)
-        return made
-
-    def read(self, events: Sequence[Event], number: int) -> None:
-        """Reads the next event."""
-        event, moments = events[number], self._moments
-        if not moments.past.skip(event):
-            moments.past.read(event)
-        if moments.skip(event):
-            return
-        if event.by or event.kind not in ROUTINE:
-            self._situation.note(event)
-        if moments.read(events, number):
-            self._situation.read(events, number)
+    at: int
+    length: int
+    problem: ProblemKey | None
+    holders: Mapping[str, str]
+    latest: Mapping[tuple[str, ...], int]
+    used: Mapping[AnyFault, int]
+    is_pending: bool
+    is_idle: bool
+    state: int
+    problems: tuple[ProblemKey | None, ...] = ()
+    steps: tuple[Step, ...] = ()
+    decisive: tuple[Step, ...] = ()
+    deeds: int | None = None
 
 
 class Checkpoint(NamedTuple):
-    """A replay between two ticks, after `length` events."""
+    """A run between two ticks, after `length` events. Nobody changes its parts."""
 
-    settings: tuple[object, ...]
-    do: dict[str, Intervention]
-    world: World
-    reader: ProblemReader
     length: int
-    is_idle: bool
+    world: World
+    situation: SituationReader
+
+
+class Variant(NamedTuple):
+    """A scenario, and its interventions by their texts."""
+
+    scenario: Scenario
+    do: Mapping[str, Intervention]
+
+    @property
+    def settings(self) -> tuple[object, ...]:
+        """All else in which two variants of a run may differ."""
+        return self.scenario.protocol.mutation, self.scenario.network, self.scenario.live
+
+
+class Replay:
+    """Follows only the situation and the steps: state views would cost many times as much.
+
+    It knows what happens after the first of its `ticks`.
+    """
+
+    def __init__(
+        self, variant: Variant, owner: Replays, start: Checkpoint | None, parent: Replay | None
+    ) -> None:
+        """`start` is a checkpoint of `parent`, or else of the run itself."""
+        scenario, machine = variant.scenario, owner.machine_for(variant.scenario)
+        self.variant, self._owner, self._has_failed = variant, owner, False
+        past = start.situation.moments.past.copy() if start else Past(machine)
+        past.keep_no_messages()
+        if start:
+            self._situation = start.situation.copy(start.situation.moments.copy(past))
+        else:
+            self._situation = SituationReader(Moments(past), is_live=owner.is_live)
+        at_start = scenario._replace(until=-1) if scenario.live else scenario
+        self._simulation = Simulation(at_start, machine, start.world if start else None)
+        world = self._simulation.live.world
+        world.ended = ""
+        if start and not parent and machine is not owner.machine:
+            states = world.states.items()
+            world.states = {n: machine.number(n, owner.machine.state(one)) for n, one in states}
+        self.past, self._labels = past, StepLabels(type(scenario.protocol))
+        self.reached = world.now  # the last tick that is known
+        self.checkpoints: list[Checkpoint] = []
+        self.ticks: list[Tick] = [self._tick(start.length if start else 0, self._holders(), {})]
+        if parent:
+            self.checkpoints = [one for one in parent.checkpoints if one.world.now <= world.now]
+            self.ticks = parent.ticks[: bisect_right(parent.ticks, world.now, key=_AT)]
+
+    def at(self, tick: int) -> Tick:
+        """The last tick up to this one in which anything happens. Raises Unanswered, TurnOver."""
+        tick, owner = min(tick, ticks_max), self._owner
+        while self.reached < tick and self.ticks[-1].length <= owner.events_max:
+            self._go_on(tick)
+        found = self.ticks[bisect_right(self.ticks, tick, key=_AT) - 1]
+        if found.length > owner.events_max:
+            raise Unanswered
+        return found
+
+    def between(self, first: int, last: int) -> Iterator[Tick]:
+        """Those of these ticks in which anything happens. It simulates as they are read."""
+        first, last = max(first, 0), min(last, ticks_max)
+        while first <= last:
+            stop = min(max(first + 1, self.reached), last)
+            self.at(stop)
+            start, end = (bisect_right(self.ticks, one, key=_AT) for one in (first - 1, stop))
+            yield from self.ticks[start:end]
+            first = stop + 1
+
+    def _go_on(self, tick: int) -> None:
+        """Up to the tick, the next checkpoint or the end of the turn."""
+        simulation, owner = self._simulation, self._owner
+        scenario, world = self.variant.scenario, simulation.live.world
+        if self._has_failed or world.ended.startswith("limit"):
+            raise Unanswered
+        if owner.allowance <= 0:
+            raise TurnOver
+        regular = ((self.reached + 1) // CHECKPOINT_TICKS + 1) * CHECKPOINT_TICKS - 1
+        fork = next((one - 1 for one in owner.onsets if one - 1 > self.reached), regular)
+        stop = min(tick, regular, fork)
+        if scenario.live:
+            simulation.raise_until(stop)
+        self._has_failed = True
+        try:
+            with muted(type(scenario.protocol)):
+                while not simulation.done and owner.allowance > 0:
+                    self._advance()
+        except Interrupted:
+            owner.forget()  # this replay has stopped in the middle of a tick
+            raise
+        except (Exception, SystemExit):
+            self.reached = max(self.reached, self.ticks[-1].at)
+            return
+        self._has_failed = False
+        if scenario.live and world.ended == "horizon":
+            self.reached = simulation.live.until
+            if self.reached in (regular, fork):
+                self._remember()
+        elif world.ended and not world.ended.startswith("limit"):
+            self.reached = ticks_max
+
+    def _advance(self) -> None:
+        simulation, before = self._simulation, self.ticks[-1]
+        events, start = simulation.events, len(simulation.events)
+        simulation.advance()
+        if len(events) == start:
+            return
+        self._owner.allowance -= len(events) - start
+        steps, problems = self._read(events, start, before.length - start)
+        has_changes = any(one.state or one.kind not in ROUTINE for one in events[start:])
+        holders, latest = self._holders() if has_changes else before.holders, before.latest
+        if steps:
+            steps = [
+                s for s in steps if s.label or s.weight < Weight.HOLDER or s.nodes[0] in holders
+            ]
+            latest = {**latest, **{one.kind: one.at for one in steps}}
+        tick = self._tick(before.length + len(events) - start, holders, latest)
+        deeds: set[object] = {
+            (one.kind, channel_of(one) if self.past.twins else (one.sender, one.receiver), one.body)
+            for one in events[start:]
+            if one.message
+        }
+        deeds.update((one.nodes, one.label) for one in steps if one.weight >= Weight.DECISIVE)
+        if (holders, tick.problem) != (before.holders, before.problem):
+            deeds.add((*holders.items(), tick.problem))
+        digest = hash(frozenset(deeds)) if deeds else None
+        honest = tuple(one for one in steps if one.is_honest)
+        decisive = tuple(one for one in honest if one.weight >= Weight.DECISIVE)
+        self.ticks.append(
+            tick._replace(problems=(*problems,), steps=honest, decisive=decisive, deeds=digest)
+        )
+        if self.variant.scenario.live:  # only the end of a run looks back
+            events.clear()
+
+    def _read(
+        self, events: Sequence[Event], start: int, offset: int
+    ) -> tuple[list[Step], list[ProblemKey | None]]:
+        past, situation, moments = self.past, self._situation, self._situation.moments
+        scenario, steps, problems = self.variant.scenario, [], []
+        for number in range(start, len(events)):
+            event = events[number]
+            is_labelled = self._labels.concerns(event)
+            if (node := event.node) and (is_labelled or event.state):
+                state, held = past.states.get(node, ()), held_by(past, node)
+                past.read(event)
+                words = self._labels.read(past, state, event, 0) if is_labelled else {}
+                if step := step_of(past, event, offset + number, words, held):
+                    steps.append(step)
+            elif not past.skip(event):
+                if is_only_pending(scenario.protocol, event, is_live=scenario.live):
+                    continue
+                past.read(event)
+            if not moments.skip(event):
+                if event.by or event.kind not in ROUTINE:
+                    situation.note(event)
+                if moments.read(events, number) and situation.read(events, number):
+                    problems.append(situation.problem)
+        return steps, problems
+
+    def _holders(self) -> dict[str, str]:
+        return {one: name for one in self.past.machine.places if (name := held_by(self.past, one))}
+
+    def _tick(
+        self, length: int, holders: Mapping[str, str], latest: Mapping[tuple[str, ...], int]
+    ) -> Tick:
+        live, situation = self._simulation.live, self._situation
+        world, is_pending = live.world, bool(situation.moments.pending)
+        state = hash((*world.states.values(), frozenset(world.timers.items()), *world.flights))
+        used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
+        return Tick(world.now, length, problem, holders, latest, used, is_pending, rests, state)
+
+    def _remember(self) -> None:
+        kept, length, situation = self.checkpoints, self.ticks[-1].length, self._situation
+        if not length or (kept and kept[-1].length == length):
+            return
+        copied = situation.copy(situation.moments.copy(self.past.copy()))
+        kept.append(Checkpoint(length, self._simulation.snapshot(), copied))
+        ticks, old = [one.world.now for one in kept], len(kept) - CHECKPOINTS_KEPT
+        forks = sorted({bisect_right(ticks, onset - 1) - 1 for onset in self._owner.onsets})
+        if old > 0:
+            kept[:old] = [kept[at] for at in forks if 0 <= at < old][-CHECKPOINTS_KEPT:]
+
+
+Snapshots = Callable[[], Iterable[Checkpoint]]
+"""Gives those of the run itself, the latest first. At none of them are the nodes idle."""
 
 
 class Replays:
-    """A run and its branches share one of these. No result depends on what it has kept."""
+    """A run and its branches share one of these. No result depends on what it has kept.
 
-    def __init__(self, *, is_live: bool) -> None:
-        """`is_live` is that of the run which is being explained."""
-        self._is_live = is_live
-        self._checkpoints: deque[Checkpoint] = deque(maxlen=CHECKPOINTS_MAX)
-        # With the run's machine, a step that a replay has cached would not print in the run.
+    Its user sets `allowance`, the events that may still be replayed in this turn, `events_max`, the
+    most events of one replay, and `onsets`, the ticks at which variants may begin to differ.
+    """
+
+    def __init__(self, machine: StateMachine, *, is_live: bool) -> None:
+        """Both are those of the run which is being explained."""
+        self.machine, self.is_live = machine, is_live
+        self.allowance, self.events_max = inf, 0
+        self.onsets: Sequence[int] = ()
+        self._kept: list[Replay] = []  # the one that was used last at the end
         self._machines: dict[str, StateMachine] = {}
 
-    def shows(
-        self,
-        scenario: Scenario,
-        problem: ProblemKey,
-        window: Window,
-        forks: Iterable[int],
-        events_max: int,
-    ) -> Generator[int, None, bool]:
-        """Yields the number of events of each tick. Raises Unanswered.
-
-        `forks`: the ticks at which other replays may begin to differ from this one.
-        """
-        try:
-            replay = self._begin(scenario, window.first)
-            for stop in sorted({*(tick - 1 for tick in forks), window.first}):
-                before = replay.count
-                if scenario.live and stop <= window.first:
-                    yield from replay.up_to(stop, events_max)
-                    if replay.count > before and (checkpoint := replay.checkpoint()):
-                        self._checkpoints.append(checkpoint)
-            if scenario.live and problem.is_among([replay.reader.problem]):
-                return True
-            for count in replay.up_to(window.last, events_max):
-                if scenario.live and problem.is_among(replay.shown):
-                    return True
-                yield count
-        except Interrupted:
-            raise
-        except (Exception, SystemExit) as error:
-            raise Unanswered from error
-        return problem.is_among([replay.reader.problem])
-
-    def _begin(self, scenario: Scenario, tick: int) -> _Replay:
-        """From the latest checkpoint up to this tick that the scenario has in common."""
-        if sum(one.weight for one in self._machines.values()) > memo_values_max:
-            self._machines.clear()
-            self._checkpoints.clear()
+    def machine_for(self, scenario: Scenario) -> StateMachine:
+        """With the run's machine, a step that a replay has cached would not print in the run."""
         protocol = scenario.protocol
+        if protocol.mutation == self.machine.protocol.mutation and not may_print(type(protocol)):
+            return self.machine
         if protocol.mutation not in self._machines:
             self._machines[protocol.mutation] = StateMachine(protocol)
-        settings, do, plan = _settings(scenario), _by_text(scenario), schedule(scenario)
+        return self._machines[protocol.mutation]
 
-        def is_valid(one: Checkpoint) -> bool:
-            # While the nodes are idle, verdicts depend on whether anything is planned.
-            if one.settings != settings or (one.is_idle and not plan.next_tick(one.world.now)):
-                return False
-            changed = (do.get(text) or one.do[text] for text in do.keys() ^ one.do.keys())
-            return one.world.now <= tick and all(is_ahead(each, one.world) for each in changed)
+    def of(self, variant: Variant, since: int, run: Variant, snapshots: Snapshots) -> Replay:
+        """A replay that knows what happens from that tick on, and how things stood before it."""
+        usable = self._usable(variant, since)
+        same = (one for one in usable if one.variant.do.keys() == variant.do.keys())
+        found = max(same, key=lambda one: one.reached, default=None)
+        if found is None or found.reached < since - 1:
+            start, parent = self._start(variant, usable, ticks_max)
+            if run.settings == variant.settings:
+                own = _common((one for one in snapshots() if one.world.now < since), run, variant)
+                if own and (start is None or own.length > start.length):
+                    start, parent = own, None
+            if found is None or (start and start.length > found.ticks[-1].length):
+                self._kept.append(found := Replay(variant, self, start, parent))
+        self._kept.remove(found)
+        self._kept.append(found)
+        return found
 
-        newest_first = sorted(self._checkpoints, key=lambda one: -one.world.now)
-        machine = self._machines[protocol.mutation]
-        if found := next(filter(is_valid, newest_first), None):
-            return _Replay(scenario, machine, found.reader.copy(), found.world, found.length)
-        return _Replay(scenario, machine, ProblemReader(machine, is_live=self._is_live))
+    def past_at(self, replay: Replay, tick: int, run: Variant, snapshots: Snapshots) -> Past:
+        """The nodes of a replay at the end of a tick."""
+        replay.at(tick)
+        start, parent = self._start(replay.variant, [replay], tick)
+        if start is None and run.settings == replay.variant.settings:
+            start = _common(
+                (one for one in snapshots() if one.world.now <= tick), run, replay.variant
+            )
+        again, allowance = Replay(replay.variant, self, start, parent), self.allowance
+        self.allowance = inf  # nobody keeps this replay, so it could not go on in the next turn
+        try:
+            again.at(tick)
+        finally:
+            self.allowance = allowance
+        return again.past
 
+    def trim(self) -> None:
+        """Frees memory. During a question, that might undo the work of its earlier turns."""
+        del self._kept[:-REPLAYS_KEPT]
+        if sum(one.weight for one in self._machines.values()) > memo_values_max:
+            self.forget()
 
-class _Replay:
-    """`shown`: the problems after the events of the last tick."""
+    def forget(self) -> None:
+        """Frees all that was kept."""
+        self._kept, self._machines = [], {}
 
-    def __init__(
-        self,
-        scenario: Scenario,
-        machine: StateMachine,
-        reader: ProblemReader,
-        world: World | None = None,
-        count: int = 0,
-    ) -> None:
-        self.reader, self.count = reader, count
-        self.shown: list[ProblemKey | None] = []
-        self._scenario = scenario
-        at_start = scenario._replace(until=-1) if scenario.live else scenario
-        self._simulation = Simulation(at_start, machine, world)
+    def _usable(self, variant: Variant, since: int) -> list[Replay]:
+        settings = variant.settings
+        return [o for o in self._kept if o.ticks[0].at < since and o.variant.settings == settings]
 
-    def up_to(self, tick: int, events_max: int) -> Generator[int, None, None]:
-        """A run that is not live goes on to its end."""
-        simulation, scenario = self._simulation, self._scenario
-        if scenario.live:
-            simulation.raise_until(min(tick, ticks_max))
-        while not simulation.done:
-            events, start = simulation.events, len(simulation.events)
-            self.shown = []
-            with muted(type(scenario.protocol)):
-                simulation.advance()
-                for number in range(start, len(events)):
-                    if not is_only_pending(
-                        scenario.protocol, events[number], is_live=scenario.live
-                    ):
-                        self.reader.read(events, number)
-                        self.shown.append(self.reader.problem)
-            self.count += len(self.shown)
-            if self.count > events_max:
-                raise Unanswered
-            if scenario.live:  # only the end of a run looks back
-                events.clear()
-            yield len(self.shown)
-
-    def checkpoint(self) -> Checkpoint | None:
-        """None if the run has come to its end."""
-        live, scenario = self._simulation.live, self._scenario
-        if live.world.ended != "horizon":
-            return None
-        world = self._simulation.snapshot()
-        world.ended = ""
-        settings, do = _settings(scenario), _by_text(scenario)
-        return Checkpoint(settings, do, world, self.reader.copy(), self.count, is_idle(live))
-
-
-def _settings(scenario: Scenario) -> tuple[object, ...]:
-    return scenario.protocol.mutation, scenario.network, scenario.live
+    def _start(
+        self, variant: Variant, others: Iterable[Replay], tick: int
+    ) -> tuple[Checkpoint | None, Replay | None]:
+        """The latest checkpoint up to the tick that the variant has in common, with its replay."""
+        best, parent = None, None
+        planned = max((getattr(one, "at", 0) for one in variant.do.values()), default=0)
+        for other in others:
+            later = [
+                one
+                for one in reversed(other.checkpoints)
+                if one.length > (best.length if best else 0) and one.world.now <= tick
+                # While the nodes are idle, verdicts depend on whether anything is planned.
+                if planned > one.world.now or one.world.timers
+            ]
+            if later and (found := _common(later, other.variant, variant)):
+                best, parent = found, other
+        return best, parent
 
 
-def _by_text(scenario: Scenario) -> dict[str, Intervention]:
-    return {str(one): one for one in scenario.do}
+def _common(checkpoints: Iterable[Checkpoint], old: Variant, new: Variant) -> Checkpoint | None:
+    """The first of these checkpoints of one variant that the other one has too."""
+    removed = old.do.keys() - new.do.keys()
+    added = [new.do[text] for text in new.do.keys() - old.do.keys()]
+    for one in checkpoints:
+        if removed.isdisjoint(one.world.effective) and all(is_ahead(a, one.world) for a in added):
+            return one
+    return None

@@ -95,7 +95,7 @@ class FaultMoment(TypedDict):
 
 
 class Report(TypedDict):
-    """What is known of a run once it has ended. Only the page gets `faults`."""
+    """What is known of a run once it has ended."""
 
     counts: Counts
     properties: list[PropertyLine]
@@ -104,4 +104,3 @@ class Report(TypedDict):
     ineffective: list[Ineffective]
     end: End
     result: Result
-    faults: NotRequired[list[FaultMoment]]

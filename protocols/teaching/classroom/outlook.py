@@ -14,10 +14,9 @@ from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.simulation.event import Event
-from protocols.run import Run
+from protocols.run import Run, count_after_tick
 from protocols.story.readers.step_labels import in_plural
 from protocols.story.report.fault_moments import fault_moments
-from protocols.story.report.key_moments import KeyMoment, count_after_tick
 from protocols.story.words.events import request_label
 from protocols.story.words.faults import nodes_named
 
@@ -38,6 +37,15 @@ class Step(NamedTuple):
     label: str
     value: str = ""
     is_final: bool = False
+
+
+class FaultMoment(NamedTuple):
+    key: str
+    sort: str
+    text: str
+    tick: int
+    seq: int
+    changes: list[str]
 
 
 class Outlook:
@@ -79,10 +87,10 @@ class Outlook:
         return "" if self.last_tick is None or is_over else f" by tick {self.last_tick}"
 
     @cached_property
-    def faults(self) -> list[KeyMoment]:
+    def faults(self) -> list[FaultMoment]:
         """The recent faults and repairs, and those that are still to come."""
         found = fault_moments(self.run.scenario, self.run.world.effective)
-        moments = [KeyMoment(**one) for one in found if one["seq"] < self.end]
+        moments = [FaultMoment(**one) for one in found if one["seq"] < self.end]
         past = [one for one in moments if one.seq < self.count]
         recent = [one for one in past if one.tick >= self.now - RECENT_TICKS]
         return recent[-RECENT_FAULTS_MAX:] + moments[len(past) :]
@@ -138,7 +146,7 @@ class Outlook:
         return self.run.branch(other)[0].finish()
 
     @cached_property
-    def repair(self) -> KeyMoment | None:
+    def repair(self) -> FaultMoment | None:
         """The last of the faults, if it is a repair that is still to come."""
         last = self.faults[-1] if self.faults else None
         return last if last and last.sort == "repair" and last.seq >= self.count else None

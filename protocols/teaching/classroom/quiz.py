@@ -20,9 +20,9 @@ from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.values import order, text
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.simulation.event import sides_of
-from protocols.run import Run
+from protocols.run import Run, count_after_tick
 from protocols.story.readers.step_labels import in_plural
-from protocols.story.report.key_moments import count_after_tick
+from protocols.story.words.events import timer_title
 from protocols.story.words.faults import nodes_named, sides_named
 from protocols.teaching.classroom.outlook import Outlook, Step
 
@@ -401,11 +401,11 @@ def _first_timeout(ahead: Outlook, node: str) -> str:
     """The node's timeout, if it expires before those of its peers. The class cannot know that."""
     events, peers = ahead.run.events, ahead.peers(node)
     fired = (seq for seq in ahead.span(ahead.run) if events[seq].kind == "timer-fired")
-    seqs = [seq for seq in fired if events[seq].node in peers and "moment" in ahead.run.beside(seq)]
+    seqs = [seq for seq in fired if events[seq].node in peers and "status" in ahead.run.beside(seq)]
     if [events[seq].node for seq in seqs if events[seq].at == events[seqs[0]].at] != [node]:
         return ""
-    said = str(ahead.run.beside(seqs[0])["moment"]["text"])
-    return f"{said[:-1]} first." if said.endswith(" expires.") else ""
+    timer = timer_title(ahead.protocol.places, dict(events[seqs[0]].more)["timer"])
+    return f"The {timer} of {ahead.named(node)} expires first." if ahead.faults else ""
 
 
 def _who_next(ahead: Outlook) -> Drafts:

@@ -8,9 +8,10 @@ import pytest
 
 from protocols import Run, errors, questions
 from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.pictures.story import account_after
 from protocols.playing import begin
+from protocols.run import count_after_tick
 from protocols.story.facts.clocks import clocks, happened_before
-from protocols.story.report.key_moments import count_after_tick, key_moments
 from tests.support.kernel.audit import audit
 from tests.support.kernel.toys import SHELF, parse, run
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
@@ -45,7 +46,9 @@ def test_each_copy_votes_once_and_two_honest_servers_lead():
     assert "s2_b" not in str(report["nodes"]["s3"]), "handlers see one identity"
     shown = found.situation_at(count_after_tick(found, 3) - 1)
     assert shown["text"].endswith("leader of term 1. Traitor S2 voted for both.")
-    assert shown["causes"]["text"].endswith("tolerates crashes, not traitors.")
+    assert (
+        "tolerates crashes, not traitors" in account_after(found, len(found.events)).lines[0].detail
+    )
     assert shown["way_out"]["remove"] == ["twin:s2:s1/s3@0"]
 
 
@@ -65,9 +68,9 @@ def test_a_later_twin_changes_the_sides_and_copies_nothing():
     assert channels(found, since=5) & {"s1 s2", "s1 s2_b"} == {"s1 s2_b"}
     assert [one.node for one in found.events if one.kind == "node-started"].count("s2_b") == 1
     assert [one["text"] for one in found.report()["ineffective"]] == ["twin:s2:/s1@7"]
-    told = [one.text for one in key_moments(found, len(found.events))]
-    assert told[0] == "S2 becomes a traitor with two copies."
-    assert "Now S2 talks to S3, and S2′ to S1." in told
+    row = account_after(found, len(found.events)).lines[0]
+    assert row.text == "S2 is a traitor since tick 0"
+    assert row.detail.startswith("Since tick 5, S2 talks to S3, and S2′ to S1.")
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,8 @@ import protocols
 from protocols import Event, Fault, Run, Scenario, errors
 from protocols.kernel.authoring.fault import COUNTED
 from protocols.kernel.authoring.property import Nature
+from protocols.pictures.story import account_after
 from protocols.search.mutation_setting import without_faults
-from protocols.story.report.key_moments import story_summary, story_title
 from tests.support.random_scenarios import Occurring, base, edited, makers
 
 EVENTS_MAX = 400  # of one run
@@ -98,8 +98,7 @@ def show(scenario: Scenario, *, with_causes: bool = False) -> list[str]:
         parts += (*beside.get("further_buttons", ()), *beside.get("tries", ()))
         parts += (beside.get("situation", {}),)
         stopped += [part["stopped"] for part in parts if "stopped" in part]
-    story_title(run, len(run.events))
-    story_summary(run, len(run.events))
+    account_after(run, len(run.events))
     if with_causes:
         run.situation_at(-1)
     return [f"{one['file']}, line {one['line']}: {one['sentence']}" for one in stopped]

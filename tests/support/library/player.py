@@ -5,6 +5,7 @@ from collections.abc import Iterable
 import protocols
 from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Request
+from protocols.pictures.story import account_after
 from tests.support.library.preset_runs import annotated
 
 
@@ -41,8 +42,18 @@ class Player:
 
     @property
     def survived(self) -> str:
-        """The second line: what the latest fault did."""
+        """The sentence of “Try this”, or else the present faults."""
         return self.latest("survived") or ""
+
+    @property
+    def title(self) -> str:
+        return account_after(annotated(self.run), len(self.run.events)).title
+
+    @property
+    def account(self) -> list[str]:
+        """Its lines as plain text."""
+        lines = account_after(annotated(self.run), len(self.run.events)).lines
+        return [f"{one.number or ''} {one.sentence}".lstrip() for one in lines]
 
     @property
     def word(self) -> str:

@@ -1,31 +1,23 @@
-"""Free play with one to three random faults around a press of the main button."""
+"""Free play with one to four random faults around a press of the main button."""
 
 from random import Random
-from typing import NamedTuple
 
 import protocols
 from protocols.kernel.scenario.validation import MENU
 from tests.support.library.player import Player
 
 KINDS = ("crash", "crash", "late crash", "cut", "one-way cut", "hold", "pause")
-KINDS += ("drop", "drop", "delay", "copy", "traitor", "net", "bug")
+KINDS += ("drop", "drop", "delay", "copy", "traitor", "twin", "net", "bug")
 HARSH = ("crash", "pause", "cut", "one-way cut")
 """Every third run has three of these, because a protocol such as Raft survives most others."""
-SETTLING_TICKS = 45
+SETTLING_TICKS = (8, 20, 45, 45)
 
 
-class Disturbed(NamedTuple):
-    """`faults`: the interventions of each, its repair last; or only a key of the link."""
-
-    player: Player
-    faults: list[list[str]]
-
-
-def disturbed(slug: str, seed: int) -> Disturbed:
+def disturbed(slug: str, seed: int) -> Player:
     rng, about = Random(f"causes {slug} {seed}"), protocols.describe(slug)
     scenario = protocols.parse(about["free_play"])
     possible = [kind for kind in KINDS if _is_possible(scenario, kind)]
-    kinds = rng.sample(possible, min(rng.randint(1, 3), len(possible)))
+    kinds = rng.sample(possible, min(rng.randint(1, 4), len(possible)))
     if seed % 3 == 2 and (harsh := [kind for kind in possible if kind in HARSH]):
         kinds = rng.choices(harsh, k=3)
     settings = {}
@@ -34,7 +26,6 @@ def disturbed(slug: str, seed: int) -> Disturbed:
     if "bug" in kinds:
         settings["mutation"] = rng.choice(_bugs(scenario))
     player = Player(with_keys(scenario._replace(until=1).text, settings))
-    faults = [[key] for key in settings]
     if player.latest("button"):
         player.wait(rng.choice((5, 12, 20))).request()
     # A heal ends all partitions, so only the one partition of a run may be healed.
@@ -44,10 +35,11 @@ def disturbed(slug: str, seed: int) -> Disturbed:
         player.wait(25 if kind == "late crash" else rng.choice((0, 1, 1, 3)))
         for _ in range(kinds.count(kind)):
             if nodes and (parts := _fault(player, kind, nodes, heals, rng)):
-                faults.append(parts)
                 player.add(*parts)
         player.wait(1)
-    return Disturbed(player.wait(SETTLING_TICKS), faults)
+    if rng.random() < 0.25:
+        player.wait(rng.choice((2, 15))).request()
+    return player.wait(rng.choice(SETTLING_TICKS))
 
 
 def with_keys(link: str, values: dict[str, str]) -> str:
@@ -70,6 +62,8 @@ def _is_possible(scenario, kind: str) -> bool:
         )
     if kind == "bug":
         return bool(_bugs(scenario))
+    if kind == "twin":
+        return len(scenario.protocol.places) > 2
     return MENU[kind.rsplit(maxsplit=1)[-1]] in scenario.protocol.faults
 
 
@@ -96,6 +90,14 @@ def _fault(player: Player, kind: str, nodes: list[str], heals: bool, rng: Random
         return [f"pause:{node}@{tick}-{end or tick + 200}"]
     if kind == "traitor":
         strategy = protocols.describe(player.scenario.slug)["default_strategy"]
-        return [f"traitor:{node}:{strategy}@{tick}"]
+        return [
+            f"traitor:{node}:{strategy}@{tick}",
+            *([f"traitor:{node}:person@{end}"] if end else []),
+        ]
+    if kind == "twin":
+        others = [one for one in protocol.places if one != node]
+        rng.shuffle(others)
+        at = rng.randint(1, len(others) - 1)
+        return [f"twin:{node}:{','.join(others[:at])}/{','.join(others[at:])}@{tick}"]
     restarts = end and MENU["recover"] in protocol.faults
     return [f"crash:{node}@{tick}", *([f"recover:{node}@{end}"] if restarts else [])]

@@ -7,7 +7,7 @@ import pytest
 from protocols import Question, Run, catalogue, get, parse, questions
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.values import text
-from protocols.story.report.key_moments import count_after_tick
+from protocols.run import count_after_tick
 from protocols.teaching.classroom.outlook import AHEAD_TICKS
 from protocols.teaching.classroom.quiz import (
     LABEL_MAX,

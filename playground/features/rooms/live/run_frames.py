@@ -11,13 +11,20 @@ from typing import NamedTuple, cast
 from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
-from protocols.frontends.stage import Frame, Held, PrefixDigests, RunDiff, causes_of, final_report
+from protocols.frontends.stage import (
+    Frame,
+    Held,
+    PrefixDigests,
+    RunDiff,
+    account_part,
+    final_report,
+)
 
 
 class Progress(NamedTuple):
     """How many events of the run a client has been sent (None: not even the first frame, so it has
     its old list), and how many it may be sent (None: all, and the report at the end). `explained`:
-    of how many events it has been sent the causes.
+    of how many ticks it has been sent the account.
     """
 
     sent: int | None
@@ -28,7 +35,7 @@ class Progress(NamedTuple):
 class RunFrame(NamedTuple):
     """A frame, how many events of the run a client has with it, and whether that is all.
 
-    `explained` as in Progress. `explaining`: the causes of a problem among the events are to come.
+    `explained` as in Progress. `explaining`: more of the account of these events is to come.
     """
 
     text: str
@@ -48,7 +55,7 @@ class FrameWriter:
 
     def write(self, progress: Progress, count: int, paused: bool = False) -> RunFrame | None:
         """The next frame; None if there is nothing new yet. It replays about `count` events for
-        causes. `paused`: the run has no next event until somebody has acted.
+        the account. `paused`: the run has no next event until somebody has acted.
         """
         known = len(self.run.events)
         most = known if progress.limit is None else min(known, progress.limit)
@@ -56,16 +63,16 @@ class FrameWriter:
         keep = min(self.diff.common_start(), most) if first else cast(int, progress.sent)
         whole = progress.limit is None and self.run.done
         waiting = not known and progress.limit != 0 and not (self.run.done or paused)
-        finder, explained, causes = causes_of(self.run), progress.explained, []
-        if not first and keep >= most and (asked := finder.asked(explained, keep)):
-            if not (causes := finder.answers(asked, count)):
+        account = None
+        if not first and keep >= most:
+            account = account_part(self.run, progress.explained, keep, count)
+        if account and (account.explaining or account.explained > progress.explained):
+            if account.explaining and not account.part:
                 return None
-            explained = causes[-1]["asked"] + 1
         elif not whole and (waiting if first else keep >= most):
             return None
         entries, upto = self.diff.entries(keep, most)
-        if upto:  # questions are found with the annotations, also of events that the client has
-            self.run.beside(upto - 1)
+        part, explained, explaining = account or account_part(self.run, progress.explained, upto, 0)
         done = whole and upto == known
         frame = Frame(
             revision=0,
@@ -76,7 +83,7 @@ class FrameWriter:
             header=header(self.run.scenario) if first else None,
             report=final_report(self.run) if done else None,
             until=self.run.scenario.until if self.run.scenario.live else None,
-            causes=causes,
-            explaining=bool(finder.asked(explained, upto)),
+            account=part,
+            explaining=explaining,
         )
         return RunFrame(write(trace=trace_frame(frame)), upto, done, explained, frame.explaining)

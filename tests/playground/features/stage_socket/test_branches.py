@@ -56,8 +56,8 @@ class Tab:
         self.settle()
         news = [frame["trace"] for frame in self.talk.frames[frames:] if "trace" in frame]
         assert self.text == text
-        without_causes = [(one["keep"], one["events"]) for one in news if "causes" not in one]
-        assert without_causes == [(len(events), [])]
+        sizes = {(one["keep"], len(one["events"])) for one in news}
+        assert sizes == {(len(events), 0)}
 
     def undo(self) -> None:
         """The browser's Back."""

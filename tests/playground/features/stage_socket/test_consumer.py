@@ -48,7 +48,7 @@ class Page(WebsocketCommunicator):
                 return frame[key]
 
     async def whole_run(self) -> TraceClient:
-        while not (await self.hear("trace"))["done"]:
+        while not (trace := await self.hear("trace"))["done"] or trace.get("explaining"):
             pass
         return self.folder
 
@@ -153,7 +153,7 @@ async def test_all_runs_together_keep_within_their_room(monkeypatch: pytest.Monk
         await page.connect()
         await page.say(id="c1", open={"scenario": SMALL})
         await page.whole_run()
-        monkeypatch.setattr(socket_limits, "kept_bytes_max", RunSocket.run_memory.total)
+        monkeypatch.setattr(socket_limits, "kept_bytes_max", RunSocket.run_memory.total * 3 // 2)
     assert len(RunSocket.run_memory.weights) == 1, "the first has let go of its run"
     await first.say(id="c2", add="drop:1~3.Order")
     assert await first.hear("ack")

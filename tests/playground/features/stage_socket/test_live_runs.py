@@ -12,7 +12,7 @@ import pytest
 from protocols import catalogue, limits, parse
 from protocols.frontends.stage import final_report, rolling_run
 from tests.support.kernel.campaign import scenarios
-from tests.support.reference_client import Conversation, pump, whole, wire_causes, wire_events
+from tests.support.reference_client import Conversation, pump, whole, wire_account, wire_events
 
 RAFT = "raft/?n=5&seed=1&live=1"
 
@@ -46,16 +46,16 @@ def assert_has_the_run(talk: Conversation) -> None:
     run = whole(talk.session.scenario.text)
     assert talk.page.events == wire_events(run), run.scenario.text
     assert talk.page.report == json.loads(json.dumps(final_report(run)))
-    assert talk.page.causes == wire_causes(run), run.scenario.text
+    assert talk.page.account == wire_account(run), run.scenario.text
 
 
 def test_the_effect_of_a_click_comes_first_and_its_causes_follow() -> None:
     talk = played(f"{RAFT}&do=crash:s1@20&do=crash:s2@20&do=request:s4:submit:command=a@95")
     *before, last = traces(talk, add="crash:s3@90")
     assert before[-1]["explaining"]
-    assert not any("causes" in frame for frame in before)
+    assert not any("account" in frame for frame in before if frame["events"])
     assert (last["events"], last["done"], last.get("explaining")) == ([], True, None)
-    assert [one["text"] for one in last["causes"]] == ["Cause: S1, S2 and S3 are down."]
+    assert talk.page.account[-1]["causes"][-1]["text"] == "Cause: S1, S2 and S3 are down."
     assert_has_the_run(talk)
 
 
@@ -101,6 +101,8 @@ def test_the_first_frame_after_an_action_ends_with_its_tick() -> None:
     assert "node-crashed" in [event["kind"] for event in talk.page.events if event["at"] == 70]
     talk.pump(1_000)
     assert talk.page.done
+    while talk.session.stream:
+        talk.pump(1_000)
     assert_has_the_run(talk)
 
 

@@ -9,11 +9,10 @@ import protocols
 from playground.features.stage_socket.session import Session
 from protocols import Run, parse
 from protocols.frontends.stage import rolling_run, stream, view_windows
-from protocols.frontends.stage.stream import final_report
 from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
-from tests.support.reference_client import Conversation, whole, wire_causes, wire_events
+from tests.support.reference_client import Conversation, whole, wire_account, wire_events
 
 RING = free_play("token-ring")
 
@@ -58,9 +57,8 @@ def assert_as_in_a_straight_run(talk, count):
     assert length >= count if page.partial else length == len(straight)
     for got, expected in zip(page.events, straight, strict=False):
         assert got | {"views": None} == expected | {"views": None}
-    assert page.causes == {at: one for at, one in wire_causes(run).items() if at < length}
-    faults = [one for one in final_report(run)["faults"] if one["seq"] < length]
-    assert page.report["faults"] == faults
+    stop = page.events[-1]["at"] + (not page.partial)
+    assert page.account == [one for one in wire_account(run) if one["tick"] < stop]
 
 
 @pytest.fixture

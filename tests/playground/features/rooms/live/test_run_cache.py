@@ -18,7 +18,7 @@ from playground.features.rooms.model import room_limits
 from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.infrastructure.wire.frames import Opening
 from protocols import Sight, errors, parse
-from tests.support.reference_client import TraceClient, whole, wire_causes, wire_events
+from tests.support.reference_client import TraceClient, whole, wire_account, wire_events
 
 FIRST = "bully/?n=5&seed=1"
 RUNS = [
@@ -41,8 +41,8 @@ def events_of(text: str) -> list[dict[str, Any]]:
 
 
 @cache
-def causes_of(text: str) -> dict[int, dict[str, Any]]:
-    return wire_causes(whole(text))
+def account_of(text: str) -> list[dict[str, Any]]:
+    return wire_account(whole(text))
 
 
 class Pupil:
@@ -86,8 +86,9 @@ class Pupil:
                 await asyncio.wait_for(self.woken.wait(), 5)
         seen = events_of(text)[:limit]
         assert self.page.events == seen
-        asked = {seq: one for seq, one in causes_of(text).items() if seq < len(seen)}
-        assert self.page.causes == asked
+        hidden = min((one["at"] for one in events_of(text)[len(seen) :]), default=10**9)
+        whole_ticks = min(hidden, seen[-1]["at"] + 1) if seen else 0
+        assert self.page.account == [one for one in account_of(text) if one["tick"] < whole_ticks]
         assert self.page.header["text"] == text
         assert self.page.done == (limit is None)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Collection, Container, Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any, Final
@@ -12,14 +12,15 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.scenario.intervention import Choose, Delay, Deliver, Fire, Say
 from protocols.kernel.simulation.event import Event, sides_of
+from protocols.pictures.options import PANELS_MAX
+from protocols.pictures.story import Moment
+from protocols.run import Run
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.situation import FAULTS
-from protocols.story.report.key_moments import AnnotatedRun, KeyMoment, key_moments
 from protocols.views.default_view import views_of
 
-PANELS_MAX: Final = 6
 PANELS_USUAL: Final = 4
-"""more panels make the text small, so only key moments add some"""
+"""more panels make the text small, so only the stops of the story add some"""
 FAULT_PANELS_MAX: Final = 3
 """of a run with faults in more ticks, only the one that led to the outcome is sure of a panel"""
 WAIT_MIN_TICKS: Final = 3
@@ -71,12 +72,12 @@ def _marks_a_cell(beside: dict[str, Any]) -> bool:
 
 
 def storyboard_ticks(
-    run: AnnotatedRun, view: ViewHistory, selected: range, noted: Collection[str] = ()
+    run: Run, view: ViewHistory, selected: range, stops: Sequence[Moment]
 ) -> list[int]:
     """One to PANELS_MAX ticks of the selected events, which must not be empty.
 
-    First come the outcome, the first violation, the faults and the moments with `noted` keys.
-    Then come the other key moments, and then the changes of the view and the waits. Among these,
+    First come the outcome, the first violation, the faults and the stops with a note.
+    Then come the other stops, and then the changes of the view and the waits. Among these,
     the picture that stays the same for longest wins. A pause counts more if many changes lie
     between it and the nearest chosen tick, so the panels spread over the run. A run that is not
     live ends with its last violation.
@@ -94,13 +95,13 @@ def storyboard_ticks(
     def ticks(numbers: Iterable[int]) -> list[int]:
         return sorted({events[number].at for number in numbers if number in selected})
 
-    moments = [one for one in key_moments(run, selected.stop, noted) if one.seq in selected]
+    moments = [one for one in stops if one.seq in selected]
     # Unlike the moments, these have a traitor's first lie, and no timers that only set the scene.
     faults, broken = ticks(fault_events(run, selected.stop)), ticks(violations)
     latest = (number for number in reversed(selected) if "situation" in run.beside(number))
     changes = ticks([*view.writes, *waits(run, selected.stop), *islice(latest, 1)])
     changed = set(changes)
-    with_notes = [one.tick for one in moments if one.key in noted]
+    with_notes = [one.tick for one in moments if one.note or one.sort == "added"]
     told = {*faults, *broken, *with_notes}
     told |= {_shown_at(one, moments, changed) for one in moments if one.sort != "fault"}
     listed = sorted({*changes, *told}) or [events[selected[-1]].at]
@@ -122,7 +123,7 @@ def storyboard_ticks(
     return sorted(listed[place] for place in chosen)
 
 
-def _shown_at(moment: KeyMoment, moments: list[KeyMoment], changes: Container[int]) -> int:
+def _shown_at(moment: Moment, moments: Sequence[Moment], changes: Container[int]) -> int:
     """The panel of a request waits for the changes that follow it without a pause."""
     tick, taken = moment.tick, {one.tick for one in moments if one.sort != "fault"}
     while moment.sort == "request" and tick + 1 in changes and tick + 1 not in taken:
@@ -130,7 +131,7 @@ def _shown_at(moment: KeyMoment, moments: list[KeyMoment], changes: Container[in
     return tick
 
 
-def _onset_of_problem(run: AnnotatedRun, selected: range) -> int:
+def _onset_of_problem(run: Run, selected: range) -> int:
     """The tick since which the situation is a problem; the last tick if all is well."""
     onset = run.events[selected[-1]].at
     for number in reversed(selected):
@@ -141,7 +142,7 @@ def _onset_of_problem(run: AnnotatedRun, selected: range) -> int:
     return onset
 
 
-def fault_events(run: AnnotatedRun, count: int) -> list[int]:
+def fault_events(run: Run, count: int) -> list[int]:
     """The numbers of the faults among the first `count` events.
 
     A delayed message counts where it is sent. A strategy counts with its first lie, and random
@@ -178,7 +179,7 @@ def fault_events(run: AnnotatedRun, count: int) -> list[int]:
     return sorted({*faults, *(turns | lies).values(), *losses[:1]}) or steered
 
 
-def waits(run: AnnotatedRun, count: int) -> dict[int, int]:
+def waits(run: Run, count: int) -> dict[int, int]:
     """The messages to which a waiting node only sets a timer, for which the whole run then waits.
 
     The result has the ticks of each wait, by the number of the message's delivery.

@@ -1,0 +1,42 @@
+"""The few events of a run that its account needs. A live run forgets the events themselves."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from protocols.kernel.simulation.event import Event
+from protocols.story.readers.situation import Question
+
+
+class Shown(NamedTuple):
+    """The situation from the event `seq` on, where its question or its button changes."""
+
+    seq: int
+    at: int
+    question: Question | None
+    text: str
+    way_out: dict[str, Any] | None
+
+
+class Hit(NamedTuple):
+    """A message that a fault has dropped, moved, duplicated or falsified, and its arrow.
+
+    Of a lasting fault, only the first on each channel is kept.
+    """
+
+    seq: int
+    at: int
+    event: Event
+    label: str
+    is_quiet: bool
+
+
+class Saved(NamedTuple):
+    """A tolerated fault of “Try this” has had its outcome."""
+
+    seq: int
+    at: int
+    sentence: str
+
+
+Entry = Shown | Hit | Saved

@@ -1,0 +1,40 @@
+"""The step that a node takes with an event: a label, a new holder of a status, or a timeout."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from protocols.kernel.authoring.node_status import Lasting
+from protocols.kernel.authoring.state_view import FINAL
+from protocols.kernel.common.twins import identity
+from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.live_run import name_parts
+from protocols.story.facts.account import Step, Weight
+from protocols.story.facts.guesses import kind_of_label
+from protocols.views.past import Past
+
+
+def held_by(past: Past, node: str | None) -> str:
+    """The name of the node's status if others may want it, such as “leader”; else empty."""
+    status = past.statuses.get(node or "")
+    return status.name if status and status.lasts == Lasting.HOLDING else ""
+
+
+def step_of(past: Past, event: Event, seq: int, words: dict[str, Any], held: str) -> Step | None:
+    """The past has read the event. `words` are from StepLabels, and `held` is from before it."""
+    node, name = identity(event.node or ""), held_by(past, event.node)
+    mark = words["marks"][0] if "marks" in words else {}
+    label = mark.get("label") or words.get("note") or ""
+    kind: tuple[str, ...]
+    if name and kind_of_label(name) != kind_of_label(held) and event.kind != "node-started":
+        weight, kind = Weight.HOLDER, (kind_of_label(name), node)
+    elif label and mark.get("state") == FINAL:
+        weight, kind = Weight.DECISIVE, (kind_of_label(label),)
+    elif label and event.kind not in ("request-made", "coin-tossed"):
+        weight, kind = Weight.LABEL, (kind_of_label(label),)
+    elif event.kind == "timer-fired" and "note" not in words:  # an empty note hides the timer
+        name = name_parts(dict(event.more)["timer"])[1]
+        weight, kind = Weight.TIMEOUT, ("", name)
+    else:
+        return None
+    return Step(event.at, seq, (node,), weight, kind, label, name, node not in past.traitors)

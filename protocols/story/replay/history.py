@@ -1,0 +1,201 @@
+"""What a run has had up to one of its ticks, and its replays with some of the faults."""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import Final, NamedTuple
+
+from protocols.kernel.common.errors import Interrupted
+from protocols.kernel.common.limits import ticks_max
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.intervention_grammar import parse_intervention
+from protocols.kernel.simulation.event import channel_of
+from protocols.story.facts.account import FaultSet
+from protocols.story.facts.faults import Incident, RunFault, Setting, Started, incidents, without
+from protocols.story.readers.journal import Entry, Hit, Saved, Shown
+from protocols.story.readers.muted import muted
+from protocols.story.readers.request_button import request_button
+from protocols.story.replay.replays import Replay, Replays, Snapshots, Unanswered, Variant
+
+CALM_TICKS: Final = 12
+"""after which the nodes have reacted to a change, unless they wait for a long timeout"""
+WATCHED_TICKS: Final = 60
+"""after a change, in which the steps of a live run count as reactions"""
+WATCHED_TICKS_TO_END: Final = 400
+"""the same in a run with an end, whose messages and timeouts are often slower"""
+EXTRA_EVENTS_MAX: Final = 30_000
+"""that a replay may have beyond those of the run"""
+NEVER: Final = do.Heal(ticks_max + 1)
+
+
+class Source(NamedTuple):
+    """A run as far as it has been annotated. `known` and `journal` are in the order of events."""
+
+    run: Variant
+    settings: Sequence[Setting]
+    known: Sequence[Started]
+    journal: Sequence[Entry]
+    snapshots: Snapshots
+    replays: Replays
+
+
+class History:
+    """Knows nothing later than the end of the tick `now`, or than the event `seq` in it."""
+
+    def __init__(self, source: Source, now: int, seq: int | None = None) -> None:
+        self.source, self.now, self.scenario = source, now, source.run.scenario
+        known = source.known[: bisect_right(source.known, now, key=lambda one: one[0].tick)]
+        journal = source.journal[: bisect_right(source.journal, now, key=lambda one: one.at)]
+        if seq is not None:
+            known = [one for one in known if one[0].event <= seq]
+            journal = [one for one in journal if one.seq <= seq]
+        self._known, self._journal = known, journal
+        self._made = [one for one in known if not isinstance(one[1], do.Request)]
+        self.requests = [one for _, one in known if isinstance(one, do.Request)]
+        self.faults: list[RunFault] = [*source.settings, *incidents(self._made, now)]
+        self.everything = frozenset(range(len(self.faults)))
+        self.length = max(known[-1][0].event if known else 0, journal[-1].seq if journal else 0)
+        self._variants: dict[object, Variant] = {}
+
+    @cached_property
+    def shown(self) -> list[Shown]:
+        """The changes of the situation's problem, the last one of each tick."""
+        return list({one.at: one for one in self._journal if isinstance(one, Shown)}.values())
+
+    @cached_property
+    def saved(self) -> str:
+        """The sentence of “Try this”, unless a fault or a repair has come since."""
+        since = self._made[-1][0].event if self._made else 0
+        found = (one for one in reversed(self._journal) if isinstance(one, Saved))
+        return next((one.sentence for one in found if one.seq >= since), "")
+
+    def hits(self, fault: int) -> Iterator[Hit]:
+        """The first messages that the fault has affected."""
+        found, journal = self.faults[fault], self._journal
+        end = self.end_of(fault)
+        last = self.now if end is None else end + self.scenario.network.hi
+        start, stop = (
+            bisect_left(journal, at, key=lambda one: one.at) for at in (found.onset.tick, last + 1)
+        )
+        return (one for one in journal[start:stop] if isinstance(one, Hit) and _is_by(one, found))
+
+    @cached_property
+    def first_hits(self) -> list[Hit | None]:
+        """For each fault; a heartbeat only if there is nothing else."""
+        found = map(self.hits, range(len(self.faults)))
+        return [min(each, key=lambda one: one.is_quiet, default=None) for each in found]
+
+    def end_of(self, fault: int) -> int | None:
+        """The last tick at which it acts, which for a late message is to come; None if it lasts."""
+        found = self.faults[fault]
+        match found.parts:
+            case [do.Delay(_, ticks)]:
+                return found.onset.tick + ticks + self.scenario.network.hi
+            case [do.Deliver(_, at) | do.Fire(_, at)]:
+                return max(found.onset.tick, at)
+            case _:
+                return found.until
+
+    @cached_property
+    def last_change(self) -> int:
+        """The last tick with a fault, its end or a request."""
+        ends = (one.until or 0 for one in self.faults)
+        return max([0, *ends, *(onset.tick for onset, _ in self._known[-1:])])
+
+    @cached_property
+    def watched(self) -> list[tuple[int, int]]:
+        """The first and last ticks of the stretches in which reactions are looked for.
+
+        One begins with each fault, its first message and its end, with the next request during a
+        fault, and with the next end of a problem. So a fault that lasts causes no lasting work.
+        """
+        changes = {onset.tick for onset, _ in self._made}
+        for number, fault in enumerate(self.faults):
+            hit, end = next(self.hits(number), None), self.end_of(number)
+            changes |= {fault.onset.tick, *([hit.at] if hit else ()), *([end] if end else ())}
+        starts = {one for one in changes if one <= self.now}
+        recoveries = [one.at for one in self.shown if one.question is None]
+        spans = [(one.onset.tick, one.until) for one in self.faults]
+        asked = (one.at for one in self.requests)
+        during = [at for at in asked if any(a <= at and (b is None or at < b) for a, b in spans)]
+        for ticks in (during, recoveries):
+            places = {bisect_left(ticks, one) for one in changes}
+            starts.update(ticks[at] for at in places if at < len(ticks))
+        length = WATCHED_TICKS if self.scenario.live else WATCHED_TICKS_TO_END
+        found: list[tuple[int, int]] = []
+        for start in sorted(starts):
+            first = found.pop()[0] if found and start <= found[-1][1] else start
+            found.append((first, start + length))
+        return found
+
+    def work_since(self, faults: Iterable[int]) -> int:
+        """About how many events a replay without these faults has to simulate."""
+        onsets = (self.faults[one].onset.event for one in faults)
+        return self.length - min(onsets, default=self.length)
+
+    def replay(
+        self,
+        kept: FaultSet,
+        since: int,
+        also: do.Intervention | None = NEVER,
+        *,
+        ends: bool = False,
+    ) -> Replay:
+        """With all requests, these faults and `also`. It knows the ticks from `since` on.
+
+        Some properties are judged only once nothing is planned, and would hide other problems; so
+        by default something is. With `ends`, the replay is judged at the run's end.
+        """
+        source = self.source
+        if (key := (kept, also, ends)) not in self._variants:
+            scenario, wanted = self.scenario, dict(self._requests_by_text)
+            for number, fault in enumerate(self.faults):
+                if number in kept:
+                    wanted |= {str(one): one for one in fault.parts}
+                elif isinstance(fault, Setting):
+                    scenario = without(scenario, fault)
+            wanted |= {str(also): also} if also else {}
+            scenario = scenario._replace(do=tuple(wanted.values()), live=not ends)
+            self._variants[key] = Variant(scenario, wanted)
+        source.replays.events_max = self.length + EXTRA_EVENTS_MAX
+        return source.replays.of(self._variants[key], max(since, 0), source.run, source.snapshots)
+
+    def with_new_request(self, kept: FaultSet, tick: int) -> Replay | None:
+        """A replay that presses its own main button after the tick; None if it cannot."""
+        source, protocol = self.source, self.scenario.protocol
+        if not (button := request_button(protocol)) or tick >= ticks_max:
+            return None
+        past = source.replays.past_at(self.replay(kept, tick), tick, source.run, source.snapshots)
+        try:
+            with muted(type(protocol)):
+                offer = button.offer_after(self.requests, past)
+        except Interrupted:
+            raise
+        except (Exception, SystemExit) as error:
+            raise Unanswered from error
+        return self.replay(kept, tick, parse_intervention(f"{offer}@{tick + 1}")) if offer else None
+
+    @cached_property
+    def _requests_by_text(self) -> dict[str, do.Intervention]:
+        return {str(one): one for one in self.requests}
+
+
+def _is_by(hit: Hit, fault: RunFault) -> bool:
+    event = hit.event
+    if not isinstance(fault, Incident):
+        return event.by == fault.key
+    sender, receiver = channel = channel_of(event)
+    match fault.parts[0]:
+        case do.Crash(node) | do.PowerLoss(node):
+            is_down = fault.until is None or hit.at < fault.until
+            return is_down and event.by == "crash" and receiver == node
+        case do.Cut(groups, oneway):
+            return event.by == "partition" and channel in do.channels(groups, oneway)
+        case do.Traitor(node) | do.Twin(node):
+            return event.honest is not None and sender == node
+        case do.Drop(name) | do.Delay(name) | do.Deliver(name) | do.Copy(name):
+            return event.message == name
+        case _:
+            return False

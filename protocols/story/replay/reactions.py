@@ -1,0 +1,184 @@
+"""Compares a run with its replays: which steps only faults bring about, and whether it goes on."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import zip_longest
+from typing import Final
+
+from protocols.kernel.authoring.fault import Fault, counted_nodes
+from protocols.kernel.scenario.intervention import kind_of
+from protocols.kernel.scenario.validation import MENU
+from protocols.story.facts.account import BLOCKED, FaultSet, Finding, Group, NoEffect, Step, Weight
+from protocols.story.readers.situation import TOLERANCE_TICKS
+from protocols.story.replay.causes import minimal_sets
+from protocols.story.replay.history import CALM_TICKS, History
+from protocols.story.replay.replays import Replay, Unanswered
+
+REACTIONS_MAX: Final = 3
+COMPARED_EVENTS_MAX: Final = 30_000
+"""from the first fault that a replay leaves out; ten minutes of free play have up to 24,000"""
+
+
+def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
+    """None unless the run is the same without the fault, beside the other faults and alone.
+
+    It looks ahead, so that it does not say so of a fault whose effect is on its way.
+    """
+    onset, last = history.faults[fault].onset.tick, now + TOLERANCE_TICKS
+    is_final = history.faults[fault].until is not None
+    for kept in (history.everything, frozenset({fault})):
+        if history.work_since(history.everything - kept) > COMPARED_EVENTS_MAX:
+            return None
+        pair = [history.replay(one, onset) for one in (kept, kept - {fault})]
+        deeds = [((t.at, t.deeds) for t in one.between(onset, last) if t.deeds) for one in pair]
+        if any(one != other for one, other in zip_longest(*deeds)):
+            return None
+        is_final &= pair[0].at(now).state == pair[1].at(now).state
+    before = history.replay(history.everything, onset).at(onset - 1)
+    is_idle = before.is_idle and all(one.at < onset for one in history.requests)
+    return NoEffect(None, is_final, is_idle)
+
+
+def steps_between(replay: Replay, first: int, last: int) -> list[Step]:
+    """Those of the honest nodes."""
+    return [one for tick in replay.between(first, last) for one in tick.steps]
+
+
+class Comparison:
+    """A run up to the tick `now`, and its replay without its last group. Raises Unanswered."""
+
+    def __init__(self, history: History, group: Group, steps: Sequence[Step], now: int) -> None:
+        """`steps` are those of the run in its watched ticks since the group's onset."""
+        members = frozenset(one.fault for one in group.rows)
+        if history.work_since(members) > COMPARED_EVENTS_MAX:
+            raise Unanswered
+        self._history, self._group, self._steps, self._now = history, group, steps, now
+        self._onset, self._ahead = history.faults[min(members)].onset.tick, now + TOLERANCE_TICKS
+        self._first = max(self._onset, history.watched[-1][0])  # of the latest watched ticks
+        self._real = history.replay(history.everything, self._first)
+        self._other = history.replay(history.everything - members, self._onset)
+        latest = self._other.at(self._ahead).latest
+        self._usual = {kind for kind, at in latest.items() if at >= self._onset}
+        self._progress = [s for s in steps if s.weight >= Weight.DECISIVE and s.kind in self._usual]
+
+    def judged(self) -> Group:
+        """The group with all that the comparison shows."""
+        group = self._group
+        lasting = [one.at + CALM_TICKS for one in group.episodes if one.end is None]
+        recently = max([self._now - CALM_TICKS, *lasting])
+        goes_on = not lasting and self._goes_on()
+        reactions = self._reactions()
+        return group._replace(
+            reactions=reactions,
+            progress=self._progress_after(reactions) if goes_on else None,
+            goes_on=goes_on,
+            is_unchanged=goes_on and self._is_unchanged(),
+            is_tolerated=self._is_tolerated(),
+            is_partial=any(one.at > recently for one in self._progress),
+        )
+
+    def _reactions(self) -> list[Step]:
+        """The first, the weightiest, and the last or else the first progress after a problem."""
+        firsts: dict[object, Step] = {}
+        for one in self._steps:
+            if one.kind not in self._usual:
+                firsts.setdefault(one.kind, one)
+        new = [
+            one for at, one in enumerate(firsts.values()) if one.weight > Weight.TIMEOUT or not at
+        ]
+        ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
+        after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
+        if back := next(after, None):
+            new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
+        new = list({(one.at, one.label, one.name): one for one in reversed(new)}.values())[::-1]
+        if len(new) > REACTIONS_MAX:
+            new = [new[0], max(new[-2:0:-1], key=lambda one: one.weight), new[-1]]
+        return sorted(map(self._with_all_nodes, new))
+
+    def _progress_after(self, reactions: Sequence[Step]) -> Step | None:
+        """Of the kinds of step that follow all faults and reactions, the one that comes last."""
+        onset = self._history.faults[self._group.acting[-1]].onset.event
+        after = max([onset, *(one.seq for one in reactions)])
+        later = (s for s in reversed(self._progress) if s.seq > after and s.weight < Weight.HOLDER)
+        found = max({one.kind: one for one in later}.values(), default=None)
+        return found and self._with_all_nodes(found)
+
+    def _with_all_nodes(self, step: Step) -> Step:
+        same = (
+            s for s in self._steps if (s.at, s.label, s.name) == (step.at, step.label, step.name)
+        )
+        return step._replace(nodes=tuple(dict.fromkeys(one.nodes[0] for one in same)))
+
+    def _goes_on(self) -> bool:
+        """Progress if the protocol never rests. Otherwise, it has done what there was to do.
+
+        The ticks ahead can only withhold this, and are never told.
+        """
+        real, now, ahead, group = self._real, self._now, self._ahead, self._group
+        onset = self._history.faults[group.acting[-1]].onset.tick
+        after = max([onset, *(one.end - 1 for one in group.episodes if one.end)])
+        has_progress = any(one.at > after for one in self._progress)
+        if not (has_progress or after + CALM_TICKS <= now or real.at(now).is_idle):
+            return False
+        if real.at(ahead).problem or any(one.problem for one in real.between(now, ahead)):
+            return False
+        usual = self._decisive(self._other, ahead)
+        if usual and usual[-1].at > ahead - CALM_TICKS:
+            coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
+            return has_progress and any(one.at > now for one in coming)
+        since = [real.at(now), *real.between(max(after + 1, self._first), now)]
+        if real.at(ahead).is_pending or all(one.is_pending for one in since):
+            return False
+        due = [one for one in usual if one.at <= now and one.weight is Weight.DECISIVE]
+        taken = {one.label for one in self._steps if due and one.at >= self._first}
+        return bool(group.episodes) or not due or due[-1].label in taken
+
+    def _decisive(self, replay: Replay, last: int) -> list[Step]:
+        return [one for tick in replay.between(self._first, last) for one in tick.decisive]
+
+    def _is_unchanged(self) -> bool:
+        if self._first > self._onset:
+            return False
+        faults = (self._history.faults[one.fault] for one in self._group.rows)
+        victims = {getattr(part, "node", "") for one in faults for part in one.parts}
+        real, other = (
+            sorted(
+                (s.nodes, s.label)
+                for s in self._decisive(one, self._now)
+                if s.nodes[0] not in victims
+            )
+            for one in (self._real, self._other)
+        )
+        return bool(real) and real == other
+
+    def _is_tolerated(self) -> bool:
+        """Whether the group's own faults are within the protocol's budget."""
+        protocol = self._history.scenario.protocol
+        budget, before = protocol.budget(), self._other.at(self._onset - 1).used
+        used = {kind: n - before.get(kind, 0) for kind, n in self._real.at(self._now).used.items()}
+        parts = (part for row in self._group.rows for part in self._history.faults[row.fault].parts)
+        hits = [
+            (str(p[0]), MENU.get(kind_of(p)) or Fault.TRAITOR) for p in parts if hasattr(p, "node")
+        ]
+        has_bug = protocol.mutation in protocol.mutations
+        return not (has_bug or budget.broken(used, sorted(counted_nodes(budget, hits))))
+
+
+def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
+    """The faults with which a request after this tick would have to wait. Raises Unanswered."""
+    last, kept = tick + TOLERANCE_TICKS, history.everything - group
+
+    def is_blocked(some: FaultSet) -> bool:
+        replay = history.with_new_request(kept | some, tick)
+        if replay is None:
+            return False
+        ticks = [replay.at(last - CALM_TICKS), *replay.between(last - CALM_TICKS, last)]
+        return all(one.problem and one.problem.word in BLOCKED for one in ticks)
+
+    if not is_blocked(group):
+        return None
+    found = Finding(
+        tick, history.faults, "all", minimal_sets(history, group, is_blocked), kept=kept
+    )
+    return found if found.causes else None

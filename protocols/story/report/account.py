@@ -1,0 +1,195 @@
+"""The account of a run as pages, pictures and the command line get it.
+
+playground/infrastructure/wire/view_shapes.py describes the JSON.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import cached_property
+from itertools import takewhile
+from math import inf
+from operator import eq
+from typing import Any, Final, NamedTuple
+
+from protocols.kernel.simulation.live_run import LiveRun
+from protocols.story.facts.account import Account, Finding
+from protocols.story.facts.faults import Setting, link_parts, settings, started
+from protocols.story.readers.annotations import Annotations
+from protocols.story.readers.journal import Shown
+from protocols.story.replay.finder import Finder
+from protocols.story.replay.history import Source
+from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
+from protocols.story.report.fault_moments import fault_moments
+from protocols.story.report.way_out import way_out
+from protocols.story.words.account import Line, group_lines
+from protocols.story.words.causes import causes_by_name
+from protocols.story.words.title import title_of
+
+Json = dict[str, Any]
+TICK_COST_EVENTS: Final = 5
+"""what the account of one tick costs beside its replays, measured in replayed events"""
+PART_LINES_MAX: Final = 400
+"""after which a part ends, so that it fits into a frame"""
+
+
+class Told(NamedTuple):
+    """The account from a tick on, and the causes of the problems that are shown in that tick."""
+
+    tick: int
+    title: str
+    lines: list[Line]
+    causes: list[Json]
+
+
+NOTHING: Final = Told(-1, "", [], [])
+
+
+class RunAccount:
+    """Nothing is replayed until somebody asks. The ticks that are asked for must be annotated."""
+
+    def __init__(self, live: LiveRun, annotations: Annotations, snapshots: Snapshots) -> None:
+        self._live, self._annotations, self._snapshots = live, annotations, snapshots
+        self._replays = Replays(live.machine, is_live=live.scenario.live)
+        self._results: dict[tuple[Any, ...], Any] = {}
+        self._finder: tuple[object, Finder] | None = None  # with what it was made of
+        self._keys: dict[str, str] = {}
+        self._worded: tuple[Account | None, Told] = (None, NOTHING)
+        self._changes: list[Told] = [NOTHING]
+        self._told_until = -1
+
+    def adopt(self, other: RunAccount, tick: int) -> None:
+        """Takes over what a run knows that has the same interventions before that tick."""
+        mine, theirs = self._live.scenario, other._live.scenario
+        if mine.live or mine.until == theirs.until:  # else a replay depends on the last tick
+            self._replays = other._replays
+            self._results = {key: one for key, one in other._results.items() if key[0] < tick}
+            self._changes = [NOTHING, *(one for one in other._changes[1:] if one.tick < tick)]
+            self._told_until = max(min(other._told_until, tick - 1), -1)
+
+    def facts(self, tick: int) -> Account:
+        """The records at the end of that tick."""
+        return self._ready(inf).account(tick)
+
+    def at(self, tick: int) -> Told:
+        """The title and the lines at the end of that tick."""
+        return self._words(self.facts(tick))._replace(tick=tick)
+
+    def causes(self, seq: int, tick: int) -> Json:
+        """Of the problem that is shown after this event, which is in that tick."""
+        entries = (one for one in reversed(self._annotations.journal) if one.seq <= seq)
+        shown = next(one for one in entries if isinstance(one, Shown))
+        return self._causes(shown, self._ready(inf).causes(shown, tick))
+
+    def part(self, first: int, last: int, max_events: int) -> Json:
+        """The changes in these ticks, as far as replaying about `max_events` events gives."""
+        if self._is_empty():
+            self._told_until = max(self._told_until, last)
+        elif not max_events:
+            last = first - 1
+        elif self._told_until < last:
+            with suppress(TurnOver):
+                self._tell_until(last, max_events)
+        last, size = max(min(last, self._told_until), first - 1), 0
+        changes: list[Json] = []
+        start, stop = (bisect_left(self._changes, at, key=_tick) for at in (first, last + 1))
+        for place in range(start, stop):
+            if size > PART_LINES_MAX:
+                last = changes[-1]["tick"]
+                break
+            changes.append(_difference(self._changes[place - 1], self._changes[place]))
+            size += 1 + len(changes[-1]["lines"])
+        return {"first": first, "last": last, "changes": changes}
+
+    def _is_empty(self) -> bool:
+        world = self._live.world
+        has_faults = not all(one.startswith("request:") for one in world.effective)
+        is_simulated = world.now >= 0  # the events of a game with hidden traitors are given
+        has_news = has_faults or world.undone or self._annotations.journal or self._settings
+        return not (is_simulated and has_news)
+
+    def _tell_until(self, last: int, max_events: int) -> None:
+        finder = self._ready(max_events, is_new_question=False)
+        while (tick := finder.next_tick(self._told_until)) is not None and tick <= last:
+            if self._replays.allowance <= 0:
+                return
+            self._tell(finder, tick)
+        self._told_until = last
+
+    def _tell(self, finder: Finder, tick: int) -> None:
+        before = self._changes[-1]
+        causes = [self._causes(one, finder.causes(one, tick)) for one in self._shown_in(tick)]
+        told = self._words(finder.account(tick))._replace(tick=tick, causes=causes)
+        is_known = all(one in before.causes for one in causes)
+        if not is_known or (told.title, told.lines) != (before.title, before.lines):
+            self._changes.append(told)
+        self._told_until = tick
+        self._replays.allowance -= TICK_COST_EVENTS
+        self._replays.trim()
+
+    def _shown_in(self, tick: int) -> list[Shown]:
+        """The problems that begin in the tick, or else the one that lasts."""
+        journal = self._annotations.journal
+        stop = bisect_right(journal, tick, key=lambda one: one.at)
+        entries = (one for at in reversed(range(stop)) if isinstance(one := journal[at], Shown))
+        latest = next(entries, None)
+        found = [latest, *takewhile(lambda one: one.at == tick, entries)] if latest else []
+        return list({one.question: one for one in reversed(found) if one.question}.values())
+
+    @cached_property
+    def _settings(self) -> list[Setting]:
+        return list(settings(self._live.scenario))
+
+    def _ready(self, allowance: float, *, is_new_question: bool = True) -> Finder:
+        scenario, world, journal = self._live.scenario, self._live.world, self._annotations.journal
+        basis = len(world.effective), len(world.undone), len(journal)
+        if self._finder is None or self._finder[0] != basis:
+            known = started(scenario, world.effective | dict(world.undone))
+            run = Variant(scenario, {str(one): one for one in scenario.do})
+            source = Source(run, self._settings, known, journal, self._snapshots, self._replays)
+            self._finder = basis, Finder(source, self._results)
+            moments = fault_moments(scenario, world.effective)
+            self._keys = {one["changes"][0]: one["key"] for one in moments if one["changes"]}
+            self._keys |= {a.key: b["key"] for a, b in zip(self._settings, moments, strict=False)}
+        if is_new_question:
+            self._replays.trim()
+        self._replays.allowance, self._replays.onsets = allowance, self._finder[1].onsets
+        return self._finder[1]
+
+    def _words(self, account: Account) -> Told:
+        if account != self._worded[0]:
+            title = title_of(self._live.scenario.protocol, account)
+            self._worded = account, Told(0, title, list(self._lines(account)), [])
+        return self._worded[1]
+
+    def _lines(self, account: Account) -> Iterator[Line]:
+        """A row has the key under which released links hold a note on its fault."""
+        for group in account.groups:
+            for place, line in enumerate(group_lines(self._live.scenario, account, group)):
+                key = f"{line.tick}g{group.rows[0].fault}n{place}"
+                name = link_parts(account.faults[line.number - 1])[0] if line.number else ""
+                yield line._replace(key=self._keys.get(name, key))
+
+    def _causes(self, shown: Shown, finding: Finding) -> Json:
+        assert shown.question
+        scenario, word = self._live.scenario, shown.question.problem.word
+        named = range(len(finding.faults)) if finding.tried == "none" else finding.causes
+        return {
+            "asked": shown.question.asked,
+            "tried": finding.tried,
+            "faults": [link_parts(finding.faults[one]) for one in named],
+            "text": causes_by_name(scenario, finding, word),
+            "way_out": way_out(scenario.protocol, finding, word, shown.way_out),
+        }
+
+
+def _tick(told: Told) -> int:
+    return told.tick
+
+
+def _difference(before: Told, told: Told) -> Json:
+    keep = sum(takewhile(bool, map(eq, before.lines, told.lines)))
+    lines = [one._asdict() | {"changes": list(one.changes)} for one in told.lines[keep:]]
+    return told._asdict() | {"keep": keep, "lines": lines}

@@ -1,0 +1,212 @@
+"""The lines of an account. See AccountLine in playground/infrastructure/wire/view_shapes.py."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.wording import capitalised, quantity
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.event import Event
+from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
+from protocols.story.facts.faults import Incident, RunFault, Setting
+from protocols.story.facts.guesses import in_plural, is_office
+from protocols.story.words.causes import causes_by_number
+from protocols.story.words.events import timer_title
+from protocols.story.words.faults import FATES, clauses, nodes_named, sides_named
+from protocols.story.words.tolerance import traitor_warning
+
+INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
+
+
+class Line(NamedTuple):
+    """A fault, or something that the faults above it have led to."""
+
+    sort: str
+    seq: int
+    tick: int
+    text: str = ""
+    word: str = ""
+    detail: str = ""
+    number: int = 0
+    key: str = ""
+    changes: Sequence[str] = ()
+
+    @property
+    def sentence(self) -> str:
+        """All of it as plain text."""
+        head = ": ".join(filter(None, (self.word, self.text)))
+        is_open = self.sort == "fault" or not self.text
+        return f"{head}{'.' * is_open} {self.detail}".rstrip()
+
+
+def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
+    """Its rows, then what has happened in the order of the events, then its verdict."""
+    protocol, faults = scenario.protocol, account.faults
+    yield from (_row(scenario, faults, one) for one in group.rows)
+    lines = [line for one in group.episodes for line in _episode(protocol, one)]
+    for step in group.reactions:
+        text = f"{step_clause(protocol, step)} (tick {step.at})."
+        lines.append(Line("outcome", step.seq, step.at, text))
+    lines.sort(key=lambda one: one.seq)
+    yield from lines
+    last = max([faults[group.rows[-1].fault].onset, *((one.seq, one.tick) for one in lines)])
+    verdict = Line("verdict", *last, word="Survived" * group.is_survived)
+    if group.blockers:
+        said = "A new request would have to wait."
+        yield verdict._replace(text=said, detail=causes_by_number(group.blockers))
+    if group.saved and all(one.end is not None for one in group.episodes):
+        yield verdict._replace(text=group.saved)
+    elif group.goes_on and not (group.episodes or group.blockers):
+        yield verdict._replace(text=_going_on(protocol, faults, group))
+    elif not (lines or group.is_judged):
+        yield verdict._replace(text="Parley could not replay this run without these faults.")
+    elif group.acting and not lines and group is not account.groups[-1]:
+        yield verdict._replace(text="No problem followed.")
+
+
+def step_clause(protocol: Protocol, step: Step) -> str:
+    """“S3 becomes leader”. A label that is no predicate keeps its words."""
+    who, is_plural = nodes_named(protocol, step.nodes), len(step.nodes) > 1
+    if step.weight is Weight.TIMEOUT:
+        return (
+            f"The {timer_title(protocol.places, f'{step.nodes[0]}.{step.name}')} of {who} expires"
+        )
+    if plural := in_plural(step.label):
+        return f"{capitalised(who)} {plural if is_plural else step.label}"
+    if step.weight is Weight.HOLDER and not step.label:
+        return f"{capitalised(who)} now {'have' if is_plural else 'has'} the status “{step.name}”"
+    return f"At {who}: {step.label}"
+
+
+def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> str:
+    if group.is_unchanged:
+        parts = (part for one in group.rows for part in faults[one.fault].parts)
+        other = "other " * any(hasattr(one, "node") for one in parts)
+        these = "these faults" if group.rows[1:] else "this fault"
+        return f"The {other}nodes reach the same results as without {these}."
+    if step := group.progress:
+        said = f"{step_clause(protocol, step)} (tick {step.at})."
+        return said if group.is_survived else f"The run goes on: {said}"
+    return "" if group.is_survived else "No problem has followed."
+
+
+def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
+    text, first, latest = "" if one.is_present else one.text, one.finding, one.latest
+    if not (one.has_new_causes or one.broken) and latest.causes:
+        others = [each for each in (*latest.sets, *latest.others) if each not in first.sets]
+        first = latest._replace(sets=first.sets, others=others)
+    causes = causes_by_number(first, one.word)
+    if one.broken:
+        title = next(each.title for each in protocol.properties if each.name == one.broken)
+        text = f"“{title}” is violated. {text}".rstrip()
+        yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
+        return
+    when = f"since tick {one.at}" if one.end is None else f"from tick {one.at} to {one.end}"
+    if one.has_new_causes:
+        causes += f" {causes_by_number(latest, one.word, f'Cause by tick {latest.at}')}"
+    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes.strip())
+
+
+def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
+    protocol, fault = scenario.protocol, faults[row.fault]
+    details = []
+    if isinstance(fault, Setting):
+        text = fault.clause
+    else:
+        text = _heading(protocol, fault, row)
+        twins = [one for one in fault.parts if isinstance(one, do.Twin)]
+        for node, sides, at in twins[-1:]:
+            since = f"since tick {at}, " * (at > fault.onset.tick)
+            details.append(capitalised(f"{since}{sides_named(protocol, node, sides)}."))
+        if isinstance(cut := fault.parts[0], do.Cut | do.Hold):
+            apart = [(n, s) for n, s in row.held if n in min(cut.groups, key=len) and is_office(s)]
+            details += [
+                f"{capitalised(nodes_named(protocol, [n]))} was the {s}." for n, s in apart[:1]
+            ]
+    if row.no_effect:
+        details.append(_no_effect(fault, row.no_effect))
+    elif row.hit:
+        details.append(_hit(protocol, fault, *row.hit))
+    warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
+    detail = " ".join(filter(None, [*details, warning * (warning != before)]))
+    changes = [str(one) for one in fault.parts]
+    return Line("fault", *fault.onset, capitalised(text), "", detail, row.fault + 1, "", changes)
+
+
+def _warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
+    turns = [p for one in faults for p in one.parts[:1] if isinstance(p, do.Traitor | do.Twin)]
+    twins = {one.node for one in turns if isinstance(one, do.Twin)}
+    return traitor_warning(protocol, {one.node for one in turns}, twins) if turns else ""
+
+
+def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
+    at, until = fault.onset.tick, fault.until
+    when = {None: f" since tick {at}", at: f", tick {at}"}.get(until, f", ticks {at}–{until}")
+    match first := fault.parts[0]:
+        case do.Drop() | do.Copy() | do.Delay() | do.Deliver() if row.hit:
+            said = f"{_message(protocol, *row.hit)} was {FATES[type(first)]}"
+        case _:
+            said = clauses(protocol, [fault])[0]
+    if isinstance(first, do.Delay):
+        said += f" by {quantity(first.ticks, 'tick')}"
+    elif isinstance(first, do.Deliver | do.Fire):
+        when = f" (to tick {first.at})"
+    held = dict(row.held)
+    if (node := getattr(first, "node", "")) in held:
+        who, status = nodes_named(protocol, [node]), held[node]
+        said = said.replace(
+            who, f"{who}, the {status}," if is_office(status) else f"{who} ({status})", 1
+        )
+    return said + when
+
+
+def _message(protocol: Protocol, event: Event, label: str) -> str:
+    sender, receiver = (
+        nodes_named(protocol, [one or ""]) for one in (event.sender, event.receiver)
+    )
+    return f"{_quoted(event, label)} from {sender} to {receiver}"
+
+
+def _quoted(event: Event, label: str) -> str:
+    """As its arrow names the message."""
+    message = event.body or event.honest
+    words = label or (message.kind if message else "")
+    return f"“{words.translate(INNER_QUOTES)}”"
+
+
+def _no_effect(fault: RunFault, found: NoEffect) -> str:
+    if found.until is not None:
+        return f"No effect up to tick {found.until}."
+    said = "No effect." if found.is_final else "No effect so far."
+    if found.is_idle:
+        return f"{said} The nodes had nothing left to do."
+    match fault.parts:
+        case [do.Cut(), *_]:
+            return f"{said} No message was sent that way."
+        case [do.Crash() | do.PowerLoss(), *_]:
+            return f"{said} It missed no message."
+        case [do.Traitor(), *_]:
+            return f"{said} It has not lied."
+        case _:
+            return said
+
+
+def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
+    sender, receiver = (
+        nodes_named(protocol, [one or ""]) for one in (event.sender, event.receiver)
+    )
+    match fault.parts:
+        case [do.Crash() | do.PowerLoss(), *_]:
+            said = f"It misses {_quoted(event, label)} from {sender}"
+        case [do.Traitor() | do.Twin(), *_] if event.body is None:
+            said = f"It withholds {_quoted(event, label)} from {receiver}"
+        case [do.Traitor() | do.Twin(), *_]:
+            said = f"It lies to {receiver}: {_quoted(event, label)}"
+        case [do.Cut(), *_] | []:
+            said = f"{_message(protocol, event, label)} is lost"
+        case _:
+            return ""  # the heading names the message
+    return f"{said} (tick {event.at})."

@@ -1,0 +1,119 @@
+"""The causes of a problem: by their numbers in the account, and by name in the situation."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from math import comb
+from typing import Final
+
+from protocols.kernel.authoring.fault import Fault, excess_stake, for_faulty
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.wording import listed
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.validation import MENU
+from protocols.story.facts.account import BLOCKED, FaultSet, Finding, united
+from protocols.story.facts.faults import Incident, Setting
+from protocols.story.words.faults import clauses
+
+CLAUSES_LISTED_MAX: Final = 4
+FURTHER: Final = {True: "Also in the way", False: "Also enough for a problem"}
+NEEDS_NO_FAULT: Final = "This also happens without any fault."
+
+
+def causes_by_number(finding: Finding, word: str = "", heading: str = "") -> str:
+    """“Cause: 2 and 3 together.”"""
+    if finding.tried == "none":
+        return "Parley could not find the cause within its limit of replays."
+    if not finding.causes:
+        return NEEDS_NO_FAULT
+    sentence = f"{heading or _heading(finding)}: {_sets(finding.sets)}."
+    if finding.further:
+        is_in_way = _is_in_way(finding, word)
+        said = _numbers(finding.further) if is_in_way else _sets(finding.others)
+        sentence += f" {FURTHER[is_in_way]}: {said}."
+    if finding.involved:
+        sentence += f" Also involved: {_numbers(finding.involved)}."
+    return sentence
+
+
+def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
+    """“Cause: S2 and S3 are down.”"""
+    faults, sets, causes = finding.faults, finding.sets, finding.causes
+
+    def named(numbers: Iterable[int]) -> list[str]:
+        some = [faults[one] for one in numbers]
+        made = (one for one in some if isinstance(one, Incident))
+        said = (one.clause for one in some if isinstance(one, Setting))
+        return [*said, *clauses(scenario.protocol, made)]
+
+    if finding.tried == "none":
+        said = named(sorted(range(len(faults)), key=lambda one: faults[one].until is None))
+        heading = "Faults so far" if len(said) <= CLAUSES_LISTED_MAX else "Some faults so far"
+        return f"{heading}: {'; '.join(said[-CLAUSES_LISTED_MAX:])}."
+    if not causes:
+        return NEEDS_NO_FAULT if faults else ""
+    # One list of two different sets would read as if all of its faults were needed.
+    is_each_enough = all(len(one) == 1 for one in sets)
+    are_two = len(sets) == 2 and not is_each_enough
+    said, heading = named(sorted(sets[0]) if are_two else causes), _heading(finding)
+    if said[1:]:
+        # One fault alone may violate the property at other nodes than the situation names.
+        alone = "for a violation" if word == "Broken" else "alone"
+        heading += f"s, each enough {alone}" if is_each_enough else "s"
+    sentence = f"{heading}: {'; '.join(said)}."
+    if are_two:
+        sentence += f" Another cause: {', and '.join(named(sorted(sets[1])))}."
+    if finding.further:
+        is_in_way = _is_in_way(finding, word)
+        said = named(finding.further if is_in_way else united(finding.others))
+        sentence += f" {FURTHER[is_in_way]}: {'; '.join(said)}."
+    if finding.involved:
+        sentence += f" Also involved: {'; '.join(named(finding.involved))}."
+    return sentence + _too_many(scenario.protocol, [p for n in causes for p in faults[n].parts[:1]])
+
+
+def _heading(finding: Finding) -> str:
+    return "Cause" if finding.tried == "all" else "Latest cause"
+
+
+def _is_in_way(finding: Finding, word: str) -> bool:
+    return word in BLOCKED and all(finding.faults[one].until is None for one in finding.further)
+
+
+def _sets(sets: Sequence[FaultSet]) -> str:
+    if sets[1:] and all(len(one) == 1 for one in sets):
+        return f"{_numbers(united(sets), 'or')}; each alone is enough"
+    if (
+        sets[2:]
+        and len(sets) == comb(len(united(sets)), len(sets[0]))
+        and len(sets[-1]) == len(sets[0])
+    ):
+        return f"any {len(sets[0])} of the faults {_numbers(united(sets))}"
+    alone = " alone" if sets[1:] else ""
+    return ", or ".join(_numbers(one) + (" together" if len(one) > 1 else alone) for one in sets)
+
+
+def _numbers(faults: Iterable[int], word: str = "and") -> str:
+    return listed((str(one + 1) for one in sorted(faults)), word)
+
+
+def _too_many(protocol: Protocol, causes: Sequence[do.Intervention]) -> str:
+    """Where traitors are among the causes, and more nodes are faulty than the guarantees allow."""
+    budget = protocol.budget()
+    if Fault.TRAITOR not in budget.counting:
+        return ""
+    kinds = ((one, MENU.get(do.kind_of(one))) for one in causes)
+    counted = [one for one, kind in kinds if kind in budget.counting and hasattr(one, "node")]
+    faulty = {str(one[0]) for one in counted} - budget.exempt
+    traitors = {one.node for one in counted if isinstance(one, do.Traitor | do.Twin)}
+    if traitors and (nothing := protocol.tolerates().nothing):
+        return f" {nothing}"
+    if not traitors or len(faulty) <= for_faulty(budget, faulty).nodes:
+        return ""
+    if budget.stakes:
+        return f" Faulty nodes have {excess_stake(budget, faulty)}."
+    noun = "traitor" if traitors >= faulty else "faulty node"
+    most = f"only {budget.nodes} {noun}{'s' * (budget.nodes > 1)}" if budget.nodes else f"no {noun}"
+    limit = protocol._limit_of_budget() or f"{budget.of or len(protocol.places)} nodes"
+    return f" With {limit}, the protocol tolerates {most}."

@@ -1,0 +1,75 @@
+"""The title of a run with faults."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.fault_words import FAULT_WORDS
+from protocols.kernel.common.wording import capitalised, listed
+from protocols.story.facts.account import Account, Claim, Gist, gist_of
+from protocols.story.facts.faults import RunFault, kind_of_fault
+
+TITLE_MAX_CHARACTERS: Final = 70
+NUMBERS: Final = {2: "two", 3: "three", 4: "four", 5: "five"}
+CLAIMS: Final = {
+    Claim.WOULD_BLOCK: "{name}: {faults} would block a new request",
+    Claim.NO_EFFECT: "{name}: no effect {when} from {faults}",
+    Claim.RECOVERED: "{name} recovers from {faults}",
+    Claim.SURVIVED: "{name} survives {faults}",
+    Claim.NOTHING: "{name} with {faults}",
+}
+PROBLEMS: Final = {
+    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} held up {name}"),
+    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} held up {name}"),
+    "Inconsistent": (
+        "{faults} leave{s} {name} inconsistent",
+        "{faults} made {name} inconsistent for a while",
+    ),
+    "Lost": ("{faults} cause{s} a loss in {name}", "{faults} caused a loss in {name}"),
+    "Broken": ("{faults} break{s} {what}{name}", "{faults} broke {what}{name}"),
+}
+"""while the problem lasts, and once it has ended"""
+
+
+def title_of(protocol: Protocol, account: Account) -> str:
+    """Empty without faults. One that is too long loses details, and is never cut."""
+    if not account.faults:
+        return ""
+    titles = _titles(protocol, account, gist_of(account))
+    return capitalised(next(one for one in titles if len(one) <= TITLE_MAX_CHARACTERS))
+
+
+def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
+    claim, faults, episode = gist
+    form = PROBLEMS[episode.word][episode.end is not None] if episode else CLAIMS[claim]
+    if episode and claim is Claim.COINCIDE:
+        form = f"{CLAIMS[Claim.NOTHING]}: {episode.word}"
+    broken = [
+        f"“{p.title}” in " for p in protocol.properties if episode and p.name == episode.broken
+    ]
+    ends = [n.until for g in account.groups for row in g.rows if (n := row.no_effect) and n.until]
+    parts = {
+        "s": "s" * (len(faults) == 1),
+        "part": "part of " * account.groups[-1].is_partial,
+        "when": f"up to tick {min(ends)}" if ends else "so far",
+    }
+    nouns = _counted(protocol, (account.faults[one] for one in faults))
+    for name in (protocol.title, "the protocol"):
+        for what in (*broken, ""):
+            for named in (nouns, _several(len(faults), "fault", "faults")):
+                yield form.format(name=name, what=what, faults=named, **parts)
+
+
+def _counted(protocol: Protocol, faults: Iterable[RunFault]) -> str:
+    words = (FAULT_WORDS[kind_of_fault(protocol, one)] for one in faults)
+    kinds = Counter((one.noun, one.nouns) for one in words)
+    return listed(_several(count, *nouns) for nouns, count in kinds.items())
+
+
+def _several(count: int, noun: str, nouns: str) -> str:
+    if count == 1:
+        return f"{'an' if noun[0] in 'aeiou' else 'a'} {noun}"
+    return f"{NUMBERS.get(count, count)} {nouns}"

@@ -1,0 +1,170 @@
+"""What the account of a random run claims is what whole runs of edited links show.
+
+The checks read records and annotations, but no sentence, and use nothing of story/replay.
+"""
+
+from itertools import combinations
+
+import pytest
+
+import protocols
+from protocols import Run
+from protocols.frontends.stage import record
+from protocols.kernel.common.twins import identity
+from protocols.kernel.scenario.intervention import Heal, Request
+from protocols.kernel.simulation.event import channel_of
+from protocols.run import account_of
+from tests.support.library.player import Player
+from tests.support.library.random_faults import disturbed, with_keys
+from tests.support.reference_client import accounts_of
+
+pytestmark = pytest.mark.usefixtures("only_situations")
+
+SLUGS = protocols.catalogue()
+RUNS, SOAK_RUNS = 3, 200
+"""of each protocol"""
+TOLERANCE_TICKS = 40
+TEN_MINUTES_TICKS = 2_400
+AS_BAD = {"Waiting": "Stuck", "Lost": "Broken"}
+
+
+def variant(scenario, faults, kept, now, until, *, is_planned=True):
+    """With the requests up to `now`. With nothing planned, a violation could hide a problem."""
+    off = {one.key: one.value for n, one in enumerate(faults) if not one.parts and n not in kept}
+    start = protocols.parse(with_keys(scenario.doing([]).text, off))
+    requests = [one for one in scenario.do if isinstance(one, Request) and one.at <= now]
+    made = start.doing([*requests, *(part for one in kept for part in faults[one].parts)])
+    return Run(made._replace(until=until, do=made.do + (Heal(until + 1),) * is_planned)).finish()
+
+
+def situations(run, first, last):
+    """The one at the end of the first tick, and all later ones."""
+    besides = ((e.at, run.beside(n)) for n, e in enumerate(run.events) if e.at <= last)
+    shown = [(at, one["situation"]) for at, one in besides if "situation" in one]
+    return [one for at, one in shown if at <= first][-1:] + [s for at, s in shown if at > first]
+
+
+def check_causes(run, episode, finding):
+    now, problem = finding.at, situations(run, finding.at, finding.at)[0]
+    assert finding.tried == "all"
+
+    def shown(some, ticks=0):
+        kept, is_planned = finding.kept | {*some}, not episode.broken
+        other = variant(run.scenario, finding.faults, kept, now, now + ticks, is_planned=is_planned)
+        return situations(other, now - ticks, now + ticks)
+
+    def is_alike(one):
+        if problem["broken"]:
+            return problem["broken"][0] in one.get("broken", ())
+        return one["word"] in (problem["word"], AS_BAD.get(problem["word"]))
+
+    for some in finding.sets:
+        nearby = shown(some, TOLERANCE_TICKS)
+        assert any(is_alike(one) or one.get("kind") == problem["kind"] for one in nearby), some
+        for part in (each for size in range(len(some)) for each in combinations(some, size)):
+            assert not any(map(is_alike, shown(part))), f"{part} is enough"
+    rest = {*range(len(finding.faults))} - {*finding.causes, *finding.further} - finding.kept
+    if rest and finding.causes and not shown(())[0]["word"]:
+        assert not shown(rest)[0]["word"], f"{rest} are not named"
+
+
+def deeds(run):
+    """Messages, decisive steps, holders of a status and problems, each with its tick."""
+    found, standing, ends = set(), {}, {}
+    for number, event in enumerate(run.events):
+        beside, node = run.beside(number), identity(event.node or "")
+        if event.message:
+            found.add((event.at, event.kind, channel_of(event), event.body))
+        marks = (one for one in beside.get("marks", ()) if one["state"] == "final")
+        found.update((event.at, node, one["label"]) for one in marks)
+        if "status" in beside and node == event.node:
+            status = beside["status"] or {}
+            standing[node] = status.get("lasts") == "holding" and status["name"]
+        if "situation" in beside:
+            standing[""] = beside["situation"]["word"]
+        ends[event.at] = {one for one in standing.items() if one[1]}
+    pairs = zip([set(), *ends.values()], ends.items(), strict=False)
+    return found, [(at, new) for old, (at, new) in pairs if old != new]
+
+
+def check_no_effect(scenario, faults, row, now):
+    last = now if row.no_effect.until is None else row.no_effect.until
+    for kept in ({*range(len(faults))}, {row.fault}):
+        pair = (variant(scenario, faults, one, last, last) for one in (kept, kept - {row.fault}))
+        assert deeds(next(pair)) == deeds(next(pair)), f"{row.fault} acts among {kept}"
+
+
+def check_every_tick(run):
+    """The page's accounts come from other snapshots, and in small turns."""
+    sent, scenario, count = (
+        accounts_of(record(run.scenario)["account"]),
+        run.scenario,
+        len(run.events),
+    )
+    rows = []
+    for _, lines in sent.values():
+        before, rows = rows, [(one["number"], one["changes"][:1]) for one in lines if one["number"]]
+        assert rows[: len(before)] == before
+    onsets = run.world.effective
+    for tick in {run.events[-1].at, *(one.tick - 1 for one in [*onsets.values()][-2:])} - {-1}:
+        past = [one for one in scenario.do if str(one) in onsets and onsets[str(one)].tick <= tick]
+        planned = (Heal(scenario.until + 1),) * (
+            run.world.ended == "horizon" or tick < run.world.now
+        )
+        shorter = Run(scenario._replace(do=(*past, *planned), until=tick)).finish()
+        told = account_of(shorter, len(shorter.events)).at(tick)
+        title, lines = sent.get(max((at for at in sent if at <= tick), default=0), ("", []))
+        assert title == told.title, tick
+        assert lines == [one._asdict() | {"changes": [*one.changes]} for one in told.lines], tick
+        assert len(title) <= 70
+        assert all(one["tick"] <= tick and one["seq"] < count for one in lines)
+
+
+def check(run):
+    now = run.events[-1].at
+    account = account_of(run, len(run.events)).facts(now)
+    for group in account.groups:
+        for episode in group.episodes:
+            assert all(account.faults[n].onset.tick <= episode.at for n in episode.finding.causes)
+            for finding in {one.at: one for one in (episode.finding, episode.latest)}.values():
+                check_causes(run, episode, finding)
+        for row in group.rows:
+            if row.no_effect:
+                check_no_effect(run.scenario, account.faults, row, now)
+    if account.faults and (word := situations(run, now, now)[0]["word"]):
+        assert account.groups[-1].episodes[-1].word == word
+    check_every_tick(run)
+
+
+@pytest.mark.parametrize("slug", SLUGS)
+def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
+    for seed in range(RUNS if scale == 1 else SOAK_RUNS):
+        run = disturbed(slug, seed).run
+        print(run.scenario)
+        check(run)
+
+
+@pytest.mark.parametrize(
+    "slug", [pytest.param(one, marks=() if one == "raft" else pytest.mark.soak) for one in SLUGS]
+)
+def test_three_faults_in_ten_minutes_stay_within_the_limit(slug):
+    player = Player(slug)
+    nodes, faults = list(player.scenario.protocol.places), player.scenario.protocol.faults
+    if not {"pause", "partition"} <= faults:
+        pytest.skip("The protocol has no pauses or no partitions.")
+    player.add(f"pause:{nodes[0]}@1-3", f"pause:{nodes[-1]}@1200-1202")
+    player.wait(TEN_MINUTES_TICKS - 2 * TOLERANCE_TICKS).do(f"cut:{'/'.join(nodes)}").request()
+    if player.wait(TOLERANCE_TICKS).word or slug == "raft":
+        assert player.situation["causes"]["tried"] == "all", player
+
+
+def test_nobody_is_said_to_wait_for_a_crash_that_is_repaired():
+    player = Player("chain-replication").wait(20).do("crash:s2").wait(60).do("recover:s2").wait(60)
+    player.do("crash:m", "cut:s1/s2,s3").request()
+    assert player.wait(30).word == "Waiting"
+    assert "partition" in player.causes and "restarted" not in player.causes
+
+
+def test_signed_generals_blame_their_rounds_and_not_their_number():
+    player = Player("signed-generals").try_this(0).wait(20)
+    assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")

@@ -1,0 +1,143 @@
+"""The account of chosen runs. tests/library/test_accounts.py checks random ones by replay."""
+
+import pytest
+
+import protocols
+from protocols import Run, pictures
+from protocols.frontends.stage import record
+from protocols.kernel.common.fault_words import FAULT_WORDS
+from protocols.run import account_of
+from protocols.story.replay.replays import Replay
+from tests.support.library.player import Player
+from tests.support.reference_client import accounts_of
+
+LINKS = {
+    "a closed group stays in later replays": (
+        "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=37&do=request:s5:submit:command=a@12"
+        "&do=crash:s5@17&do=recover:s5@30&do=cut:s1,s2/s3,s4,s5@33&do=crash:s4@35"
+        "&do=request:s3:submit:command=b@35"
+    ),
+    "the same harm at another tick": (
+        "causal-broadcast/?n=3&seed=1&live=1&until=40&do=crash:2@12&do=delay:2~0.Post:22"
+        "&do=drop:2~1.Post&do=request:0:write:text=hooray@25&do=request:0:write:text=question@0"
+        "&do=request:1:write:text=answer@4&do=request:2:write:text=thanks@7"
+    ),
+    "delays widen a problem": (
+        "ring-election/?n=5&order=rising&everybody=1&skip=7&live=1&until=64&do=cut:5~1@15"
+        "&do=delay:4~5.Election.3:25&do=delay:5~2.Election:6&do=request:1:elect_again@16"
+        "&do=request:2:elect_again@34"
+    ),
+    "a later obstacle": (
+        "pbft/?live=1&endless=1&until=28&do=cut:0,2,client/1,3@15&do=request:client:submit@15"
+        "&do=pause:client@20-220"
+    ),
+    "two obstacles": (
+        "lamport-mutex/?live=1&until=20&do=crash:1@2&do=crash:2@2&do=request:0:want@3"
+    ),
+    "each alone is enough": (
+        "ring-election/?live=1&skip=7&until=36&do=crash:5@11&do=cut:1,2,4,5/3@6&do=recover:5@23"
+        "&do=request:1:elect_again@11"
+    ),
+    "a crash after the harm": (
+        "token-ring/?live=1&until=30&do=cut:0,1,2,4/3@8&do=crash:2@14&do=recover:2@18"
+        "&do=request:1:want@0&do=request:3:want@0"
+    ),
+    "a cut that dropped nothing": (
+        "ricart-agrawala/?live=1&until=20&do=cut:2~0@1&do=crash:2@5&do=request:0:want@5"
+        "&do=recover:2@10"
+    ),
+    "a write that succeeds": (
+        "dynamo/?servers=5&clients=2&n=3&w=2&r=2&sloppy=1&read_repair=1&timeout=3&handoff=10"
+        "&seed=1&live=1&until=60&do=crash:a@10&do=request:c1:add:key=x,item=eggs@5"
+        "&do=request:c1:add:key=x,item=milk@0&do=request:c1:add:key=x,item=tea@11"
+    ),
+    "a problem that has ended": (
+        "bully/?n=5&t_ok=3&t_coord=6&tell_all=0&checks=1&seed=1&live=1&until=60"
+        "&do=pause:5@21-31&do=request:3:elect@8&do=request:4:elect@22"
+    ),
+    "one direction is a cut link": (
+        "raft/?n=3&seed=8&live=1&until=60&do=cut:s1~s2@30&do=cut:s2~s1@30"
+    ),
+    "a new request": ("two-phase-commit/?tries=0&live=1&until=40&do=crash:p1@20"),
+    "a traitor that stops": (
+        "pbft/?endless=1&live=1&until=60&do=traitor:2:mislead@10&do=request:client:submit@11"
+        "&do=traitor:2:person@30"
+    ),
+    "a twin": (
+        "event-driven/?story=user&live=1&until=40&do=twin:broker:client,users/notes,notifier@10"
+        "&do=request:client:sign_up@11"
+    ),
+    "a rescue": ("two-phase-commit/?tries=0&live=1&until=40&do=drop:c~p2.Decision"),
+}
+RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1"
+
+
+def test_accounts_that_are_easy_to_get_wrong(golden):
+    told = []
+    for name, link in LINKS.items():
+        player = Player(link)
+        button = (player.situation["way_out"] or {}).get("label")
+        situation = [f"Situation: {player.causes} [{button}]"] if player.word else []
+        told.append("\n  ".join([name, player.title, *player.account, *situation]))
+    golden("accounts/library.txt", "\n\n".join(told) + "\n")
+
+
+def test_rewording_a_timer_and_a_fault_changes_only_those_words(monkeypatch):
+    def read():
+        player = Player(LINKS["a closed group stays in later replays"])
+        run = player.run
+        facts = account_of(run, len(run.events)).facts(player.now)
+        keys = [run.beside(n).get("moment", {}).get("key") for n in range(len(run.events))]
+        return (facts, keys, pictures.run_json(run)["folds"]), [player.title, *player.account]
+
+    facts, lines = read()
+    timers = protocols.parse(RAFT).protocol.places["s1"].seat.role.handlers.timer_titles
+    monkeypatch.setitem(timers, "election", "alarm")
+    monkeypatch.setitem(FAULT_WORDS, "crash", FAULT_WORDS["crash"]._replace(noun="halt"))
+    reworded = [o.replace("election timeout", "alarm").replace("a crash", "a halt") for o in lines]
+    assert sum(old != new for old, new in zip(lines, reworded, strict=True)) == 2
+    assert read() == (facts, reworded)
+
+
+def test_a_moved_timeout_keeps_its_number_when_its_timer_is_cancelled():
+    link = f"{RAFT}&until=40&do=fire:s1.election@30&do=crash:s2@1"
+    assert Player(link).run.report()["ineffective"]
+    for _, lines in list(accounts_of(record(protocols.parse(link))["account"]).values())[1:]:
+        assert [one["changes"] for one in lines if one["number"] == 2] == [["crash:s2@1"]]
+
+
+def test_no_effect_is_claimed_only_for_the_ticks_that_were_compared():
+    player = Player(f"{RAFT}&until=40&do=cut:s1/s2@20")
+    assert player.title == "Raft: no effect so far from a cut link"
+    assert player.wait(100).title == "Raft: no effect up to tick 80 from a cut link"
+
+
+def test_the_button_removes_a_second_obstacle_too():
+    assert Player(LINKS["a later obstacle"]).way_out().wait(40).word == ""
+
+
+def test_a_fault_of_try_this_keeps_its_sentence():
+    player = Player("lease").wait(10).try_this(1).wait(40)
+    assert player.survived and player.account[-1].endswith(player.survived)
+
+
+@pytest.fixture
+def replayed(monkeypatch):
+    """Has an entry for each tick that a replay simulates."""
+    ticks, advance = [], Replay._advance
+    monkeypatch.setattr(Replay, "_advance", lambda replay: ticks.append(advance(replay)))
+    return ticks
+
+
+def test_events_and_annotations_need_no_replay(replayed):
+    run = Run(protocols.parse(LINKS["two obstacles"])).finish()
+    assert run.beside(-1) is not None and run.report() and not replayed
+    assert record(protocols.parse(f"{RAFT}&until=60"))["account"] == [] == replayed
+
+
+@pytest.mark.slow
+def test_the_replays_do_not_grow_with_the_ticks_before_or_after_a_fault(replayed):
+    record(protocols.parse(f"{RAFT}&until=200&do=crash:s5@50"))
+    short = len(replayed)
+    record(protocols.parse(f"{RAFT}&until=2000&do=crash:s5@1000"))
+    assert 0 < len(replayed) - short < 1.3 * short
