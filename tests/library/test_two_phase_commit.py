@@ -337,3 +337,8 @@ def test_a_fault_that_blocks_one_site_is_no_cause_of_blocking_all():
 def test_a_paused_coordinator_collects_no_votes():
     player = playing("drop:c~p3.Prepare", "pause:c@1-200", until=40)
     assert player.situation["text"] == "The Coordinator cannot decide transaction 1."
+
+
+def test_a_site_that_learns_the_decision_from_a_site_has_a_label_of_its_own():
+    player = Player("two-phase-commit/?live=1&until=40&do=drop:c~p2.Decision&do=crash:c@4")
+    assert [one["label"] for one in player.latest("marks")] == ["learns “commit” from a site"]

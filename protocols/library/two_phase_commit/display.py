@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
+    FINAL,
     Arrow,
     Cell,
     Grid,
@@ -66,7 +67,11 @@ def phases(protocol: TwoPhaseCommit, message: Message, sending: Sending) -> Phas
 def labels(protocol: TwoPhaseCommit, step: Step) -> str | Cell | None:
     if step.timer == "written":
         return "logs the decision" if step.after.log != step.before.log else ""
-    return site_label(step)
+    label = site_label(step)
+    if label and isinstance(step.message, Decision) and step.sender != COORDINATOR:
+        state = step.after.state
+        return Cell("", COLOUR[state], FINAL, f"learns “{VERB[state]}” from a site")
+    return label
 
 
 @display_of(Coordinator).waits_for
