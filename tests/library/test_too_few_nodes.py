@@ -4,6 +4,7 @@ import pytest
 
 import protocols
 from protocols.search.guided.variants import Variants
+from protocols.story.words.tolerance import traitor_warning
 from tests.support.library.twin_attacks import VARIANTS, attack, safety_violations
 
 each_protocol = pytest.mark.parametrize("name", VARIANTS)
@@ -57,7 +58,7 @@ def test_three_nodes_are_never_said_to_tolerate_a_traitor():
     broken = finished("tendermint?too_few=1&do=twin:0:1/2@0").situation_at(-1)
     assert broken["causes"]["text"].endswith("With only 3 validators, nothing is guaranteed.")
     harmless = finished("tendermint?too_few=1&do=traitor:0:person&do=traitor:1:person")
-    text = harmless.situation_at(-2)["text"]
+    text = traitor_warning(harmless.scenario.protocol, harmless.world.traitors, ())
     assert (text.count("nothing is guaranteed"), text.count("tolerates")) == (1, 0)
     assert "the protocol tolerates 1" not in str(harmless.report())
 

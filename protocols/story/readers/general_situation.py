@@ -10,7 +10,7 @@ from protocols.kernel.authoring.property import Nature, Property, View
 from protocols.kernel.authoring.situation import Problem, WayOut
 from protocols.kernel.common.wording import capitalised, names_or_count, quantity
 from protocols.story.readers.network_views import Moments
-from protocols.story.readers.repair_trial import outcome_of
+from protocols.story.readers.repair_trial import trial_of
 
 SINGLE_RESTARTS_MAX: Final = 3
 """nodes for which a trial shows whether their restart alone helps"""
@@ -31,8 +31,8 @@ def general_situation(
 
     Raises whatever the author's properties and `result_of` raise.
     """
-    protocol, missing = moments.past.machine.protocol, dict(_unreached(moments, view))
-    waits = next(_waits(moments, view), "")
+    protocol, missing = moments.past.machine.protocol, dict(unreached(moments, view))
+    waits = next(waiting(moments, view), "")
     if not missing:
         return _all_is_well(moments, view, waits), Verdict()
     what = waits or capitalised(next(iter(missing.values())))
@@ -47,7 +47,7 @@ def general_situation(
     return Problem("Waiting" if verdict.way_out else "Stuck", what, verdict.way_out), verdict
 
 
-def _unreached(moments: Moments, view: NetworkView) -> Iterator[tuple[str, str]]:
+def unreached(moments: Moments, view: NetworkView) -> Iterator[tuple[str, str]]:
     """The name of each liveness property that is not reached, and what is missing."""
     protocol, twins = moments.past.machine.protocol, moments.twin_views()
 
@@ -62,11 +62,9 @@ def _unreached(moments: Moments, view: NetworkView) -> Iterator[tuple[str, str]]
 
 
 def _all_is_well(moments: Moments, view: NetworkView, waits: str) -> str:
-    protocol, twins = moments.past.machine.protocol, moments.twin_views()
-    if view.idle or not waits:
-        result = twins.result(protocol) if twins else protocol.result_of(view)
-        if result:
-            return result
+    protocol = moments.past.machine.protocol
+    if (view.idle or not waits) and (result := protocol.result_of(view)):
+        return result
     count = sum(one.nature is not Nature.WITNESS for one in protocol.properties)
     if waits or not count:
         return waits or ("The nodes are idle." if view.idle else "The nodes are running.")
@@ -78,7 +76,7 @@ def _all_is_well(moments: Moments, view: NetworkView, waits: str) -> str:
     return f"All {quantity(count, 'property', 'properties')} hold."
 
 
-def _waits(moments: Moments, view: NetworkView) -> Iterator[str]:
+def waiting(moments: Moments, view: NetworkView) -> Iterator[str]:
     """A sentence for each running node that waits; first if it waits for one out of reach."""
     past = moments.past
     running = [node for node in view.nodes if node not in view.down | view.traitors]
@@ -93,17 +91,17 @@ def _waits(moments: Moments, view: NetworkView) -> Iterator[str]:
 
 def _tried(moments: Moments, view: NetworkView) -> tuple[bool, WayOut | None]:
     """Whether the run cannot go on by itself, and the smallest repair that lets it go on."""
-    alone = "at rest" if view.idle else outcome_of(moments, ())
+    alone = "at rest" if view.idle else trial_of(moments, ()).outcome
     if alone == "reached":
         return False, None
     down = [one for one in view.nodes if one in view.down]
     everything = view.repair(down, heal=True) or view.repair(heal=True)
-    repaired = outcome_of(moments, everything.do) if everything else alone
+    repaired = trial_of(moments, everything.do).outcome if everything else alone
     if repaired != "reached":
         return repaired == "at rest" and alone == "at rest", None
     singles = [view.repair([one]) for one in down[:SINGLE_RESTARTS_MAX]]
     smaller = [view.repair(heal=True), *singles, view.repair(down)]
     for one in dict.fromkeys(smaller):
-        if one and one != everything and outcome_of(moments, one.do) == "reached":
+        if one and one != everything and trial_of(moments, one.do).outcome == "reached":
             return True, one
     return True, everything

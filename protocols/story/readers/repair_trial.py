@@ -1,4 +1,4 @@
-"""Simulates what a repair would lead to, for a protocol that does not state its situation itself.
+"""Simulates what a repair would lead to, where a protocol cannot state its situation itself.
 
 The trial begins with what the events so far have left. It has its own random delays and none of the
 run's later interventions, so its result depends on no later event.
@@ -8,25 +8,32 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from heapq import heapify
-from typing import Final, Literal
+from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import ProtocolBug
+from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import channel_of
-from protocols.kernel.simulation.live_run import DELIVERY, TIMER
+from protocols.kernel.simulation.live_run import DELIVERY, START, TIMER
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import Flight, World
 from protocols.story.readers.muted import muted
 from protocols.story.readers.network_views import Moments
 
 TRIAL_EVENTS_MAX: Final = 1_000
-Outcome = Literal["reached", "at rest", "goes on"]
 
 
-def outcome_of(moments: Moments, repairs: Iterable[str]) -> Outcome:
+class Trial(NamedTuple):
+    """`stalls_at`: the tick after which no message changes an honest node; retries may go on."""
+
+    outcome: Literal["reached", "at rest", "goes on"]
+    stalls_at: int | None = None
+
+
+def trial_of(moments: Moments, repairs: Iterable[str]) -> Trial:
     """Whether all liveness properties are reached after these interventions, which have no tick."""
     protocol, tick = moments.past.machine.protocol, moments.now + 1
     wanted = tuple(parse_intervention(f"{one}@{tick}") for one in repairs)
@@ -39,16 +46,22 @@ def outcome_of(moments: Moments, repairs: Iterable[str]) -> Outcome:
         with muted(type(protocol)):
             return _simulated(simulation)
     except ProtocolBug:
-        return "goes on"  # the run reports the mistake if it gets there
+        return Trial("goes on")  # the run reports the mistake if it gets there
 
 
-def _simulated(simulation: Simulation) -> Outcome:
+def _simulated(simulation: Simulation) -> Trial:
     world, natures = simulation.live.world, simulation.live.machine.natures()
+    start = world.now
     while len(simulation.events) < TRIAL_EVENTS_MAX and simulation.advance():
         pairs = zip(natures, world.verdicts, strict=True)
         if all(verdict is None for nature, verdict in pairs if nature is Nature.LIVENESS):
-            return "reached"
-    return "at rest" if world.ended == "quiescence" else "goes on"
+            return Trial("reached")
+    changes = (one for one in simulation.events if one.state and one.kind == "message-delivered")
+    honest = (one.at for one in changes if identity(one.node or "") not in world.traitors)
+    last = max(honest, default=start)
+    if world.ended == "quiescence":
+        return Trial("at rest", last)
+    return Trial("goes on", last if last - start < world.now - last else None)
 
 
 def _world(moments: Moments, machine: StateMachine) -> World:
@@ -70,5 +83,7 @@ def _world(moments: Moments, machine: StateMachine) -> World:
         node, due = owner or "", max(dict(setting.more)["due"], tick)
         world.timers[node, timer], world.settings[node, timer] = (1, due), 1
         world.heap.append((due, TIMER, machine.places[node].number, timer, 1, node))
+    for node in (copy for one in past.unstarted for copy in world.copies_of(one)):
+        world.heap.append((tick, START, machine.places[node].number, node))
     heapify(world.heap)
     return world

@@ -26,7 +26,7 @@ from protocols.story.facts.periods import periods
 from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
-from protocols.story.readers.twin_situation import with_both_copies
+from protocols.story.readers.twin_situation import Outlook, twin_situation
 from protocols.story.words.tolerance import traitor_warning
 
 Json = dict[str, Any]
@@ -119,7 +119,7 @@ class SituationReader:
         self._disturbances = (
             0  # faults and actions from the first fault on; random loss counts once
         )
-        self._verdict = Verdict()
+        self._verdict, self._outlook = Verdict(), Outlook()
         self._stated: str | Problem = STARTING
         self.shown: Json = {}
 
@@ -160,16 +160,16 @@ class SituationReader:
         broken = self._broken() if self._violated else {}
         view = moments.moment(frozenset(broken))
         if not moments.is_starting:
+            is_unexpected = view.traitors and not moments.past.expects_traitors
             try:
-                is_unexpected = view.traitors and not moments.past.expects_traitors
-                stated = self._with_twins(view) if is_unexpected else self._own(view)
+                stated = self._of_both_copies(view) if is_unexpected else self._own(view)
             except (Exception, SystemExit) as error:
                 stated, stopped = None, {"stopped": stop_json(self._mistake(error))}
-            self._stated = stated or self._general(view)
+            needs_trials = is_unexpected and not broken
+            self._stated = self._general(view, stated) if needs_trials or not stated else stated
         stated = self._with_violations(self._stated, broken)
-        if isinstance(stated, str):
-            ends = events[number].kind == "run-ended" and not self._is_live
-            stated = self._at_end(stated, view, events) if ends else self._warned(stated, view)
+        if isinstance(stated, str) and events[number].kind == "run-ended" and not self._is_live:
+            stated = self._at_end(stated, view, events)
         self._ask(stated, broken, number, is_idle=view.idle)
         shown = self._json(self._with_state_warning(stated)) | stopped
         if isinstance(stated, str) and view.traitors and view.idle:
@@ -188,19 +188,19 @@ class SituationReader:
             stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
         return None if _word(stated) == "Broken" and not view.broken else stated
 
-    def _with_twins(self, view: NetworkView) -> str | Problem | None:
+    def _of_both_copies(self, view: NetworkView) -> str | Problem | None:
         if view.broken:  # the protocol would blame a cause that it knows, and offer its remedy
             return Problem("Broken")
-        if self._declared is None:
-            return None
         first, second = (self._own(self._moments.with_one_copy(second=s)) for s in (False, True))
-        general = self._general(view) if view.idle else None
-        return with_both_copies(self._moments.past, first, second, general)
+        return first if first == second else None
 
-    def _general(self, view: NetworkView) -> str | Problem:
+    def _general(self, view: NetworkView, own: str | Problem | None) -> str | Problem:
+        moments, count = self._moments, self._disturbances
         try:
-            disturbances, known = self._disturbances, self._verdict
-            stated, self._verdict = general_situation(self._moments, view, disturbances, known)
+            if moments.past.twins and not moments.past.expects_traitors:
+                stated, self._outlook = twin_situation(moments, view, own, count, self._outlook)
+            else:
+                stated, self._verdict = general_situation(moments, view, count, self._verdict)
         except Interrupted:
             raise
         except (Exception, SystemExit):
@@ -248,16 +248,10 @@ class SituationReader:
         reason = next(iter(self._never_reached.values()))
         return own._replace(word="Broken") if explains else Problem("Broken", reason)
 
-    def _warned(self, sentence: str, view: NetworkView) -> str:
-        warning = view.traitors and self._traitor_warning(view)
-        return f"{sentence} {warning}" if warning else sentence
-
     def _may_do_harm(self, view: NetworkView) -> bool:
         has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)
-        return has_safety and bool(self._budget.nothing or self._traitor_warning(view))
-
-    def _traitor_warning(self, view: NetworkView) -> str:
-        return traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
+        warning = traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
+        return has_safety and bool(self._budget.nothing or warning)
 
     def _with_state_warning(self, stated: str | Problem) -> str | Problem:
         """Warns of a given state at the start, and with every violation."""
@@ -274,9 +268,7 @@ class SituationReader:
     def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
         """A run with an end says how long it was out of service, then what it has not reached."""
         protocol = self._protocol
-        if self._moments.past.twins:  # periods know only the first copies
-            sentence = self._warned(sentence, view)
-        else:
+        if not self._moments.past.twins:  # periods know only the first copies
             sentence = protocol.outage_of(view, periods(protocol.places, events)) or sentence
         pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
         return f"{sentence} {pending[0]} is not reached." if pending else sentence

@@ -1,46 +1,134 @@
-"""The situation with twins, in a protocol whose own sentences expect no traitor."""
+"""What happens to the honest nodes beside twins, in a protocol whose sentences expect no traitor.
+
+Such a protocol cannot know that a twin withholds messages, so trials choose the word.
+"""
 
 from __future__ import annotations
 
+from typing import Final, Literal, NamedTuple
+
+from protocols.kernel.authoring.network_view import NetworkView
+from protocols.kernel.authoring.property import Nature, View
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
-from protocols.kernel.common.twins import second_copy
+from protocols.kernel.common.wording import capitalised
+from protocols.kernel.execution.twin_verdicts import TwinViews
+from protocols.story.readers.general_situation import unreached, waiting
+from protocols.story.readers.network_views import Moments
+from protocols.story.readers.repair_trial import trial_of
 from protocols.story.words.faults import nodes_named
 from protocols.views.past import Past
 
 Stated = str | Problem | None
+RETRIAL_TICKS: Final = 16
+"""until trials are repeated, doubling: the run has other luck, and a repair can come too late"""
+STATUSES_MAX: Final = 3
+"""that the situation has room for"""
 
 
-def with_both_copies(past: Past, first: Stated, second: Stated, general: Stated) -> str | Problem:
-    """`first` and `second` are what the protocol says if it sees only those copies.
+class Outlook(NamedTuple):
+    """What trials have found: the `word` applies from the tick `since`.
 
-    Its sentence is shown only if it is true of both. A twin's silence can stop the nodes in a way
-    that the protocol does not expect, so a `general` problem outranks a sentence that all is well.
+    `question` has everything that makes new trials necessary, and was first asked at `asked_at`.
     """
-    agreed = first if first == second else None
-    if isinstance(agreed, Problem):
-        return agreed._replace(way_out=None)  # only the causes tell whether a repair helps
-    if isinstance(general, Problem):
-        return general
-    return agreed or f"{_common_start(first, second)}{_difference(past)}"
+
+    question: tuple[object, ...] = ()
+    asked_at: int = 0
+    expires_at: int = 0
+    word: Literal["", "Waiting", "Stuck"] = ""
+    since: int = 0
 
 
-def _common_start(first: Stated, second: Stated) -> str:
-    """The first sentence and a space, if both begin with it: “S1 leads term 1. ”."""
-    if not (isinstance(first, str) and isinstance(second, str)):
-        return ""
-    start = first.partition(". ")[0].removesuffix(".") + ". "
-    return start if f"{second} ".startswith(start) else ""
+def twin_situation(
+    moments: Moments, view: NetworkView, agreed: Stated, disturbances: int, known: Outlook
+) -> tuple[str | Problem, Outlook]:
+    """As `general_situation`. `agreed` is what the protocol says whichever copy it sees.
+
+    A problem has no way out: only its causes tell which repair helps.
+    """
+    protocol, views = moments.past.machine.protocol, moments.twin_views()
+    assert views
+    copies = (views.first, views.second)
+    if agreed is None and view.idle:
+        agreed = views.result(protocol) or None
+    own = agreed if isinstance(agreed, Problem) else None
+    if own and own.word not in ("Waiting", "Stuck"):
+        return own._replace(way_out=None), known
+    has_obstacle = view.down or view.partitioned or view.paused
+    word = own.word if own and (has_obstacle or own.word != "Waiting") else ""
+    is_pending = any(unreached(moments, view))
+    if not is_pending:
+        known = Outlook() if known.word else known
+        # Liveness may not cover what a traitor has begun, but an honest node still waits for it.
+        if view.idle and not has_obstacle and any(waiting(moments, view)):
+            word = "Stuck" if all(_failure(protocol, Nature.LIVENESS, v) for v in copies) else word
+    elif view.idle or not protocol.rounds():  # a trial has no rounds
+        known = _outlook(moments, view, (disturbances, view.idle, view.paused), known)
+        if known.word:
+            word = known.word if moments.now >= known.since or own else ""
+        elif not (view.paused and word == "Waiting"):  # a trial has no pauses
+            word = ""
+    if word:
+        sentence = own.sentence if own and own.word == word else _missing(moments, view, views)
+        return Problem(word, sentence, kind=()), known  # matches any kind in a replay
+    # A sentence relies on safety: where all nodes must agree, it may read only one of them.
+    if isinstance(agreed, str) and all(_is_safe(protocol, one) for one in copies):
+        return agreed, known
+    return _missing(moments, view, views) if is_pending else _statuses(moments.past), known
 
 
-def _difference(past: Past) -> str:
+def _outlook(
+    moments: Moments, view: NetworkView, question: tuple[object, ...], known: Outlook
+) -> Outlook:
+    now, is_same = moments.now, known.question == question
+    if is_same and (known.word == "Stuck" or now < known.expires_at):
+        return known
+    asked_at = known.asked_at if is_same else now
+    found = Outlook(question, asked_at, now + max(RETRIAL_TICKS, now - asked_at))
+    alone = trial_of(moments, ())
+    if alone.outcome == "reached":
+        return found
+    repair = view.repair(view.nodes, heal=True) or view.repair(heal=True)
+    repaired = trial_of(moments, repair.do) if repair else alone
+    if repaired.outcome == "reached":
+        return found._replace(word="Waiting")
+    if alone.stalls_at is None or repaired.stalls_at is None:
+        return found
+    return found._replace(word="Stuck", since=alone.stalls_at)
+
+
+def _is_safe(protocol: Protocol, view: View) -> bool:
+    try:
+        return not _failure(protocol, Nature.SAFETY, view)
+    except (LookupError, ValueError):  # a property looks for what only the other copy has
+        return False
+
+
+def _failure(protocol: Protocol, nature: Nature, view: View) -> str:
+    reasons = (one.judge(protocol, view) for one in protocol.properties if one.nature is nature)
+    return next(filter(None, reasons), "")
+
+
+def _missing(moments: Moments, view: NetworkView, views: TwinViews) -> str:
+    """What the honest nodes lack."""
+    protocol = moments.past.machine.protocol
+    first, second = (_failure(protocol, Nature.LIVENESS, v) for v in (views.first, views.second))
+    if first and first == second:
+        return capitalised(first)
+    if waits := next(waiting(moments, view), ""):
+        return waits
+    names = dict(unreached(moments, view))
+    unmet = [f"{one.title} is not reached." for one in protocol.properties if one.name in names]
+    return " ".join([*unmet[:1], _statuses(moments.past)])
+
+
+def _statuses(past: Past) -> str:
+    """Of the honest nodes: “S1: leader, term 2. S3 and S4: follower, term 2.”"""
+    groups: dict[str, list[str]] = {}
+    for node in past.machine.places:
+        if node not in past.traitors and (status := past.statuses[node]):
+            shown = ", ".join(filter(None, (status.name, status.detail)))
+            groups.setdefault(shown, []).append(node)
     protocol = past.machine.protocol
-    for node in past.twins:
-        one, two = (_status(past, copy) for copy in (node, second_copy(node)))
-        if one and two and one != two:
-            return f"The copies of {nodes_named(protocol, [node])} differ: “{one}” and “{two}”."
-    return f"The copies of {nodes_named(protocol, past.twins)} talk to different nodes."
-
-
-def _status(past: Past, copy: str) -> str:
-    status = past.statuses[copy]
-    return ", ".join(filter(None, (status.name, status.detail))) if status else ""
+    parts = [f"{nodes_named(protocol, nodes)}: {shown}." for shown, nodes in groups.items()]
+    return " ".join(map(capitalised, parts[:STATUSES_MAX])) or "No property is violated now."

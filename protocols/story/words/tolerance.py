@@ -87,10 +87,13 @@ def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collec
     """A sentence if the guarantees do not cover these traitors, of which some are `twins`."""
     budget = for_faulty(protocol.budget(), traitors)
     tolerated = budget.counting | budget.free
+    if traitors and Fault.TRAITOR in protocol.faults - tolerated:
+        return "With these parameters, the protocol tolerates no traitors."
     if twins and Fault.TRAITOR not in tolerated:
         has_crashes = Fault.CRASH in (tolerated if budget.nodes else budget.free)
-        what = "crashes, not traitors" if has_crashes else "no traitors"
+        what = "crashes, not traitors" if has_crashes and not budget.nothing else "no traitors"
         return f"This protocol tolerates {what}."
+    traitors = set(traitors) - budget.exempt
     if len(traitors) <= budget.nodes or Fault.TRAITOR not in budget.counting:
         return ""
     if nothing := protocol.tolerates().nothing:

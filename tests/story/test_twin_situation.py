@@ -1,0 +1,70 @@
+"""With a twin, the word of the situation agrees with how the run goes on."""
+
+from random import Random
+
+import pytest
+
+import protocols
+from protocols.story.words.tolerance import traitor_warning
+from tests.support.library.player import Player
+
+LATER_TICKS = 200
+SIGN_UP = "event-driven/?story=user&live=1&until=24&do=request:client:sign_up@11"
+
+
+def recovers(player):
+    player = player.fork()
+    return any(not player.wait(4).pending() for _ in range(LATER_TICKS // 4))
+
+
+@pytest.mark.parametrize(
+    ("faults", "word"),
+    [
+        ("twin:broker:client,users/notes,notifier@10", "Stuck"),
+        ("twin:broker:client,users/notes,notifier@10&do=crash:notes@10", "Stuck"),
+        ("twin:notifier:broker/client@10&do=crash:notes@10", "Waiting"),
+        ("twin:notifier:broker/client@10&do=pause:notes@10-50", "Waiting"),
+        ("twin:notifier:broker/client@10", ""),
+    ],
+)
+def test_nodes_wait_only_if_a_repair_helps(faults, word):
+    assert Player(f"{SIGN_UP}&do={faults}").word == word
+
+
+@pytest.mark.parametrize(
+    "slug", ["choreography", "durable-execution", "event-driven", "maekawa", "orders", "raft"]
+)
+@pytest.mark.parametrize("seed", range(4))
+def test_the_word_agrees_with_the_rest_of_a_random_run(slug, seed):
+    rng, player = Random(f"{slug} {seed}"), Player(slug).wait(12)
+    nodes = list(player.scenario.protocol.places)
+    twin, *others = rng.sample(nodes, len(nodes))
+    player.do(f"twin:{twin}:/{','.join(others[::2])}").request()
+    player.do(*[f"crash:{rng.choice(others)}"] * (seed % 2)).wait(60)
+    word = player.word
+    if word == "":
+        assert recovers(player), player
+    elif word in ("Waiting", "Stuck"):
+        player.repair()
+        assert recovers(player) == (word == "Waiting"), player
+
+
+def test_a_property_that_fails_on_one_copy_does_not_freeze_the_situation():
+    writes = ("0:write:text=question@0", "1:write:text=answer@4", "2:write:text=thanks@16")
+    player = Player("causal-broadcast/?n=3&live=1&until=30&do=twin:0:2/1@0")
+    assert 4 in [at for at, _, _ in player.add(*(f"request:{w}" for w in writes)).situations()]
+
+
+def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
+    link = "two-generals/?live=1&until=40"
+    assert Player(link).situation["text"] not in Player(f"{link}&do=twin:b:/a@0").situation["text"]
+
+
+@pytest.mark.parametrize(
+    ("slug", "twin", "is_tolerated"),
+    [("nakamoto", "b:a/c", True), ("pbft", "1:0/2", True), ("raft", "s1:s2/s3", False)],
+)
+def test_the_warning_and_the_budget_agree(slug, twin, is_tolerated):
+    run = protocols.Run(protocols.parse(f"{slug}/?until=5&do=twin:{twin}@0")).finish()
+    warning = traitor_warning(run.scenario.protocol, run.world.traitors, run.world.twins)
+    assert (not warning) == (not run.report()["budget"]["broken"]) == is_tolerated
