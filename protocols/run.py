@@ -137,7 +137,7 @@ class Run:
             violated = (_of(one) for one in self.events if one.kind == "property-violated")
             if name := next(violated, ""):
                 return self._narrator.end_after_violation(name)
-        return self._narrator.tell(event)
+        return self._narrator.tell(event, self.scenario.do)
 
     @property
     def texts(self) -> list[str]:

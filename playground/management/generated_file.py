@@ -24,11 +24,16 @@ class GeneratesFile(BaseCommand):
         """The whole text of the file."""
         raise NotImplementedError
 
+    def files(self) -> dict[str, str]:
+        """The text of each file, by its path."""
+        return {self.path: self.text()}
+
     def handle(self, *args: Any, **options: Any) -> None:  # noqa: ARG002
-        """Write the file, or compare."""
-        target, fresh = Path(settings.BASE_DIR) / self.path, self.text()
-        if not options["check"]:
-            target.write_text(fresh, encoding="utf-8")
-        elif not target.exists() or target.read_text(encoding="utf-8") != fresh:
-            command = type(self).__module__.rpartition(".")[2]
-            raise CommandError(f"{self.path} is stale: run `python manage.py {command}`.")
+        """Write the files, or compare."""
+        for path, fresh in self.files().items():
+            target = Path(settings.BASE_DIR) / path
+            if not options["check"]:
+                target.write_text(fresh, encoding="utf-8")
+            elif not target.exists() or target.read_text(encoding="utf-8") != fresh:
+                command = type(self).__module__.rpartition(".")[2]
+                raise CommandError(f"{path} is stale: run `python manage.py {command}`.")

@@ -7,10 +7,12 @@ from itertools import takewhile
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.values import FrozenDict, FrozenList, text
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.cut_links import partition_text
 from protocols.run import Run
+from protocols.story.facts.faults import stops_lying
 from protocols.story.words.events import timer_title
 from protocols.views.default_view import shows_raw_fields
 from protocols.views.layout.parts import Look
@@ -43,16 +45,16 @@ class Note(NamedTuple):
 
 
 FAULT_NOTES: Final = {
-    "node-crashed": Note("crashes", "down", sign="✕"),
-    "node-recovered": Note("restarts", "status", sign="↻"),
-    "node-paused": Note("is paused", "status"),
+    "node-crashed": Note(FAULT_WORDS["crash"].verb, "down", sign="✕"),
+    "node-recovered": Note(FAULT_WORDS["recover"].verb, "status", sign="↻"),
+    "node-paused": Note(FAULT_WORDS["pause"].verb, "status"),
     "node-resumed": Note("resumes", "status"),
     "node-turned": Note("traitor", "traitor"),
 }
 DISK_NOTES: Final = {
-    ("node-crashed", "powerloss"): Note("loses power", "down", sign="✕"),
+    ("node-crashed", "powerloss"): Note(FAULT_WORDS["powerloss"].verb, "down", sign="✕"),
     ("node-crashed", "wipe"): Note("loses its disk", "down", sign="✕"),
-    ("node-recovered", "wipe"): Note("restarts with an empty disk", "status", sign="↻"),
+    ("node-recovered", "wipe"): Note(FAULT_WORDS["wipe"].verb, "status", sign="↻"),
 }
 
 
@@ -69,7 +71,9 @@ def notes_of(run: Run, number: int) -> Iterator[Note]:
     event = run.events[number]
     if sides_of(event):
         return
-    if note := hardware_note(event) or FAULT_NOTES.get(event.kind) or action_note(run, number):
+    if stops_lying(event, run.scenario.do):
+        yield Note(FAULT_WORDS["truthful"].verb, "status")
+    elif note := hardware_note(event) or FAULT_NOTES.get(event.kind) or action_note(run, number):
         yield note
     if fields := SEPARATOR.join(raw_fields(run.scenario.protocol, event)):
         yield Note(fields, "field")

@@ -9,6 +9,7 @@ from typing import Final
 
 from protocols.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
 from protocols.graphics.text_width import text_width, wrap
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.pictures.arrow_styles import CIRCLE, CROSS, TRIANGLE
 from protocols.pictures.cut_links import listed_links
@@ -28,6 +29,7 @@ from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Period, Timeline
 from protocols.pictures.twins import TWIN_STATUS, twins_among
 from protocols.pictures.view_picture import painted
+from protocols.story.facts.faults import stops_lying
 from protocols.views.layout.parts import Group, cell_shapes, stacked
 
 TITLE_PX: Final = 13
@@ -247,6 +249,10 @@ def final_state(timeline: Timeline, node: str, theme: Theme) -> tuple[str, str, 
     faults = {one.kind for one in timeline.periods if one.node == node and one.end is None}
     status, waits = timeline.statuses.get(node), timeline.waits.get(node)
     if fault := next((one for one in ("down", "paused", "traitor") if one in faults), ""):
+        events = timeline.run.events[: timeline.shown.stop] if fault == "traitor" else []
+        turns = [one for one in events if one.kind == "node-turned" and one.node == node]
+        if turns and stops_lying(turns[-1], timeline.run.scenario.do):
+            return FAULT_WORDS["truthful"].past, theme.traitor, "still faulty"
         return fault, theme.traitor if fault == "traitor" else theme.muted, ""
     reason = f"waits for {waits}" if waits else ""
     if not status:

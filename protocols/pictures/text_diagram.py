@@ -9,6 +9,7 @@ from textwrap import wrap
 from typing import Any, Final
 
 from protocols.kernel.authoring.strategy import title_of
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import is_second_copy, second_copy
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.drawn_exports import drawn_figure, drawn_text
@@ -38,6 +39,7 @@ from protocols.pictures.timeline import ARRIVALS
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until, partner_changes, side_text
 from protocols.pictures.walls import Cross, find_crosses, wall_gaps
 from protocols.run import Run
+from protocols.story.facts.faults import stops_lying
 from protocols.story.facts.folds import Fold
 
 TEXT_COLUMNS: Final = 100
@@ -213,20 +215,22 @@ class Drawing:
             tick, ends, Words(shown, note, **signs), cross.gap if cross else None
         )
 
-    def _mark(self, number: int, event: Event) -> list[Row]:
+    def _mark(self, number: int, event: Event) -> list[Row]:  # noqa: C901
         node, tick, more = event.node or "", str(event.at), dict(event.more)
         if action := action_note(self.run, number):
             return [self.canvas.mark(tick, node, action.sign, action.text, "")]
         line, sign, words, tone = LIVING, "", "", ""
         match event.kind:
             case "node-crashed":
-                line, sign, words, tone = DOWN, "†", "crashes", "head"
+                line, sign, words, tone = DOWN, "†", FAULT_WORDS["crash"].verb, "head"
             case "node-recovered":
-                sign, words, tone = "↻", "restarts", "good"
+                sign, words, tone = "↻", FAULT_WORDS["recover"].verb, "good"
             case "node-paused":
                 line, sign, words, tone = PAUSED, "┊", f"pauses until {more['until']}", "warn"
             case "node-resumed":
                 sign, words = "↻", "continues"
+            case "node-turned" if stops_lying(event, self.run.scenario.do):
+                line, sign, words = TRAITOR, "⚑", FAULT_WORDS["truthful"].verb
             case "node-turned":
                 strategy = title_of(self.run.scenario.protocol.strategies()[more["strategy"]])
                 line, sign, words, tone = TRAITOR, "⚑", f"traitor: {strategy}", "warn"

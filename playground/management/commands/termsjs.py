@@ -7,6 +7,7 @@ from typing import Final
 
 from playground.management.generated_file import GeneratesFile
 from protocols import glossary
+from protocols.kernel.common.fault_words import FAULT_WORDS
 
 HEAD: Final = """/**
  * The terms of the glossary. Generated from protocols/glossary.py by `python manage.py termsjs`; do
@@ -31,13 +32,27 @@ export const TERMS = ROWS.map(
   ([name, anchor, sentence, forms, protocols]) => ({ name, anchor, sentence, forms, protocols }),
 );
 """
+FAULTS_HEAD: Final = """/** Generated from protocols/kernel/common/fault_words.py by
+ * `python manage.py termsjs`; do not edit. */
+
+// biome-ignore format: one row for each kind
+export const FAULT_WORDS = {
+"""
 
 
 class Command(GeneratesFile):
     """Keeps the browser's glossary equal to Python's."""
 
-    help = "Generate static/js/terms.js from protocols/glossary.py."
+    help = "Generate the page's glossary and its words for faults."
     path = "static/js/terms.js"
+
+    def files(self) -> dict[str, str]:
+        """Also the words for faults."""
+        text = FAULTS_HEAD
+        for kind, row in FAULT_WORDS.items():
+            forms = (f"{form}: {json.dumps(it)}" for form, it in row._asdict().items() if it)
+            text += f"  {kind}: {{ {', '.join(forms)} }},\n"
+        return super().files() | {"static/js/text/fault-words.js": text + "};\n"}
 
     def text(self) -> str:
         """The whole text of terms.js."""

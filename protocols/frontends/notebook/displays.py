@@ -93,7 +93,7 @@ def _settings(scenario: Scenario) -> Iterator[str]:
 
 def _items(shown: Scenario | SearchResult) -> list[str]:
     if isinstance(shown, Scenario):
-        return [intervention_sentence(one, shown.protocol) for one in shown.do]
+        return [intervention_sentence(one, shown.protocol, shown.do) for one in shown.do]
     return _story(found) if (found := found_in(shown)) else []
 
 

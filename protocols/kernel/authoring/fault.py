@@ -7,6 +7,8 @@ from enum import StrEnum
 from itertools import accumulate
 from typing import Final, NamedTuple
 
+from protocols.kernel.common.fault_words import FAULT_WORDS
+
 
 class Timing(StrEnum):
     """What a protocol may assume about delays."""
@@ -94,11 +96,13 @@ WORDS: dict[AnyFault, FaultWords] = {
         "messages between two nodes arrive in the order in which they were sent",
     ),
     HardwareFault.POWER_LOSS: FaultWords(
-        "1 node lost power", "nodes lost power {n} times", "no node loses power"
+        f"1 node {FAULT_WORDS['powerloss'].past}",
+        f"nodes {FAULT_WORDS['powerloss'].past} {{n}} times",
+        f"no node {FAULT_WORDS['powerloss'].verb}",
     ),
     HardwareFault.EMPTY_DISK: FaultWords(
-        "1 node restarted with an empty disk",
-        "nodes restarted with an empty disk {n} times",
+        f"1 node {FAULT_WORDS['wipe'].past}",
+        f"nodes {FAULT_WORDS['wipe'].past} {{n}} times",
         "no node loses its disk",
     ),
     HardwareFault.CLOCK: FaultWords(

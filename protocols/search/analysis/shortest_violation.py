@@ -73,7 +73,7 @@ def shrunk(scenario: protocols.Scenario, name: str | None, stop: Stop) -> dict[s
     return {
         "before": len(scenario.do),
         "after": len(short.do),
-        "left_out": [intervention_sentence(one, scenario.protocol) for one in gone],
+        "left_out": [intervention_sentence(one, scenario.protocol, scenario.do) for one in gone],
         **explanation(short, name),
     }
 

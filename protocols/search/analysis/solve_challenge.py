@@ -52,7 +52,9 @@ def solution(found: protocols.Found, start: protocols.Scenario) -> dict[str, Any
     if not is_property(found.name):
         # Such a goal may also be met early in the run, before the changes that make it last.
         changes = (one for one in found.scenario.do if not isinstance(one, Request))
-        sentences = (intervention_sentence(one, start.protocol) for one in changes)
+        sentences = (
+            intervention_sentence(one, start.protocol, found.scenario.do) for one in changes
+        )
         told["told"] = [{"text": f"{text}.", "seq": -1} for text in sentences]
         found = found._replace(faults=spent(found.scenario).total())
     told["told"][1:1] = [{"text": text, "seq": -1} for text in _moved(found.scenario, start)]

@@ -7,12 +7,14 @@ from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.seat import titles_of
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.run import Run
+from protocols.story.facts.faults import stops_lying
 from protocols.story.words.events import intervention_sentence, named, timer_title
 
 NUMBERS: Final = ("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
@@ -24,15 +26,15 @@ WORDS: Final = {
     "copy": ("duplicated message", "duplicated messages"),
     "impatient": ("timer that fires early", "timers that fire early"),
     "slow": ("timer that fires late", "timers that fire late"),
-    "crash": ("crash", "crashes"),
-    "powerloss": ("power loss", "power losses"),
+    "crash": FAULT_WORDS["crash"][:2],
+    "powerloss": FAULT_WORDS["powerloss"][:2],
     "wipe": ("restart with an empty disk", "restarts with an empty disk"),
     "clock": ("change of a clock's speed", "changes of a clock's speed"),
-    "recover": ("restart", "restarts"),
-    "pause": ("pause", "pauses"),
+    "recover": FAULT_WORDS["recover"][:2],
+    "pause": FAULT_WORDS["pause"][:2],
     "cut": ("network partition", "network partitions"),
     "hold": ("partition that delays messages", "partitions that delay messages"),
-    "traitor": ("traitor", "traitors"),
+    "traitor": FAULT_WORDS["traitor"][:2],
     "twin": ("traitor that runs as two copies", "traitors that each run as two copies"),
     "sides": ("change of a traitor's sides", "changes of a traitor's sides"),
     "choose": ("chosen random value", "chosen random values"),
@@ -175,9 +177,9 @@ def _told(found: ShownFault, run: Run, titles: dict[str, str]) -> str:
             return f"The {timer} of {node} fires {how}. {own}"
         case do.Crash(_, _, after) | do.PowerLoss(_, _, after) if after:
             receiver, kind = after.partition("~")[2].split(".")[:2]
-            fails = "crashes" if isinstance(found.one, do.Crash) else "loses power"
+            fails = FAULT_WORDS[do.kind_of(found.one)].verb
             return f"{node} {fails} right after sending {kind} to {titles[receiver]}."
-        case do.Traitor():
+        case do.Traitor() if not stops_lying(found.one, run.scenario.do):
             return f"{node} is a traitor."
         case _:
             return own

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from protocols.kernel.authoring.mutation import MUTATION, NONE
@@ -11,6 +11,7 @@ from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.world_state import Onset
 from protocols.story.facts.free_play import free_play_scenario
 
@@ -33,8 +34,6 @@ class Setting(NamedTuple):
 
     key: str
     value: str
-    clause: str
-    undo: str
     parts: tuple[do.Intervention, ...] = ()
     onset: Onset = Onset(0, 0)
     until: int | None = None
@@ -74,8 +73,7 @@ def incidents(known: list[Started], now: int) -> list[Incident]:
     for onset, one in known:
         ended = [at for at, old in enumerate(found) if _belongs_to(old, one)]
         for at in ended if isinstance(one, do.Heal) else ended[-1:]:
-            stops_lying = isinstance(one, do.Traitor) and one.strategy == person.__name__
-            until = onset.tick if is_repair(one) or stops_lying else None
+            until = onset.tick if is_repair(one) or stops_lying(one, found[at].parts) else None
             found[at] = Incident((*found[at].parts, one), found[at].onset, until)
         if isinstance(one, do.Pause):
             found.append(Incident((one,), onset, _end_of_pause(one, known, now)))
@@ -93,6 +91,17 @@ def is_repair(one: do.Intervention) -> bool:
     """Whether it ends a fault."""
     is_correct_clock = isinstance(one, do.Clock) and one.speed == do.REAL_SPEED
     return is_correct_clock or isinstance(one, (do.Recover, do.Wipe, do.Heal))
+
+
+def stops_lying(one: do.Intervention | Event, changes: Iterable[do.Intervention]) -> bool:
+    """Whether it replaces a traitor's strategy with `person`. `changes` are those of the run."""
+    if isinstance(one, Event) and one.kind == "node-turned":
+        one = do.Traitor(one.node or "", dict(one.more).get("strategy", ""), one.at)
+    if not isinstance(one, do.Traitor) or one.strategy != person.__name__:
+        return False
+    turns = (old for old in changes if isinstance(old, do.Traitor) and old.node == one.node)
+    before = {old.at: old.strategy for old in turns if old.at < one.at}
+    return bool(before) and before[max(before)] != one.strategy
 
 
 def _belongs_to(old: Incident, one: do.Intervention) -> bool:
@@ -127,20 +136,18 @@ def _end_of_pause(pause: do.Pause, known: list[Started], now: int) -> int | None
 def settings(scenario: Scenario) -> Iterator[Setting]:
     """Delays that are fixed, or usual for the protocol, are parameters and no fault."""
     protocol, network = scenario.protocol, scenario.network
-    if bug := protocol.mutations.get(protocol.mutation):
-        yield Setting(MUTATION, NONE, f"the deliberate bug “{bug.label}”", "Fix the bug")
+    if protocol.mutation in protocol.mutations:
+        yield Setting(MUTATION, NONE)
     if protocol.network.fifo and not network.fifo:
-        yield Setting("fifo", "1", "messages overtake each other", "Keep messages in order")
+        yield Setting("fifo", "1")
     if float(network.loss) and network.loss != protocol.network.loss:
-        lost = f"the network loses {100 * float(network.loss):g} % of the messages"
-        yield Setting("loss", protocol.network.loss, lost, "Turn off random loss")
+        yield Setting("loss", protocol.network.loss)
     if network.lo < network.hi and network[:2] != protocol.network[:2]:
         lo, hi = free_play_scenario(type(protocol)).network[:2]
         # The longest delay sets the length of a round, and with it the ticks of all events.
         usual = f"{network.hi}-{network.hi}" if protocol.rounds() else f"{lo}-{hi}"
         if network[:2] != (lo, hi):
-            delays = f"messages take {network.lo} to {network.hi} ticks"
-            yield Setting("net", usual, delays, "Turn off random delays")
+            yield Setting("net", usual)
 
 
 def without(scenario: Scenario, setting: Setting) -> Scenario:

@@ -10,7 +10,6 @@ It is computed on demand and is no part of the event.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import copy
 from functools import partial
@@ -30,6 +29,7 @@ from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.world_state import Onset
+from protocols.story.facts.guesses import DIGITS, in_plural, nodes_in, shape_of
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers import journal
 from protocols.story.readers.guilt import GuiltReader
@@ -39,7 +39,7 @@ from protocols.story.readers.quiet import QuietTicks
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
 from protocols.story.readers.situation import SituationReader
-from protocols.story.readers.step_labels import StepLabels, in_plural
+from protocols.story.readers.step_labels import StepLabels
 from protocols.story.readers.steps import held_by, step_of
 from protocols.story.readers.tries import Tries
 from protocols.story.readers.view_changes import ViewChanges
@@ -49,7 +49,6 @@ from protocols.views.past import ROUTINE, Past, Replay
 from protocols.views.tracker import ViewTracker
 from protocols.views.view_state import ShownCell, ViewState
 
-NUMBERS: Final = re.compile(r"\d+")
 CHECKPOINT_EVENTS: Final = 512
 ARROWS_MAX: Final = 256
 """looks of arrows in the cache of one run"""
@@ -425,7 +424,7 @@ def _waiting(found: Waits | None, old: Shown | None, now: int) -> Shown | None:
     """The wait as JSON; it is the same wait while only the numbers in its text change."""
     if found is None:
         return None
-    goes_on = old is not None and _words(old["what"]) == _words(found.what)
+    goes_on = old is not None and shape_of(DIGITS, old["what"]) == shape_of(DIGITS, found.what)
     since = old["since"] if old is not None and goes_on else now
     return {"what": found.what, "of": list(found.of), "since": since}
 
@@ -439,10 +438,6 @@ def _status(found: Status | None, old: Shown | None, now: int, palette: Palette)
     return {**shown, "since": old["since"] if old is not None and goes_on else now}
 
 
-def _words(what: str) -> str:
-    return NUMBERS.sub("#", what)
-
-
 def contradicting(machine: StateMachine, events: Sequence[Event], number: int) -> list[str]:
     """The names of the events that contradict each other in a violation.
 
@@ -452,18 +447,11 @@ def contradicting(machine: StateMachine, events: Sequence[Event], number: int) -
     """
     reason = dict(events[number].more).get("reason", "")
     named = reason.subjects if isinstance(reason, Violation) else ()
-    subjects = named or _nodes_in(machine, reason) or _changed(events, number)
+    titles = {node: place.seat.title for node, place in machine.places.items()}
+    subjects = named or nodes_in(titles, reason) or _changed(events, number)
     parts = (subject.partition(".") for subject in subjects)
     names = (_last_change(events, number, node, field) for node, _, field in parts)
     return list(dict.fromkeys(name for name in names if name is not None))
-
-
-def _nodes_in(machine: StateMachine, sentence: str) -> tuple[str, ...]:
-    """The nodes whose titles a sentence contains, in the order of the lifelines."""
-    titles = {place.seat.title: node for node, place in machine.places.items()}
-    longest = sorted(map(re.escape, titles), key=len, reverse=True)
-    found = set(re.findall(rf"(?<!\w)(?:{'|'.join(longest)})(?!\w)", sentence))
-    return tuple(node for title, node in titles.items() if title in found)
 
 
 def _changed(events: Sequence[Event], number: int) -> tuple[str, ...]:

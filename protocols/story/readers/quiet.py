@@ -8,10 +8,8 @@ During a partition the sides go different ways, so the steps of each side count.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable, Iterator, Mapping
 from copy import copy
-from functools import lru_cache
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -24,6 +22,7 @@ from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.world_state import Pair
 from protocols.story.facts.folds import FOLD_MIN_TICKS
+from protocols.story.facts.guesses import NUMBERED, messages_in_plural, names_and_numbers, shape_of
 from protocols.story.facts.traffic import separated
 
 Shown = Mapping[str, Any]
@@ -36,8 +35,6 @@ COUNTED_ROUNDS_MAX: Final = 12
 """in a protocol with no more synchronous rounds, each round is a part of the algorithm"""
 SEEN_MAX: Final = 4_096
 NAMED_KINDS_MAX: Final = 2
-NUMBER: Final = r"\w*\d\w*(?:\.\d+)?\*?"
-NUMBERED: Final = re.compile(rf"(?:{NUMBER}(?:, )?)+")
 SENDS: Final = frozenset({"message-sent", "message-withheld"})
 ARRIVALS: Final = frozenset({"message-delivered", "message-dropped"})
 BY_ITSELF: Final = SENDS | {
@@ -67,7 +64,7 @@ class Summary(NamedTuple):
     @property
     def words(self) -> str:
         """“heartbeats and 11 retries of “Prepare 3””."""
-        parts = [_in_plural(self.routine)] if self.routine else []
+        parts = [messages_in_plural(self.routine) or "routine messages"] if self.routine else []
         if self.retried:
             noun = "retry" if self.retries == 1 else "retries"
             parts.append(f"{self.retries} {noun} of “{self.retried[1]}”")
@@ -85,9 +82,7 @@ class QuietTicks:
 
     def __init__(self, machine: StateMachine, delay_max: int, *, is_live: bool) -> None:
         protocol = machine.protocol
-        titles = sorted((one.seat.title for one in machine.places.values()), key=len, reverse=True)
-        names = "|".join(map(re.escape, titles))
-        self._variable = re.compile(rf"(?:(?<!\w)(?:{names}|[A-Z]|{NUMBER})(?!\w)(?:, )?)+")
+        self._variable = names_and_numbers(one.seat.title for one in machine.places.values())
         self._delay_max = delay_max
         self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
         self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
@@ -161,7 +156,7 @@ class QuietTicks:
         return is_loud
 
     def _is_new_message(self, event: Event, label: str) -> bool:
-        what = (event.kind, event.honest is None, _shape(self._variable, label))
+        what = (event.kind, event.honest is None, shape_of(self._variable, label))
         shape, began = (event.node, what), self._step.began
         if shape not in self._seen:
             is_new = self._is_new_at(event, what)
@@ -221,7 +216,7 @@ class QuietTicks:
         """For each thing that the diagram shows at the event's lifeline, whether it is new."""
         node = event.node
         for mark in news.get("marks", ()):
-            step = _shape(self._variable, mark["label"])
+            step = shape_of(self._variable, mark["label"])
             # Every miner finds a block sooner or later, but a late commit matters.
             is_timed = event.kind == "timer-fired"
             yield self._is_new_at(event, step) if is_timed else self._is_new((node, step))
@@ -235,21 +230,21 @@ class QuietTicks:
             if name != self._statuses.get(node, ""):
                 self._statuses = {**self._statuses, node: name}
                 who = None if self._folds_turns else node
-                yield bool(name) and self._is_new((who, "status", _shape(self._variable, name)))
+                yield bool(name) and self._is_new((who, "status", shape_of(self._variable, name)))
             elif name:
-                yield self._is_new_at(event, ("detail", _shape(self._variable, name)))
+                yield self._is_new_at(event, ("detail", shape_of(self._variable, name)))
         if not self._has_labels:
             for field, value in event.state:
                 shown = value if isinstance(value, bool | str) else value is None
                 yield self._is_new((node, field, shown))
         if note := news.get("note"):
-            yield self._is_new_at(event, _shape(self._variable, note))
+            yield self._is_new_at(event, shape_of(self._variable, note))
 
     def _is_new_apart(self, node: str | None, label: str) -> bool:
         """A step counts once for each side; one about another node counts each time it differs."""
-        step = _shape(NUMBERED, label)
+        step = shape_of(NUMBERED, label)
         side = frozenset(other for one, other in self._apart if one == identity(node or ""))
-        names_node = step != _shape(self._variable, label)
+        names_node = step != shape_of(self._variable, label)
         return self._is_new((node if names_node else side, "apart", step))
 
     def _is_new_at(self, event: Event, what: Hashable) -> bool:
@@ -287,11 +282,6 @@ def _paced_words(protocol: Protocol) -> str:
     return "similar messages" if is_paced(protocol) else ""
 
 
-@lru_cache(4_096)
-def _shape(variable: re.Pattern[str], text: str) -> str:
-    return variable.sub("#", text)
-
-
 def _with_send(summary: Summary, event: Event, arrow: Shown) -> Summary:
     """The same object if the message adds nothing."""
     label = arrow["label"]
@@ -312,9 +302,3 @@ def _with_send(summary: Summary, event: Event, arrow: Shown) -> Summary:
     if kind not in summary.kinds and len(summary.kinds) < NAMED_KINDS_MAX:
         summary = summary._replace(kinds=(*summary.kinds, kind))
     return summary
-
-
-def _in_plural(label: str) -> str:
-    if "heartbeat" in label.lower():
-        return "heartbeats"
-    return f"{label.lower()}s" if re.fullmatch(r"[A-Za-z ]*[a-rt-w]", label) else "routine messages"

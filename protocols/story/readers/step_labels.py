@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable
 from typing import Any, Final
 
@@ -14,15 +13,12 @@ from protocols.kernel.common.twins import identity
 from protocols.kernel.common.values import freeze, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node
+from protocols.story.facts.guesses import in_plural
 from protocols.story.words.events import request_label
 from protocols.views.past import Past
 
 NAMED: Final = frozenset({"timer-fired", "request-made", "coin-tossed"})
 """kinds of event that have a symbol and a name of their own"""
-IRREGULAR_PLURALS: Final = {"is": "are", "has": "have", "does": "do", "goes": "go", "its": "their"}
-SINGULAR_VERB: Final = re.compile(
-    r"(?:^(?:\w+ly |no longer )?|(?<= and ))([a-z-]*[a-rt-z]s)\b|\bits\b"
-)
 
 
 class StepLabels:
@@ -61,20 +57,6 @@ class StepLabels:
             raise TypeError(f"@step_label returns a text, a Cell or None, not {quoted(given)}")
         marks = {"marks": [_mark(past, said, number)]} if said.note else {}
         return marks | ({"note": ""} if is_named else {})
-
-
-def in_plural(label: str) -> str:
-    """“executes a” becomes “execute a”. Empty if the label does not begin with such a verb."""
-    if not SINGULAR_VERB.match(label) or label.startswith("its "):
-        return ""
-    return SINGULAR_VERB.sub(lambda found: _plural_ending(found[0]), label)
-
-
-def _plural_ending(words: str) -> str:
-    adverb, space, verb = words.rpartition(" ")
-    regular = re.sub(r"(?<=\w[^aeiou])ies$", "y", verb)
-    regular = re.sub(r"(?:(?<=ss|sh|ch|ho)|(?<=x))es$|s$", "", regular)
-    return adverb + space + IRREGULAR_PLURALS.get(verb, regular)
 
 
 def _step(past: Past, before: tuple[Hashable, ...], event: Event) -> Step:

@@ -16,13 +16,13 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.story.facts.account import Account, Finding
+from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import Setting, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
 from protocols.story.readers.journal import Shown
 from protocols.story.replay.finder import Finder
 from protocols.story.replay.history import Source
 from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
-from protocols.story.report.fault_moments import fault_moments
 from protocols.story.report.way_out import way_out
 from protocols.story.words.account import Line, group_lines
 from protocols.story.words.causes import causes_by_name
@@ -151,8 +151,7 @@ class RunAccount:
             source = Source(run, self._settings, known, journal, self._snapshots, self._replays)
             self._finder = basis, Finder(source, self._results)
             moments = fault_moments(scenario, world.effective)
-            self._keys = {one["changes"][0]: one["key"] for one in moments if one["changes"]}
-            self._keys |= {a.key: b["key"] for a, b in zip(self._settings, moments, strict=False)}
+            self._keys = {one.setting or str(one.parts[0]): one.key for one in moments}
         if is_new_question:
             self._replays.trim()
         self._replays.allowance, self._replays.onsets = allowance, self._finder[1].onsets

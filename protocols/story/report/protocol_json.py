@@ -269,7 +269,7 @@ def header(scenario: Scenario) -> dict[str, Any]:
         "do": [
             {
                 "text": str(one),
-                "sentence": intervention_sentence(one, protocol),
+                "sentence": intervention_sentence(one, protocol, scenario.do),
                 "kind": kind_of(one),
             }
             for one in scenario.do

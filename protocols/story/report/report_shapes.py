@@ -80,20 +80,6 @@ class Result(TypedDict):
     text: str
 
 
-class FaultMoment(TypedDict):
-    """A key moment: faults or repairs that take effect with the event `seq`.
-
-    `changes` are their interventions; a fault of the whole run, such as a bug, has none.
-    """
-
-    key: str
-    sort: Literal["fault", "repair"]
-    text: str
-    tick: int
-    seq: int
-    changes: list[str]
-
-
 class Report(TypedDict):
     """What is known of a run once it has ended."""
 

@@ -78,13 +78,8 @@ def _ways_out(
 
 
 def _undo(protocol: Protocol, removed: Sequence[RunFault], faults: Sequence[RunFault]) -> Json:
-    first = removed[0]
-    if removed[1:]:
-        label = f"Undo {len(removed)} faults"
-    elif isinstance(first, Setting):
-        label = first.undo
-    else:
-        label = f"Undo the {FAULT_WORDS[kind_of_fault(protocol, first)].noun}"
+    words = FAULT_WORDS[kind_of_fault(protocol, removed[0])]
+    label = f"Undo {len(removed)} faults" if removed[1:] else words.undo or f"Undo the {words.noun}"
     parameters = "&".join(f"{one.key}={one.value}" for one in removed if isinstance(one, Setting))
     kept = {text for one in faults if one not in removed for text in link_parts(one)}
     texts = (str(part) for one in removed for part in one.parts)

@@ -15,7 +15,7 @@ from protocols.story.facts.faults import Incident, RunFault, Setting
 from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.causes import causes_by_number
 from protocols.story.words.events import timer_title
-from protocols.story.words.faults import FATES, clauses, nodes_named, sides_named
+from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
 from protocols.story.words.tolerance import traitor_warning
 
 INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
@@ -52,7 +52,7 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
         lines.append(Line("outcome", step.seq, step.at, text))
     lines.sort(key=lambda one: one.seq)
     yield from lines
-    last = max([faults[group.rows[-1].fault].onset, *((one.seq, one.tick) for one in lines)])
+    last = max([_place(faults[group.rows[-1].fault]), *((one.seq, one.tick) for one in lines)])
     verdict = Line("verdict", *last, word="Survived" * group.is_survived)
     if group.blockers:
         said = "A new request would have to wait."
@@ -114,7 +114,7 @@ def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
     protocol, fault = scenario.protocol, faults[row.fault]
     details = []
     if isinstance(fault, Setting):
-        text = fault.clause
+        text = setting_clause(scenario, fault.key)
     else:
         text = _heading(protocol, fault, row)
         twins = [one for one in fault.parts if isinstance(one, do.Twin)]
@@ -133,7 +133,13 @@ def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
     warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
     detail = " ".join(filter(None, [*details, warning * (warning != before)]))
     changes = [str(one) for one in fault.parts]
-    return Line("fault", *fault.onset, capitalised(text), "", detail, row.fault + 1, "", changes)
+    return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1, "", changes)
+
+
+def _place(fault: RunFault) -> tuple[int, int]:
+    """Its event and its tick. A delay takes effect just after its message is sent."""
+    is_delay = any(isinstance(one, do.Delay | do.Deliver | do.Lag) for one in fault.parts)
+    return fault.onset.event - is_delay, fault.onset.tick
 
 
 def _warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:

@@ -14,7 +14,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import BLOCKED, FaultSet, Finding, united
 from protocols.story.facts.faults import Incident, Setting
-from protocols.story.words.faults import clauses
+from protocols.story.words.faults import clauses, setting_clause
 
 CLAUSES_LISTED_MAX: Final = 4
 FURTHER: Final = {True: "Also in the way", False: "Also enough for a problem"}
@@ -44,7 +44,7 @@ def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
     def named(numbers: Iterable[int]) -> list[str]:
         some = [faults[one] for one in numbers]
         made = (one for one in some if isinstance(one, Incident))
-        said = (one.clause for one in some if isinstance(one, Setting))
+        said = (setting_clause(scenario, one.key) for one in some if isinstance(one, Setting))
         return [*said, *clauses(scenario.protocol, made)]
 
     if finding.tried == "none":

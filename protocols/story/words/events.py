@@ -11,10 +11,12 @@ from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place, titles_of
 from protocols.kernel.authoring.strategy import Strategy, person, title_of
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import Sides, second_copy
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
+from protocols.story.facts.faults import stops_lying
 
 KEPT_SENTENCES_MAX: Final = 128
 """sentences about messages in the cache of one run"""
@@ -25,6 +27,7 @@ DROPPED = {
     "loss": "The network loses the message {what}.",
     "late": "The message {what} arrives after its round and is ignored.",
 }
+STILL_FAULTY: Final = "it still counts as faulty"
 ENDED = {
     "quiescence": "The run ends: no message is on its way and no timer is set.",
     "horizon": "The run stops at its last tick.",
@@ -48,7 +51,7 @@ class EventNarrator:
         self._properties = {one.name: one for one in protocol.properties}
         self._of_messages: dict[tuple[object, ...], str] = {}
 
-    def tell(self, event: Event) -> str:  # noqa: C901
+    def tell(self, event: Event, changes: Iterable[do.Intervention]) -> str:  # noqa: C901
         """One sentence; the author's own if there is one."""
         subject = event.kind.partition("-")[0]
         if subject == "message":
@@ -65,6 +68,8 @@ class EventNarrator:
                 return f"{node} is a traitor{_copies(event.node or '', sides, self._titles)}."
             case "node" if original := copied_node(event):
                 return f"{node} starts with the state and the timers of {self._title(original)}."
+            case "node" if stops_lying(event, changes):
+                return f"{node} {FAULT_WORDS['truthful'].verb}; {STILL_FAULTY}."
             case "node" if event.kind == "node-turned":
                 return f"{node} is a traitor{_strategy(self._strategies[more['strategy']])}."
             case "node" | "clock":
@@ -164,13 +169,14 @@ def _node(kind: str, node: str, more: dict[str, Any]) -> str:
         case "node-started":
             return f"{node} starts."
         case "node-crashed" if more.get("fault") == HardwareFault.POWER_LOSS:
-            return f"{node} loses power. Writes that it has not flushed are lost."
+            verb = FAULT_WORDS["powerloss"].verb
+            return f"{node} {verb}. Writes that it has not flushed are lost."
         case "node-crashed" if more.get("fault") == HardwareFault.EMPTY_DISK:
             return f"{node} stops, and everything on its disk is lost."
         case "node-crashed":
-            return f"{node} crashes."
+            return f"{node} {FAULT_WORDS['crash'].verb}."
         case "node-recovered":
-            return f"{node} restarts with an empty disk." if more else f"{node} restarts."
+            return f"{node} {FAULT_WORDS['wipe' if more else 'recover'].verb}."
         case "clock-changed":
             return f"The clock of {node} now runs at {_speed(more['speed'])}."
         case "node-paused":
@@ -204,7 +210,9 @@ def _property(kind: str, one: Property, more: dict[str, Any]) -> str:
             return f"Satisfied: {one.title}. {one.sentence}."
 
 
-def intervention_sentence(one: do.Intervention, protocol: Protocol) -> str:  # noqa: C901
+def intervention_sentence(  # noqa: C901
+    one: do.Intervention, protocol: Protocol, changes: Iterable[do.Intervention] = ()
+) -> str:
     """The intervention as the list of changes shows it."""
     places = protocol.places
     titles = titles_of(places)
@@ -232,16 +240,15 @@ def intervention_sentence(one: do.Intervention, protocol: Protocol) -> str:  # n
             when = (
                 f"right after sending {_message_name(after, titles)}" if after else f"at tick {at}"
             )
-            fails = "crashes" if isinstance(one, do.Crash) else "loses power"
-            return f"{titles[node]} {fails} {when}"
-        case do.Wipe(node, at):
-            return f"{titles[node]} restarts with an empty disk at tick {at}"
+            return f"{titles[node]} {FAULT_WORDS[do.kind_of(one)].verb} {when}"
+        case do.Wipe(node, at) | do.Recover(node, at):
+            return f"{titles[node]} {FAULT_WORDS[do.kind_of(one)].verb} at tick {at}"
         case do.Clock(node, speed, at):
             return f"The clock of {titles[node]} runs at {_speed(speed)} from tick {at}"
-        case do.Recover(node, at):
-            return f"{titles[node]} restarts at tick {at}"
         case do.Pause(node, at, until):
             return f"{titles[node]} is paused from tick {at} to {until}"
+        case do.Traitor(node, _, at) if stops_lying(one, changes):
+            return f"{titles[node]} {FAULT_WORDS['truthful'].verb} at tick {at}; {STILL_FAULTY}"
         case do.Traitor(node, strategy, at):
             since = f" from tick {at}" if at else ""
             return f"{titles[node]} is a traitor{since}{_strategy(protocol.strategies()[strategy])}"

@@ -7,11 +7,14 @@ from typing import Final
 
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import name_in_sentence, with_second_copies
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import PRIME, Sides, identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.story.facts.faults import Incident
+from protocols.story.words.events import timer_title
 
 NODES_NAMED_MAX: Final = 6
 """nodes of one list; more are counted"""
@@ -20,10 +23,8 @@ MESSAGES_NAMED_MAX: Final = 2
 COMMON_NOUNS: Final = ("Client", "Server", "Worker")
 """titles that need an article, whatever the node's role is called"""
 FATES: Final[dict[type, str]] = {
-    do.Drop: "dropped",
-    do.Delay: "delayed",
-    do.Deliver: "moved to another tick",
-    do.Copy: "duplicated",
+    kind: FAULT_WORDS[kind.__name__.lower()].past
+    for kind in (do.Drop, do.Delay, do.Deliver, do.Copy)
 }
 
 
@@ -33,6 +34,20 @@ def clauses(protocol: Protocol, faults: Iterable[Incident]) -> list[str]:
     for one in faults:
         groups.setdefault(FATES.get(type(one.parts[0])) or _of_node(one) or one, []).append(one)
     return list(dict.fromkeys(_clause(protocol, group) for group in groups.values()))
+
+
+def setting_clause(scenario: Scenario, key: str) -> str:
+    """For a fault that holds for the whole run."""
+    protocol, network = scenario.protocol, scenario.network
+    match key:
+        case "fifo":
+            return "messages overtake each other"
+        case "loss":
+            return f"the network loses {100 * float(network.loss):g} % of the messages"
+        case "net":
+            return f"messages take {network.lo} to {network.hi} ticks"
+        case _:
+            return f"the deliberate bug “{protocol.mutations[protocol.mutation].label}”"
 
 
 def nodes_named(protocol: Protocol, ids: Iterable[str]) -> str:
@@ -71,6 +86,25 @@ def message_named(protocol: Protocol, name: str) -> str:
     return f"the {kind} message from {sender} to {receiver}"
 
 
+def timer_named(protocol: Protocol, timer: str) -> str:
+    """“the election timeout of S1” for `s1.election.2`."""
+    owner = nodes_named(protocol, [timer.partition(".")[0]])
+    return f"the {timer_title(protocol.places, timer)} of {owner}"
+
+
+def way_named(protocol: Protocol, groups: Sequence[Sequence[str]], oneway: bool) -> str:
+    """“from S1 to S2”, or “between S1 and S2”."""
+    one, *others = (nodes_named(protocol, group) for group in groups)
+    return f"from {one} to {others[0]}" if oneway else f"between {listed([one, *others])}"
+
+
+def lag_clause(protocol: Protocol, lag: do.Lag) -> str:
+    """“messages from S1 to S2 take 5 ticks”."""
+    groups, oneway, ticks, kind = lag
+    way = way_named(protocol, groups, oneway)
+    return f"{kind} messages {way} take {quantity(ticks, 'tick')}".lstrip()
+
+
 def _clause(protocol: Protocol, group: Sequence[Incident]) -> str:
     first = group[0].parts[0]
     if fate := FATES.get(type(first)):
@@ -93,17 +127,15 @@ def _of_node(fault: Incident) -> tuple[str, str] | None:
     first, last, lasts = fault.parts[0], fault.parts[-1], fault.until is None
     match first, last:
         case _, do.Wipe():
-            said = "restarted with an empty disk"
-        case do.PowerLoss(), _:
-            said = "lost power" if lasts else "lost power and restarted"
+            said = FAULT_WORDS["wipe"].past
         case do.Crash(), _ if lasts:
             return "is down", "are down"
-        case do.Crash(), _:
-            said = "crashed and restarted"
+        case do.Crash() | do.PowerLoss(), _:
+            said = FAULT_WORDS[do.kind_of(first)].past + ("" if lasts else " and restarted")
         case do.Pause(), _:
             return ("is paused", "are paused") if lasts else ("was paused", "were paused")
         case do.Traitor() | do.Twin(), _:
-            return "is a traitor", "are traitors"
+            return ("is a traitor", "are traitors") if lasts else ("was a traitor", "were traitors")
         case _:
             return None
     return said, said
@@ -116,19 +148,16 @@ def _other(protocol: Protocol, fault: Incident) -> str:
     match fault.parts[0]:
         case do.Cut() | do.Hold() as partition:
             return _partition(protocol, partition, fault.until is None)
-        case do.Lag(groups, oneway, ticks, kind):
-            one, *others = (nodes_named(protocol, group) for group in groups)
-            way = f"from {one} to {others[0]}" if oneway else f"between {listed([one, *others])}"
-            return f"{kind} messages {way} take {quantity(ticks, 'tick')}".lstrip()
+        case do.Lag() as lag:
+            return lag_clause(protocol, lag)
         case do.Clock(node):
             speeds = [one.speed for one in fault.parts if isinstance(one, do.Clock)]
             runs, speed = ("runs", speeds[-1]) if fault.until is None else ("ran", speeds[-2])
             return f"the clock of {named(node)} {runs} at {speed} % speed"
         case do.Fire(timer):
-            node, name, _ = name_parts(timer)
-            return f"the timeout “{name}” of {named(node)} was moved"
+            return f"{timer_named(protocol, timer)} was moved"
         case do.FireRunning(node, name):
-            return f"the timeout “{name}” of {named(node)} came early"
+            return f"{timer_named(protocol, f'{node}.{name}')} came early"
         case choice:
             return f"a random choice of {named(name_parts(str(choice[0]))[0])} was set by hand"
 
@@ -137,7 +166,7 @@ def _partition(protocol: Protocol, partition: do.Cut | do.Hold, lasts: bool) -> 
     groups, oneway, _ = partition
     one, other, *more = (nodes_named(protocol, group) for group in groups)
     is_link = sum(map(len, groups)) == 2 and (oneway or len(protocol.places) > 2)
-    way = f"from {one} to {other}" if oneway else f"between {one} and {other}"
+    way = way_named(protocol, groups, oneway)
     if isinstance(partition, do.Hold) and (is_link or oneway):
         return f"the network {'holds' if lasts else 'held'} back messages {way}"
     if is_link:

@@ -15,6 +15,7 @@ from protocols.kernel.authoring.fault import (
     for_faulty,
 )
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import listed, quantity
 
 # Faults of messages, the worst first; with partitions, these are all faults of a network.
@@ -29,8 +30,8 @@ NETWORK: Final = frozenset((*MESSAGES, Fault.PARTITION))
 SLOW: Final = {Fault.PAUSE: "pauses", Fault.TIMER: "early timeouts"}
 # Worse than a crash, the worst first.
 DISKS: Final = {
-    HardwareFault.EMPTY_DISK: ("lost disk", "lost disks"),
-    HardwareFault.POWER_LOSS: ("power loss", "power losses"),
+    HardwareFault.EMPTY_DISK: FAULT_WORDS["wipe"][:2],
+    HardwareFault.POWER_LOSS: FAULT_WORDS["powerloss"][:2],
 }
 NO_FAULT: Final = "no fault"
 

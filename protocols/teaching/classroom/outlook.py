@@ -15,8 +15,8 @@ from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.simulation.event import Event
 from protocols.run import Run, count_after_tick
-from protocols.story.readers.step_labels import in_plural
-from protocols.story.report.fault_moments import fault_moments
+from protocols.story.facts.fault_moments import FaultMoment, fault_moments
+from protocols.story.facts.guesses import in_plural
 from protocols.story.words.events import request_label
 from protocols.story.words.faults import nodes_named
 
@@ -37,15 +37,6 @@ class Step(NamedTuple):
     label: str
     value: str = ""
     is_final: bool = False
-
-
-class FaultMoment(NamedTuple):
-    key: str
-    sort: str
-    text: str
-    tick: int
-    seq: int
-    changes: list[str]
 
 
 class Outlook:
@@ -90,7 +81,7 @@ class Outlook:
     def faults(self) -> list[FaultMoment]:
         """The recent faults and repairs, and those that are still to come."""
         found = fault_moments(self.run.scenario, self.run.world.effective)
-        moments = [FaultMoment(**one) for one in found if one["seq"] < self.end]
+        moments = [one for one in found if one.seq < self.end]
         past = [one for one in moments if one.seq < self.count]
         recent = [one for one in past if one.tick >= self.now - RECENT_TICKS]
         return recent[-RECENT_FAULTS_MAX:] + moments[len(past) :]
@@ -138,7 +129,7 @@ class Outlook:
     @cached_property
     def undisturbed(self) -> Run:
         """The run without the faults."""
-        removed = {text for one in self.faults for text in one.changes}
+        removed = {str(part) for one in self.faults for part in one.parts}
         scenario = self.run.scenario
         if not removed:
             return self.run
@@ -149,7 +140,7 @@ class Outlook:
     def repair(self) -> FaultMoment | None:
         """The last of the faults, if it is a repair that is still to come."""
         last = self.faults[-1] if self.faults else None
-        return last if last and last.sort == "repair" and last.seq >= self.count else None
+        return last if last and last.is_repair and last.seq >= self.count else None
 
     @cached_property
     def expected(self) -> list[Step]:

@@ -19,11 +19,13 @@ from protocols.kernel.common.errors import Refused
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.values import order, text
 from protocols.kernel.common.wording import capitalised
+from protocols.kernel.scenario.intervention import Hold
 from protocols.kernel.simulation.event import sides_of
 from protocols.run import Run, count_after_tick
-from protocols.story.readers.step_labels import in_plural
+from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.events import timer_title
 from protocols.story.words.faults import nodes_named, sides_named
+from protocols.story.words.onsets import onset_clause
 from protocols.teaching.classroom.outlook import Outlook, Step
 
 LABEL_MAX: Final = 60
@@ -51,8 +53,6 @@ OWN_SUBJECT: Final = re.compile(r"(the \w+|\w) (.+)")
 """a label that is not about its node: “the snapshot adds up”, “b is chosen”"""
 CODED_VALUE: Final = re.compile(r"\w\W\w")
 """a cell that only its state view explains, such as “1+S4”"""
-OFFICE: Final = re.compile(r"[a-z]+(?<!ed)(?<!ing)(?<!inside)")
-"""a status that is a noun, such as “leader”"""
 
 
 class Question(NamedTuple):
@@ -117,7 +117,7 @@ def offers(run: Run, count: int) -> list[Offer]:
     ahead = Outlook(run, count)
     repaired = _repaired(ahead) if own else None
     later = [Offer(one, repaired) for one in questions(repaired, count)[:1]] if repaired else []
-    is_only_delay = all(text.startswith("hold:") for one in ahead.faults for text in one.changes)
+    is_only_delay = all(type(part) is Hold for one in ahead.faults for part in one.parts)
     is_new_request = repaired and not Outlook(repaired, count).repair
     is_weak = any(one.question.name.startswith(("many", "property.")) for one in later)
     if is_only_delay or is_weak or (is_new_request and own[0].question.name != "next"):
@@ -175,14 +175,12 @@ def _premise(ahead: Outlook, characters_max: int) -> list[str]:
     said = [(one.seq, f"{ahead.told(one)}.") for one in ahead.requests]
     for fault in ahead.faults:
         event = ahead.run.events[fault.seq]
-        is_timed = (
-            fault.tick > ahead.now and event.kind in TIMED and "right after" not in fault.text
-        )
-        said.append(
-            (fault.seq, f"{fault.text[:-1]} at tick {fault.tick}." if is_timed else fault.text)
-        )
+        follows_send = any(getattr(one, "after", "") for one in fault.parts)
+        is_timed = fault.tick > ahead.now and event.kind in TIMED and not follows_send
+        when = f" at tick {fault.tick}" if is_timed else ""
+        said.append((fault.seq, f"{onset_clause(ahead.run.scenario, fault)}{when}."))
         before = [one for one in ahead.coming if one.node == event.node and one.seq < fault.seq]
-        if is_timed and fault.sort == "fault" and before and in_plural(before[-1].label):
+        if is_timed and not fault.is_repair and before and in_plural(before[-1].label):
             said.append((before[-1].seq, f"{ahead.told(before[-1])}."))
     said += _sides(ahead)
     said.sort(key=lambda one: one[0])
@@ -393,7 +391,7 @@ def _offices(run: Run, seqs: range) -> Iterator[tuple[int, str, str]]:
         status, event = run.beside(seq).get("status"), run.events[seq]
         if not status or status["lasts"] != Lasting.HOLDING or status["since"] != event.at:
             continue
-        if OFFICE.fullmatch(status["name"]):
+        if is_office(status["name"]):
             yield seq, str(event.node), status["name"]
 
 

@@ -183,7 +183,7 @@ def _changes(
 
     for one in sorted(_missing(solved, start), key=first_effect):
         current = current.add(str(one))
-        sentence = intervention_sentence(one, solved.protocol)
+        sentence = intervention_sentence(one, solved.protocol, solved.do)
         yield f"{sentence[0].upper()}{sentence[1:]}.", current
 
 

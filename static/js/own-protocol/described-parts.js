@@ -1,5 +1,6 @@
 // Draws the parts of the stage that the server renders for a protocol of the library: title,
 // scenarios and About. Here they follow the description, which changes with the code.
+import { FAULT_WORDS } from "../text/fault-words.js";
 import { addressOf } from "../player/undo-history.js";
 import { byId, el, fill, set, setText } from "../ui/dom.js";
 
@@ -7,7 +8,8 @@ import { byId, el, fill, set, setText } from "../ui/dom.js";
 
 const WORDS = new Map([
   ["partial-synchrony", "partial synchrony"], ["timer", "early timeout"], ["overtake", "overtaking"],
-  ["powerloss", "power loss"], ["wipe", "empty disk"], ["clock", "fast or slow clock"], ["witness", "possible situation"],
+  ["powerloss", FAULT_WORDS.powerloss.noun], ["wipe", "empty disk"], ["clock", "fast or slow clock"],
+  ["witness", "possible situation"],
 ]);
 const inWords = (/** @type {string} */ name) => WORDS.get(name) ?? name;
 

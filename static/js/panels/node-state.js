@@ -1,5 +1,6 @@
 // The state of one node at the playhead: every field, drawn as its role declares it (a list, a grid, a
 // ledger, a history), with those marked that have just changed.
+import { FAULT_WORDS } from "../text/fault-words.js";
 import { hintsOf } from "../node-state/field-values.js";
 import {
   bufferedFields, columnsOf, countFilled, gridOf, historyOf, ledgerOf, listOf, persistedFields, previousValue,
@@ -90,8 +91,9 @@ function crashNote(persisted) {
 }
 
 /** @param {import("../run/state.js").NodeState} node @param {State["description"]} description */
-function condition({ up, paused, traitor, powerLost, talksTo }, description) {
+function condition({ up, paused, traitor, powerLost, talksTo, stoppedLying }, description) {
   if (!up) return el("span", { class: "tone tone-bad" }, powerLost ? "no power" : "down");
+  if (stoppedLying) return el("span", {}, `${FAULT_WORDS.truthful.past}; still counts as faulty`);
   const strategy = description?.strategies.find(({ name }) => name === traitor)?.title
     ?? (talksTo && "One of two copies. Each follows the rules");
   if (traitor !== null) return el("span", {}, el("span", { class: "tone tone-traitor" }, "traitor"), " ", strategy && `${strategy}.`);

@@ -8,7 +8,8 @@
  *   `due`: the tick at which it fires
  * @typedef {{state: {[field: string]: any}, timers: readonly Timer[],
  *   started: boolean, up: boolean, paused: boolean,
- *   downSince?: number, powerLost?: boolean, clockSpeed?: number, talksTo?: string[], sides?: string[][],
+ *   downSince?: number, powerLost?: boolean, stoppedLying?: boolean,
+ *   clockSpeed?: number, talksTo?: string[], sides?: string[][],
  *   traitor: string|null, waits?: import("../wire.js").Waiting|null,
  *   status?: import("../wire.js").Status|null}} NodeState `talksTo`: of each copy of a twin; `sides`: of the first
  * @typedef {{status: string, seq: number|null, reason: string}} PropertyState
@@ -159,6 +160,8 @@ function changeClock(_, { at, speed = REAL_SPEED, dues = {} }, node) {
 
 /** @type {Step} */
 function turn({ nodes }, { strategy = "", sides }, node) {
+  if (stopsLying(node.traitor, strategy)) node.stoppedLying = true;
+  else if (strategy !== node.traitor) delete node.stoppedLying;
   node.traitor = strategy;
   if (!sides) return;
   node.sides = sides;
@@ -169,6 +172,10 @@ function turn({ nodes }, { strategy = "", sides }, node) {
     one.talksTo = partnersOf(id, twins, Object.keys(nodes));
   }
 }
+
+/** Whether this change of strategy switches a traitor off.
+ * @param {string|null|undefined} before @param {string|undefined} after */
+export const stopsLying = (before, after) => after === "person" && Boolean(before) && before !== after;
 
 /** @type {{[kind: string]: Step}} */
 const STEPS = {

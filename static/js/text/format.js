@@ -1,5 +1,6 @@
 // Puts values, messages, nodes and faults into words, for labels, panels and screen readers; and
 // writes values as the link's grammar has them.
+import { FAULT_WORDS } from "./fault-words.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 
@@ -46,19 +47,15 @@ export function positionText(trace, count) {
 
 /** @type {{[kind: string]: [one: string, many: string]}} */
 const WORDS = {
-  traitor: ["traitor", "traitors"],
+  ...Object.fromEntries(Object.entries(FAULT_WORDS).map(([kind, { noun, nouns }]) => [kind, [noun, nouns]])),
   twin: ["twin", "twins"],
-  drop: ["dropped message", "dropped messages"],
-  crash: ["crash", "crashes"],
   recover: ["recovery", "recoveries"],
-  powerloss: ["power loss", "power losses"],
   wipe: ["empty disk", "empty disks"],
   clock: ["fast or slow clock", "fast or slow clocks"],
   duplicate: ["extra copy", "extra copies"],
   timer: ["early timeout", "early timeouts"],
   delay: ["late message", "late messages"],
   overtake: ["message out of order", "messages out of order"],
-  pause: ["pause", "pauses"],
   partition: ["network partition", "network partitions"],
 };
 

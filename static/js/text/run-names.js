@@ -2,6 +2,7 @@
  * Names a run by its differences from the run that it was made from: "drop Order 1→3", "crash 2
  * at tick 5". Reads the grammar of links; the server decides what it means.
  */
+import { FAULT_WORDS } from "./fault-words.js";
 
 import { plural } from "./format.js";
 import { readName } from "./message-names.js";
@@ -46,7 +47,7 @@ const SHORT = {
   copy: (rest) => `duplicate ${message(rest.split(":")[0])}`,
   say: (rest) => `${message(rest.split(":")[0])} says ${saying(rest.split(":")[1] ?? "")}`,
   crash: (rest, at) => `crash ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
-  powerloss: (rest, at) => `power loss of ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
+  powerloss: (rest, at) => `${FAULT_WORDS.powerloss.noun} of ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
   wipe: (rest, at) => `empty the disk of ${rest} at tick ${at}`,
   clock: (rest, at) => `clock of ${rest.replace(":", " at ")} % from tick ${at}`,
   recover: (rest, at) => `restart ${rest} at tick ${at}`,

@@ -1,4 +1,5 @@
 // The names of properties and timers on the screen, as the protocol declares them.
+import { FAULT_WORDS } from "./fault-words.js";
 
 /**
  * @typedef {import("../types.js").Description} Description
@@ -23,11 +24,12 @@ export function timerTitle(description, nodes, timer) {
 
 /** What a node is at a moment: “leader, term 2”, “down”.
  * @param {{up: boolean, paused: boolean, traitor: string | null, powerLost?: boolean, talksTo?: string[],
- *   status?: import("../wire.js").Status | null} | undefined} node @returns {string} */
+ *   stoppedLying?: boolean, status?: import("../wire.js").Status | null} | undefined} node @returns {string} */
 export function statusText(node) {
   if (!node) return "not started";
   if (!node.up) return node.powerLost ? "no power" : "down";
   if (node.talksTo) return `${statusText({ ...node, traitor: null, talksTo: undefined })} (copy of a traitor)`;
+  if (node.stoppedLying) return FAULT_WORDS.truthful.past;
   if (node.traitor !== null) return "traitor";
   if (node.paused) return "paused";
   const { name = "up", detail = "" } = node.status ?? {};

@@ -3,6 +3,7 @@
 /** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null}} Verdict */
 
 export const NOT_JUDGED = "not judged";
+export const NOT_REACHED = "not reached";
 
 /** The verdict while a node whose records the property needs is a traitor; otherwise null.
  * @param {{unjudged_with?: string[]} | undefined} reported
@@ -24,6 +25,6 @@ export function verdictOf({ type }, seen, over, live = false) {
   const reached = seen?.status === "holds" || seen?.status === "witnessed";
   // A possible situation, such as blocking, is neither good nor bad: it gets no check mark.
   if (reached) return type === "witness" ? { sort: "occurred", word: "occurred", at } : { sort: "holds", word: "holds", at };
-  const never = type === "witness" ? "did not occur" : live ? "not yet" : "not reached";
+  const never = type === "witness" ? "did not occur" : live ? "not yet" : NOT_REACHED;
   return { sort: "waiting", word: over ? never : "not yet", at: null };
 }

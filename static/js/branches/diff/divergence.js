@@ -10,6 +10,7 @@
  * @property {string} what without a full stop: "Promise from A1 to P2 is dropped"
  * @property {string} sentence
  */
+import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { exactKind } from "../../run/hardware-faults.js";
 import { firstDifference, sameEvent, sameValue } from "./align.js";
@@ -82,13 +83,16 @@ function ended(name, mine, theirs) {
 /** @param {number} now @param {number} before */
 const sooner = (now, before) => (now < before ? "sooner" : "later");
 
+/** @param {{verb: string, verbs: string}} words @returns {[string, string]} */
+const doneOrNot = ({ verb, verbs }) => [verb, `does not ${verbs}`];
+
 /** What happens to a node, and what no longer does. @type {{[kind: string]: [string, string]}} */
 const DEEDS = {
-  "node-crashed": ["crashes", "does not crash"],
-  "node-recovered": ["restarts", "does not restart"],
-  "power-lost": ["loses power", "does not lose power"],
+  "node-crashed": doneOrNot(FAULT_WORDS.crash),
+  "node-recovered": doneOrNot(FAULT_WORDS.recover),
+  "power-lost": doneOrNot(FAULT_WORDS.powerloss),
   "disk-lost": ["loses its disk", "does not lose its disk"],
-  "disk-empty": ["restarts with an empty disk", "does not restart with an empty disk"],
+  "disk-empty": doneOrNot(FAULT_WORDS.wipe),
   "clock-changed": ["has a clock that changes speed", "has a clock that keeps its speed"],
   "node-paused": ["pauses", "does not pause"],
   "node-resumed": ["resumes", "does not resume"],

@@ -11,6 +11,7 @@
  *   `detail` continues the `word`; `clock` tells of a fast or slow one. A copy of a twin has `ownWord`, its status
  *   in the protocol, and `side`, which says whom it talks to
  */
+import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { isDrawn } from "./skip-unchanged.js";
 import { gapAfter, PHONE_PX } from "../layout/lifelines.js";
@@ -77,6 +78,7 @@ function statusOf(node) {
   const fault = (/** @type {string} */ word, detail = "") => ({ status: word, word, detail, lasts: "" });
   if (node?.powerLost && !node.up) return { ...fault("down", `since tick ${node.downSince}`), word: "no power", powerLost: true };
   if (node && !node.up) return fault("down", `since tick ${node.downSince}`);
+  if (node?.stoppedLying) return { ...fault("traitor", "still faulty"), word: FAULT_WORDS.truthful.past };
   if (node && node.traitor !== null) return fault("traitor", node.talksTo && RUNS_TWICE);
   if (node?.paused) return fault("paused");
   const { name = "up", detail = "", lasts = "", hue, filled } = node?.status ?? {};

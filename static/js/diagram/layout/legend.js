@@ -5,6 +5,7 @@
  * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {{sign: string, text: string, hue?: number|null}} Entry
  */
+import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { barsIn, piecesOf } from "./status-bars.js";
 import { clip } from "./visible-labels.js";
@@ -14,7 +15,7 @@ import { inNaturalOrder } from "../../text/natural-order.js";
 const BAR_MIN_PX = 6;
 
 const HARDWARE = {
-  "power-lost": "power loss",
+  "power-lost": FAULT_WORDS.powerloss.noun,
   "disk-lost": "disk lost",
   "disk-empty": "restart with an empty disk",
   "clock-changed": "clock changes speed",

@@ -6,6 +6,8 @@
  * @typedef {import("./layout-types.js").Mark} Mark
  * @typedef {import("../../types.js").WireEvent} WireEvent
  */
+import { stopsLying } from "../../run/state.js";
+import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { box } from "./boxes.js";
 import { placeCaption } from "./captions.js";
@@ -30,15 +32,15 @@ const NOTED_NODES_MAX = 2;
 /** What stands beside the lifeline, for the kinds that have a mark.
  * @type {{[kind: string]: (event: WireEvent, marks: Marks) => string}} */
 const NOTES = {
-  "node-crashed": () => "crashes",
-  "node-recovered": () => "restarts",
-  "power-lost": () => "loses power",
+  "node-crashed": () => FAULT_WORDS.crash.verb,
+  "node-recovered": () => FAULT_WORDS.recover.verb,
+  "power-lost": () => FAULT_WORDS.powerloss.verb,
   "disk-lost": () => "loses its disk",
   "disk-empty": () => "restarts empty",
   "clock-changed": ({ speed }) => clockText(speed) || "clock at real speed",
-  "node-paused": () => "is paused",
+  "node-paused": () => FAULT_WORDS.pause.verb,
   "node-resumed": () => "resumes",
-  "node-turned": (event) => (event.at > 0 ? "starts lying" : ""),
+  "node-turned": turnNote,
   "timer-set": () => "",
   "timer-fired": (event, marks) => event.note ?? timerOf(event, marks),
   "request-made": ({ note = "" }) => note,
@@ -48,6 +50,13 @@ const NOTES = {
 /** @param {WireEvent} event @param {Marks} marks */
 const timerOf = ({ timer = "" }, { settings, nodes }) =>
   timerTitle(settings.description, nodes, timer);
+
+/** @param {WireEvent} event @param {Marks} marks */
+function turnNote({ node, at, strategy }, { events }) {
+  if (at === 0) return "";
+  const before = events.findLast((one) => one.kind === "node-turned" && one.node === node && one.at < at);
+  return stopsLying(before?.strategy, strategy) ? FAULT_WORDS.truthful.verb : "starts lying";
+}
 
 /** @param {WireEvent} event @param {Marks} marks */
 const titleOf = (event, marks) =>

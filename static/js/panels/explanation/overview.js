@@ -1,7 +1,7 @@
 // The side panel below the state views while nothing is selected: what is broken and why, and folded
 // below it the scenario's text, the other properties and the fault budget. In free play the situation says
 // what is broken, so all properties are folded.
-import { NOT_JUDGED } from "../../text/verdict.js";
+import { NOT_JUDGED, NOT_REACHED } from "../../text/verdict.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";
 import { latestNews } from "../narration.js";
@@ -169,7 +169,7 @@ function unbrokenTitle(required, anyBroken) {
   const unjudged = required.filter(({ verdict }) => verdict.word === NOT_JUDGED).length;
   if (unjudged > 0) return `${plural(unjudged, "property is", "properties are")} ${NOT_JUDGED}`;
   const holding = required.filter(({ verdict }) => verdict.sort === "holds").length;
-  const isFinal = required.some(({ verdict }) => verdict.word === "not reached");
+  const isFinal = required.some(({ verdict }) => verdict.word === NOT_REACHED);
   return propertiesTitle(holding, required.length - holding, anyBroken, isFinal);
 }
 
