@@ -98,7 +98,7 @@ def first_change_s(page: Page, root: str) -> float:
     began = time.monotonic()
     page.goto(root + FREE_PLAY)
     page.locator(CRASH).click()
-    page.locator("#what-happened [data-changes]").wait_for(state="attached")
+    page.locator("#account [data-changes]").wait_for(state="attached")
     return time.monotonic() - began
 
 

@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{s as t,sb as o}from"./shared-72bdcfc6.content-hash.js";o(document);function r(){let i=t("teach").getAttribute("href")??"";location.hash==="#start"&&location.replace(i)}r();window.addEventListener("hashchange",r);
+import{u as t,vb as o}from"./shared-72bdcfc6.content-hash.js";o(document);function r(){let i=t("teach").getAttribute("href")??"";location.hash==="#start"&&location.replace(i)}r();window.addEventListener("hashchange",r);

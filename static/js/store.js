@@ -48,9 +48,9 @@
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them
  * @property {string} stepView the name of the only state view to show, during a lesson's step; else empty
  * @property {boolean} offersActions whether the way out and “Try this” are offered; a challenge never has them
- * @property {import("./run/key-moments.js").KeyMoment[]} moments those that are listed now
+ * @property {{title: string, lines: import("./run/account.js").Line[]}} account as it is shown now
  * @property {string} title of the link's sender; else empty
- * @property {ReadonlyMap<string, string>} notes of the link's sender, by the keys of their moments
+ * @property {ReadonlyMap<string, string>} notes of the link's sender, by keys that begin with their ticks
  * @property {number | null} watchEnd while Watch runs, the count at which it ends
  * @property {string} aim the challenge, as the address has it; empty where there is none
  */

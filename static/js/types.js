@@ -19,9 +19,9 @@
  * @property {boolean} done
  * @property {boolean} [partial] it is done only as far as the playhead needs it
  * @property {Report|null} report
- * @property {import("./wire.js").Causes[]} causes of the problems, as far as they have come
- * @property {boolean} explaining more causes are still to come
- * @property {import("./wire.js").FaultMoment[]} faults the key moments of faults and repairs
+ * @property {Omit<import("./wire.js").AccountChange, "keep">[]} accounts by ascending tick, each with all its lines
+ * @property {number} accountedTick the accounts of later ticks are still those of the revision before
+ * @property {boolean} explaining more of the account is still to come
  *
  * @typedef {import("./wire.js").FrameTrace} FrameTrace
  *

@@ -347,7 +347,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
  * `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
- * claims nothing. `way_out` is for a situation without one.
+ * claims nothing. `way_out` is null where the situation's own is the one to offer.
  *
  * @typedef {object} Causes
  * @property {number} asked
@@ -355,6 +355,47 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[][]} faults
  * @property {string} text
  * @property {WayOut|null} way_out
+ */
+
+/**
+ * A fault, or something that the faults above it have led to. It begins with the event `seq`.
+ *
+ * Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
+ * a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
+ * `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+ *
+ * @typedef {object} AccountLine
+ * @property {string} key
+ * @property {"fault"|"outcome"|"problem"|"violation"|"verdict"} sort
+ * @property {number} number
+ * @property {string} word
+ * @property {string} text
+ * @property {string} detail
+ * @property {number} tick
+ * @property {number} seq
+ * @property {string[]} changes
+ */
+
+/**
+ * The account from this tick on: the first `keep` lines of the one before, and then `lines`.
+ *
+ * Each of the `causes` holds until a later change has another one with the same `asked`.
+ *
+ * @typedef {object} AccountChange
+ * @property {number} tick
+ * @property {string} title
+ * @property {number} keep
+ * @property {AccountLine[]} lines
+ * @property {Causes[]} causes
+ */
+
+/**
+ * All changes of the account from the tick `first` to the tick `last`.
+ *
+ * @typedef {object} AccountPart
+ * @property {number} first
+ * @property {number} last
+ * @property {AccountChange[]} changes
  */
 
 /**
@@ -376,10 +417,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * A key moment that begins with this event. A later event with the same `key` changes it.
+ * A request, a decisive step or a violation: a stop of a run without faults.
  *
- * A request has the event's sentence. An outcome without `text` has the situation.
- * `changes`: the request as the link writes it. A `major` outcome is left out last.
+ * A request has the event's sentence, and in `changes` itself as the link writes it.
+ * `major`: the node has a new status that others may want.
  *
  * @typedef {object} EventMoment
  * @property {string} key
@@ -733,7 +774,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * What is known of a run once it has ended. Only the page gets `faults`.
+ * What is known of a run once it has ended.
  *
  * @typedef {object} Report
  * @property {Counts} counts
@@ -743,7 +784,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Ineffective[]} ineffective
  * @property {End} end
  * @property {Result} result
- * @property {FaultMoment[]} [faults]
  */
 
 /**
@@ -1192,9 +1232,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A pair [from, count] among them stands for events of your list as the revision before left it.
  * `digest` is that of the whole list so far. The first frame of a revision has a header. The last
  * one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
- * frames of the same revision follow. `causes` come in further frames without events, after those
- * of their problems. `explaining`: some are still to come. `partial`: the run is `done` only as
- * far as the playhead needs it.
+ * frames of the same revision follow. The `account` follows its events, mostly in further frames,
+ * and begins at tick 0 in each revision. `explaining`: more of it is to come. `partial`: the run
+ * is `done` only as far as the playhead needs it.
  *
  * @typedef {object} FrameTrace
  * @property {number} revision
@@ -1205,7 +1245,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Header} [header]
  * @property {Report} [report]
  * @property {number} [until]
- * @property {Causes[]} [causes]
+ * @property {AccountPart} [account]
  * @property {boolean} [explaining]
  * @property {boolean} [partial]
  * @property {LaterViews} [views]

@@ -69,7 +69,7 @@ def test_a_click_and_a_key_before_the_side_panels_code_are_kept(page: Page):
     expect(page.locator("#why-panel")).to_be_hidden()
     stage.after(held[0].continue_)
     assert any(change.startswith("crash:2@") for change in stage.changes())
-    expect(page.locator("#what-happened")).to_be_visible()
+    expect(page.locator("#account")).to_be_visible()
 
 
 def test_the_side_panel_waits_for_its_styles_and_then_moves_nothing(page: Page):
@@ -84,7 +84,7 @@ def test_the_side_panel_waits_for_its_styles_and_then_moves_nothing(page: Page):
     before = parts.evaluate_all(PLACES)
     expect(page.locator("#why-panel")).to_be_hidden()
     held[0].continue_()
-    expect(page.locator("#what-happened")).to_be_visible()
+    expect(page.locator("#account")).to_be_visible()
     expect(page.locator(".dg-clock").first).to_be_visible()
     assert parts.evaluate_all(PLACES) == before
 

@@ -72,7 +72,7 @@ def test_a_change_is_taken_back_in_the_list(stage: Stage):
     stage.remove(TWO)
     assert stage.changes() == [ONE]
     expect(stage.rows()).to_have_count(1)
-    expect(stage.page.locator("#what-happened-title")).to_be_focused()
+    expect(stage.page.locator("#account-heading")).to_be_focused()
     stage.after(stage.page.locator("#undo").click)
     assert stage.changes() == [ONE, TWO]
 

@@ -128,8 +128,8 @@ SHOW_ALL = """async ([presets, promises, patience]) => {
         verdicts: all("#properties .property, #broken .broken-card").map((it) =>
             `${it.querySelector(".property-name").textContent}: `
             + (it.querySelector(".verdict")?.textContent ?? "broken")).sort(),
-        changes: all("#what-happened [data-changes]")
-            .flatMap((it) => it.dataset.changes.split(" ")).length,
+        changes: new Set(all("#account [data-changes]")
+            .flatMap((it) => it.dataset.changes.split(" "))).size,
         told: text("#transcript-range").replace(/^.* of /, ""),
     });
     const until = async (condition) => {

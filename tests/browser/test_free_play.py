@@ -23,7 +23,7 @@ def test_the_raft_lecture_takes_few_clicks_and_its_link_opens_the_same_history(
     stage = give_raft_lecture(page)
     other = Stage(person()).open(page.url)
     assert f"b={other.digest()[:8]}" in page.url
-    assert (other.at(), other.rows().count()) == (stage.at(), 15)
+    assert (other.at(), len(other.listed())) == (stage.at(), 15)
 
 
 def test_while_paused_an_action_shows_only_its_effect_and_undo_keeps_the_time(page: Page):
@@ -123,11 +123,11 @@ def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
     assert changes(page) == []
 
 
-def test_changes_are_listed_in_the_order_of_time(page: Page):
+def test_faults_are_listed_in_the_order_of_time_and_then_the_requests(page: Page):
     changes = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
     stage = Stage(page).open("/bully/?live=1&until=110&do=" + "&do=".join(changes))
     expect(stage.rows()).to_have_count(4)
-    in_order = ["crash:2@19", "request:4:elect@30", "drop:4~5.Election", "crash:1@100"]
+    in_order = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
     stage.page.keyboard.press("End")
     stage.until(lambda: stage.listed() == in_order)
 

@@ -182,10 +182,10 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
         expect(result).to_contain_text("sends nothing")
     accessible(screen.page)
     projected(screen, "The traitor was Lieutenant 1")
-    expect(host.page.locator("#what-happened")).to_contain_text("Lieutenant 1 becomes a traitor")
+    expect(host.rows().first).to_contain_text("Lieutenant 1 is a traitor")
     press(host, "Replay the game")
     expect(screen.page.locator("#diagram")).to_be_visible()
     press(host, "Back to my run")
     for stage in (host, commander):
         expect(game(stage)).to_have_count(0)
-        expect(stage.page.locator("#what-happened")).not_to_contain_text("a traitor")
+        expect(stage.page.locator("#account")).not_to_contain_text("a traitor")

@@ -18,7 +18,7 @@ from tests.support.browser.stage import Stage, promised
 EVIL = '"><img class=evil src=x onerror=alert(1)><script class=evil>alert(1)</script>{{7*7}}'
 SHOWN = re.compile(
     r"events\.(text|why|rule|waits\.what|status\.(name|detail|reason))$|result\.text$"
-    r"|(situation|causes)\.text$|events\.survived$"
+    r"|(situation|causes)\.text$|changes\.lines\.(word|text|detail)$"
     r"|(events|report\.nodes)\..*\b(state|body|honest)\.(?!path).*$"
     r"|\.(title|sentence|hint|because|options|label)$|nodes\.[^.]*\.?role$"
     r"|^(welcome|people\.people|ideas\.ideas|results)\.(name|text|table)$|question\.text$"

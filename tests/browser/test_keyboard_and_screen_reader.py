@@ -31,7 +31,8 @@ def expect_place(page: Page, word: str) -> None:
 
 
 def wait_for_changes(page: Page, count: int) -> None:
-    expect(Stage(page).rows()).to_have_count(count)
+    stage = Stage(page)
+    stage.until(lambda: len(stage.listed()) == count)
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ PICTURE = """() => [
     ...[...document.querySelectorAll("#state-views svg")].map((one) => one.getAttribute("viewBox")),
     ...[...document.querySelectorAll("#state-views [data-group]")]
         .map((one) => [one.ariaLabel, one.getAttribute("transform"), one.innerHTML].join()).sort(),
-    ...["situation", "what-happened"].map((id) => document.getElementById(id).textContent),
+    ...["situation", "account"].map((id) => document.getElementById(id).textContent),
 ]"""
 
 

@@ -126,7 +126,7 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     assert parse(stage.place()[0]).until >= parse(grown).until
 
     page.evaluate("sessionStorage.clear()")
-    assert give_raft_lecture(page).rows().count() == 15
+    assert len(give_raft_lecture(page).listed()) == 15
 
 
 def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Page):

@@ -199,4 +199,4 @@ def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile
 
     press(lesson, "Done")
     lesson.host.page.locator("#tab-why").click()
-    expect(lesson.host.page.locator("#moments")).to_contain_text("The Worker restarts.")
+    expect(lesson.host.row("recover:worker@32")).to_have_attribute("data-sort", "fault")

@@ -49,4 +49,4 @@ def test_released_links_show_their_title_and_all_notes(page):
         page.goto(released["link"])
         expect(page).to_have_title(re.compile(released["title"]))
         notes = [one["note"] for one in released["moments"] if one["note"]]
-        expect(page.locator(".moment-note")).to_contain_text(notes)
+        expect(page.locator(".senders-note")).to_contain_text(notes)

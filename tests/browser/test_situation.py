@@ -12,7 +12,7 @@ from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.editor import write
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import FAST_FORWARD, let_ticks_pass, tick
-from tests.support.browser.stage import Stage, unfold
+from tests.support.browser.stage import Stage, account_of, line_texts, unfold
 from tests.support.variants import in_soak
 
 LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}
@@ -76,7 +76,7 @@ def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person)
     stage.after(page.locator("#way-out").click)
     stage.open(f"/{re.sub(r'until=[0-9]+', 'until=120', stage.text())}#e=9999")
     expect(causes).to_have_count(0)
-    expect(page.locator("#narrated")).to_contain_text("From tick 30 to 60, a partition separated")
+    expect(page.locator(".account-link")).to_have_text(line_texts(account_of(stage.text())))
 
 
 def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person):

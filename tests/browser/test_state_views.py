@@ -40,11 +40,11 @@ def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, 
     stage.after(stage.action("drop").click)
     page.keyboard.press("End")
     expect(cell(page, "In the original run: .*attack")).to_have_attribute("data-group", "cell 2/1")
-    expect(page.locator("#marks [data-sort=fault]").first).to_be_visible()
+    expect(page.locator("#marks .fault-number").first).to_be_visible()
     choose(page, "#future")
     expect(page.locator(".sv-differs")).to_have_count(0)
     stage.seek(0)
-    expect(page.locator("#marks .moment-number")).to_have_count(0)
+    expect(page.locator("#marks .fault-number")).to_have_count(0)
     expect(cell(page, "attack")).to_have_count(0)
 
 

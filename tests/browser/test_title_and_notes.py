@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.test_save_web_page import dropped_on_the_catalogue, save
 from tests.browser.test_share_and_import import copied, drop, saved
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, account_of
 
 RUN = "/raft/?n=3&seed=1&live=1&until=60&do=crash:s1@20&do=recover:s1@40"
 COUNT = 70  # in the middle of a tick
@@ -23,8 +23,8 @@ def page(person):
 
 
 def has_the_words(page):
-    expect(page.locator("#what-happened")).to_contain_text(TITLE)
-    expect(page.locator(".moment-note")).to_contain_text(NOTE)
+    expect(page.locator("#account")).to_contain_text(TITLE)
+    expect(page.locator(".senders-note")).to_contain_text(NOTE)
     expect(page.locator("#scrubber")).to_have_value(str(COUNT))
 
 
@@ -41,7 +41,7 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
     expect(dialog).to_contain_text("only the first 80 characters")
     assert page.input_value("#share-link").count(quote("😀")) == 80
     dialog.get_by_label("Title").fill(TITLE)
-    dialog.get_by_role("button", name="Add this moment tick").click()
+    dialog.get_by_role("button", name="Add a note at tick").click()
     page.keyboard.type(NOTE)
     expect(dialog.locator(".share-card")).to_contain_text("Parley · Raft")
     links = [copied(page, "Copy the link"), copied(page, "Make a short link")]
@@ -66,7 +66,9 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
         has_the_words(page)
 
     page.evaluate("localStorage.setItem('parley.lesson-draft', '# Mine')")
-    steps = open_share(page).locator(".share-moments li").count()
+    lines = account_of(RUN[1:], COUNT)["lines"]
+    steps = 1 + sum(line["sort"] != "verdict" for line in lines)  # one is the note
+    open_share(page)
     page.get_by_role("button", name="Turn into a tour").click()
     page.get_by_role("button", name="Check").click()
     expect(page.get_by_text(f"No mistakes in {steps} steps.")).to_be_visible()
@@ -76,8 +78,8 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
 def test_a_change_hides_the_title_and_later_notes_until_it_is_undone(page):
     Stage(page).open(f"{RUN}#title=Zebra&note=10:early&note=50:late&note=55:%FF&e=9999")
     expect(page.locator(".toast")).to_contain_text("The note at tick 55 is damaged.")
-    expect(page.locator(".moment-note")).to_have_count(2)
-    page.get_by_role("button", name=re.compile("^Remove: .*restart")).click()
+    expect(page.locator(".senders-note")).to_have_count(2)
+    Stage(page).row("recover:s1@40").get_by_role("button", name="Remove").click()
     expect(page).to_have_url(re.compile("#note=10:early&e="))
     expect(page).not_to_have_title(re.compile("Zebra"))
     page.locator("#undo").click()
@@ -92,7 +94,7 @@ def test_each_entry_of_the_history_keeps_its_whole_fragment(page):
     page.goto(f"{run}#sees=s2&title=Bo&e=15&vs=n=3%26until=40")
     expect(page).to_have_url(re.compile(r"#sees=s2&title=Bo&e=15&b=\w+&vs="))
     page.go_back()
-    expect(page.locator("#story-title")).to_have_text("Ann")
+    expect(page.locator("#account-title")).to_have_text("Ann")
     expect(stage.scrubber).to_have_value(str(best))
     page.evaluate("location.hash = 'diagram'")  # a link within the page changes nothing
     stage.seek(5)
@@ -101,7 +103,7 @@ def test_each_entry_of_the_history_keeps_its_whole_fragment(page):
 
 def test_words_keep_their_direction_and_the_dialog_says_what_it_leaves_out(page):
     Stage(page).open(f"{RUN}#title={quote('למה S1')}&note=10:{quote('لماذا S1')}&e={COUNT}")
-    for words in ("#story-title", ".moment-note > span"):
+    for words in ("#account-title", ".senders-note > span"):
         expect(page.locator(words)).to_have_css("direction", "rtl")
         expect(page.locator(words)).to_have_css("overflow-y", "clip")  # for stacked accents
     dialog = open_share(page)

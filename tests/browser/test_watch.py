@@ -1,4 +1,4 @@
-"""A reader opens somebody's link, watches its key moments, tries something, and returns."""
+"""A reader opens somebody's link, watches its account, tries something, and returns."""
 
 import re
 
@@ -46,8 +46,10 @@ def test_a_phone_shows_the_list_then_the_moments_then_now_you_try(person, access
     expect(page.locator("#map")).to_be_hidden()
     assert page.locator("#diagram").bounding_box()["height"] > PHONE["viewport"]["height"] / 2
     accessible(page)
-    press(page, "Back")
+    press(page, "Next")
     expect(card).not_to_contain_text(NOTE)
+    press(page, "Back")
+    expect(card).to_contain_text(NOTE)
     while card.locator(".watch-progress").count():
         press(page, "Next")
     expect(card.get_by_role("heading")).to_have_text("Now you try")
@@ -67,7 +69,7 @@ def test_watch_hides_what_comes_later_and_escape_returns(person):
     expect(page.locator("#watch-card")).to_be_hidden()
     page.locator("#watch").click()
     watch_until(page, NOTE)
-    expect(page.locator("#side-panel .moment[aria-current]")).to_contain_text(NOTE)
+    expect(page.locator("#side-panel .account-line[aria-current]")).to_contain_text(NOTE)
     expect(page.locator("#place")).to_have_text(re.compile("^Tick 31"))
     assert "term 4" not in page.locator("body").inner_text()
     page.keyboard.press("Escape")

@@ -46,7 +46,7 @@ import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
 import { drawNotice, hiddenNotice } from "./draw/legend.js";
 import { placeOnHead, roomInHeads } from "./draw/lifeline-heads.js";
-import { listenToMomentNumbers } from "./draw/moment-numbers.js";
+import { listenToFaultNumbers } from "./draw/fault-numbers.js";
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
@@ -340,7 +340,7 @@ export function createDiagram(root, callbacks = {}) {
     update({ trace: view.trace });
   }, { signal: ended.signal });
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
-  listenToMomentNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
+  listenToFaultNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
   listenToPointer(frame, {
     drag: () => drag, anchor, rove, selectTick,
     selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),

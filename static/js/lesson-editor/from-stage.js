@@ -1,11 +1,11 @@
 // Makes steps of a lesson from the run on the stage: “Turn into a tour” and “Add this moment to my tour”.
 import { lessonFragment, OWN } from "../lesson/link.js";
 import { tourOf, withMoment } from "../lesson/markdown.js";
-import { toldCount } from "../panels/moments/follow.js";
+import { toldCount } from "../panels/account/follow.js";
 import { sentencesAt } from "../panels/narration.js";
 import { plainText } from "../panels/situation.js";
 import { addressOf } from "../player/undo-history.js";
-import { consequenceOf, keyMoments, titleOf } from "../run/key-moments.js";
+import { accountAt, leadOf, stopsAt } from "../run/account.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, icon } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
@@ -19,14 +19,13 @@ import { createLessonEditor } from "./editor.js";
 export async function openAsTour(state, origin, page) {
   const { trace, notes, description } = state;
   const told = toldCount(state);
-  const moments = keyMoments(trace, told, notes);
-  const steps = moments.map((moment) => ({
-    ...moment,
-    consequence: consequenceOf(trace, moments, moment, told),
-    note: notes.get(moment.key) ?? "",
+  const steps = stopsAt(trace, told, notes).map((stop) => ({
+    ...stop,
+    text: leadOf(stop) + stop.text,
+    note: notes.get(stop.key) ?? "",
   }));
-  const now = { text: description.title, tick: state.tick, count: state.count, consequence: "", note: "" };
-  const title = state.title || titleOf(trace, moments, told) || description.title;
+  const now = { text: description.title, tick: state.tick, count: state.count, detail: "", note: "" };
+  const title = state.title || accountAt(trace, told).title || description.title;
   const markdown = tourOf(title, origin + addressOf(joinUntil(state), null, ""), steps.length > 0 ? steps : [now]);
   page.assign(addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`));
 }

@@ -5,7 +5,7 @@ const EMPTY_LESSON = "# My tour";
 const STEPS_MAX = 50;
 const HEADING_MAX_CHARS = 120;
 
-/** @typedef {{text: string, tick: number, count: number, consequence: string, note: string}} Step */
+/** @typedef {{text: string, tick: number, count: number, detail: string, note: string}} Step */
 
 /** One line that Markdown reads as text, also at the start of a paragraph. The server takes an option
  * or a comment for one even after a backslash, so their signs become entities. @param {string} text */
@@ -33,9 +33,9 @@ export function tourOf(title, link, moments) {
   const kept = new Set(moments.toSorted((a, b) => Number(!a.note) - Number(!b.note)).slice(0, STEPS_MAX));
   const steps = moments
     .filter((moment) => kept.has(moment))
-    .flatMap(({ text, tick, count, consequence, note }, index) => [
+    .flatMap(({ text, tick, count, detail, note }, index) => [
       `## ${heading(text) || `Tick ${tick}`}`,
-      `[Tick ${tick}.](${index === 0 ? link : ""}#e=${count}) ${escaped(consequence)}`.trim(),
+      `[Tick ${tick}.](${index === 0 ? link : ""}#e=${count}) ${escaped(detail)}`.trim(),
       quoted(note),
     ]);
   return `${[`# ${heading(title) || "My tour"}`, ...steps].filter(Boolean).join("\n\n")}\n`;

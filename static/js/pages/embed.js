@@ -11,7 +11,7 @@ import { placeViews } from "../stage/place-views.js";
 import { offerWatch } from "../stage/connect-watch.js";
 import { initialState } from "../stage/initial-state.js";
 import { createLoadingNotice } from "../panels/loading-notice.js";
-import { followMoments } from "../panels/moments/follow.js";
+import { followAccount } from "../panels/account/follow.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createClearFaults, createReplay } from "../panels/replay-and-clear.js";
@@ -112,7 +112,7 @@ const session = createSession({
 }, fragment);
 document.addEventListener("visibilitychange", session.visibilityChanged);
 const shared = followSharedRun({ store, session, toast, open }, fragment);
-followMoments(store, diagram.update);
+followAccount(store, diagram.update);
 
 const menu = createMenu(byId("menu"), () => viewOf(store), {
   act,

@@ -1,7 +1,7 @@
-// The narration: the situation at the playhead in large type, and below it the event there, or what a fault did.
+// The narration: the situation at the playhead in large type, and below it the event there.
 import { createAnnouncements } from "./announcements.js";
 import { createSituationLine, writeSentence } from "./situation.js";
-import { explainedAt, latestAnnotation, situationAt } from "../run/latest-annotation.js";
+import { explainedAt, situationAt } from "../run/latest-annotation.js";
 import { isWorthFolding, quietWords, roundAt } from "../run/folds.js";
 import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
@@ -51,7 +51,7 @@ export function createNarration(store, startNewRun) {
   const hint = byId("narration").closest(".in-room-viewer, .in-room-screen") ? "" : "Press Play, or step forward.";
   store.watch(["trace", "count", "whatif", "playing", "hidesSituation", "sees", "seenSentences"], (state) => {
     const [large, small] = sentencesAt(state, hint);
-    set(byId("narration"), { "data-survived": small.tone === "survived", "data-causes-only": Boolean(large.causes) && !small.text });
+    set(byId("narration"), { "data-causes-only": Boolean(large.causes) && !small.text });
     writeSentence(byId("narrated"), small);
     drawSituation(large);
   });
@@ -122,8 +122,7 @@ export function sentencesAt(state, hint = "") {
   const eventAfter = (/** @type {number} */ seen) =>
     playing && isLive(trace) ? events[latestNews({ ...state, count: seen })] : narratedEvent(events, seen);
   if (!situation) return [sentenceOf(eventAfter(count)), plain("")];
-  const survived = situation.word ? "" : latestAnnotation(events, "survived", count);
-  const original = originalOutcome(state, situation.text, Boolean(survived));
+  const original = originalOutcome(state, situation.text);
   if (original) return [situation, plain(original)];
   // Where a run stops, the causes explain its problem. The last event may be about quite another node.
   const hasStopped = isAtEnd(state) || (!playing && events[count - 1].kind === "property-violated");
@@ -135,7 +134,6 @@ export function sentencesAt(state, hint = "") {
     || (event?.kind === "property-satisfied" && (situation.word !== "" || isAtEnd(state)))
     || (isLive(trace) && (isAtEnd(state) ? /^(run-ended|property-pending)$/ : /^property-(pending|satisfied)$/).test(event?.kind ?? ""));
   while (isRepeated(eventAfter(seen))) seen -= 1;
-  if (survived && isTrivial(state, eventAfter(seen))) return [situation, { ...plain(survived), tone: "survived" }];
   const quiet = (playing || eventAfter(seen)?.kind === "message-dropped") && quietSentence(events, count);
   if (quiet) return [situation, plain(quiet)];
   const event = sentenceOf(eventAfter(seen));
@@ -151,29 +149,14 @@ function quietSentence(events, count) {
   return `Since tick ${events[from].at} there have been only ${quietWords(events, count)}.`;
 }
 
-/** Ticks for which an event stays in the second line of a run that plays, before a fault's effect returns. */
-const NEWS_TICKS = 2;
-
-/** Whether the event says less than what a fault did. A user who steps through a run still reads each event but heartbeats.
- * @param {State} state @param {WireEvent | undefined} event */
-function isTrivial(state, event) {
-  const { trace, story, count, playing } = state;
-  if (!event || isAtEnd(state) || trace.events[count]?.kind === "run-ended") return true;
-  if (playing) return trace.events[count - 1].at - event.at >= NEWS_TICKS;
-  const seq = trace.events.lastIndexOf(event, count);
-  const sent = event.kind === "timer-fired" ? seq + 1 : story.byName.get(event.message ?? "")?.sent;
-  return trace.events[sent ?? seq]?.arrow?.weight === "quiet";
-}
-
 /** At the end of a changed run, how the original ended, if that differs.
- * @param {State} state @param {string} outcome of the changed run
- * @param {boolean} survived the changed run survived a fault, which says more than an original without a problem */
-function originalOutcome(state, outcome, survived) {
+ * @param {State} state @param {string} outcome of the changed run */
+function originalOutcome(state, outcome) {
   const { whatif: { past, other }, branches } = state;
   const edited = other === null; // then `past` is the run of the earlier code
   if (!past || !isAtEnd(state) || !(edited || other === branches.root)) return "";
   const original = situationAt(past.trace.events, past.trace.events.length);
-  if (!original || original.text === outcome || (survived && !original.word && !edited)) return "";
+  if (!original || original.text === outcome) return "";
   return `${edited ? "Before the edit" : "Original"}: ${original.text}`;
 }
 

@@ -5,7 +5,7 @@ import { isComplete } from "../run/trace.js";
 import { positionText } from "../text/format.js";
 import { byId, inputById, set, setText } from "../ui/dom.js";
 import { LONG_TICKS } from "../wire.js";
-import { createSliderMarks } from "./moments/slider-marks.js";
+import { createSliderMarks } from "./account/slider-marks.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */

@@ -13,7 +13,6 @@ const LOOKS = {
   Broken: ["bad", "broken"],
 };
 
-const SECOND_LINES_MAX = 3;
 /** Heights are measured in whole pixels. */
 const ROUNDING_LINES = 0.1;
 
@@ -50,15 +49,16 @@ export function createSituationLine(line) {
 
   /** The observer fits the first sentence, so that a page that is being built is not laid out for it. */
   let observed = false;
-  /** What the room for the second line depends on. An event there passes too fast to change the situation's size. */
-  let lasting = "";
+  /** Whether the situation had the room of the second line too. */
+  let wasAlone = false;
 
   function fit() {
     observed = true;
     set(lines, { "data-long": false });
     set(box, { "data-overflows": false });
     const lineHeight = Number.parseFloat(getComputedStyle(second).lineHeight);
-    if (!fitsAboveSecond(lineHeight)) {
+    second.style.setProperty("--lines", "1");
+    if (!fitText(line)) {
       set(lines, { "data-long": true });
       set(box, { "data-overflows": !fitText(line) && box.hasAttribute("data-tone") });
     }
@@ -66,26 +66,13 @@ export function createSituationLine(line) {
     second.style.setProperty("--lines", String(Math.max(Math.floor(left + ROUNDING_LINES) || 1, 1)));
   }
 
-  /** Leaves the second line as much room as it needs and the situation can spare. @param {number} lineHeight */
-  function fitsAboveSecond(lineHeight) {
-    second.style.setProperty("--lines", "1");
-    const needed = lines.hasAttribute("data-survived") ? Math.round(second.scrollHeight / lineHeight) || 1 : 1;
-    for (let reserved = Math.min(needed, SECOND_LINES_MAX); reserved >= 1; reserved -= 1) {
-      lines.style.setProperty("--reserved", String(reserved));
-      if (fitText(line)) return true;
-    }
-    return false;
-  }
-
   new ResizeObserver(fit).observe(lines);
   return (sentence) => {
     const [tone, icon] = (sentence.tone ? null : LOOKS[sentence.word]) ?? [];
     set(box, { "data-tone": tone });
     if (icon) set(/** @type {Element} */ (box.querySelector("use")), { href: `#i-${icon}` });
-    const before = lasting;
-    lasting = lines.hasAttribute("data-survived")
-      ? `${second.textContent}`
-      : String(lines.hasAttribute("data-causes-only"));
-    if ((writeSentence(line, sentence) || lasting !== before) && observed) fit();
+    const isAlone = lines.hasAttribute("data-causes-only");
+    if ((writeSentence(line, sentence) || isAlone !== wasAlone) && observed) fit();
+    wasAlone = isAlone;
   };
 }

@@ -80,9 +80,10 @@ export function createTryThis(store, { act, replay, chosen }) {
     show(byId("try-this"), rows.length > 0);
     fill(byId("try-this-list"), ...rows.map(item));
   });
-  // The list of moments needs the room once there is a fault. The user may still open this again.
-  store.watch(["trace"], ({ trace: { faults } }) => {
-    if (hasFault === faults.some(({ changes }) => changes.length > 0)) return;
+  // The account needs the room once there is a fault. The user may still open this again.
+  store.watch(["trace"], ({ trace: { accounts, done, explaining } }) => {
+    const hasRow = accounts.at(-1)?.lines.some(({ changes }) => changes.length > 0) ?? false;
+    if (hasFault === hasRow || (hasFault && (explaining || !done))) return;
     hasFault = !hasFault;
     const root = byId("try-this");
     if (root.matches(":focus-within")) root.querySelector("summary")?.focus();

@@ -25,14 +25,16 @@ export function takeFrame(intake, frame, { gap, began, draw }) {
   const next = applyTrace(intake.trace, frame);
   if (next.gap) return gap();
   if (next.trace === intake.trace) return;
-  if (!frame.views && known(intake.trace, next.trace)) intake.trace = next.trace;
-  else takeTrace(intake, next.trace, frame.header ? began : null, draw);
+  const { accounts, explaining } = intake.trace;
+  if (frame.views || !known(intake.trace, next.trace)) takeTrace(intake, next.trace, frame.header ? began : null, draw);
+  else if (accounts === next.trace.accounts && explaining === next.trace.explaining) intake.trace = next.trace;
+  else takeTrace(intake, next.trace, null, draw);
 }
 
-/** Whether a connection that is new brings nothing but what is here: then nothing is drawn again.
+/** Whether a frame, such as the first of a new connection, leaves the events as they are.
  * @param {Trace} old @param {Trace} next */
 const known = (old, next) => old.header?.text === next.header?.text && old.header?.until === next.header?.until
-  && old.done === next.done && old.partial === next.partial && old.digest === next.digest && old.causes === next.causes;
+  && old.done === next.done && old.partial === next.partial && old.digest === next.digest;
 
 /** What has come of a run, by frames or all at once.
  * @param {Intake} intake @param {Trace} trace @param {Hands["began"] | null} began where it is the

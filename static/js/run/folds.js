@@ -15,6 +15,7 @@
  * @property {number} read events
  */
 
+import { countWhile } from "./binary-search.js";
 import { originOf } from "./trace.js";
 
 const FOLD_MIN_TICKS = 5;
@@ -27,15 +28,7 @@ export const ALL_FOLDS = -1;
 const readings = new WeakMap();
 
 /** How many of the sorted items begin at or before an event. @param {{from: number}[]} items @param {number} seq */
-function countUpTo(items, seq) {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (items[middle].from <= seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const countUpTo = (items, seq) => countWhile(items, ({ from }) => from <= seq);
 
 /** @template {Range} One @param {One[]} ranges sorted @param {number} seq @returns {One | undefined} */
 export function rangeAt(ranges, seq) {

@@ -1,8 +1,10 @@
 // Finds the annotation that is in force at the playhead. Python sends one only when it changes.
+import { indexAt } from "./account-changes.js";
+import { countWhile } from "./binary-search.js";
 import { originOf } from "./trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
-/** @typedef {"situation" | "survived" | "tries" | "moment" | "guilt"} Key */
+/** @typedef {"situation" | "tries" | "moment" | "guilt"} Key */
 /** @typedef {{read: number} & Record<Key, number[]>} Index the events that have each annotation */
 
 /** @type {WeakMap<WireEvent[], Index>} */
@@ -17,7 +19,6 @@ function inherited(events) {
   return {
     read,
     situation: kept("situation"),
-    survived: kept("survived"),
     tries: kept("tries"),
     moment: kept("moment"),
     guilt: kept("guilt"),
@@ -29,9 +30,8 @@ function indexOf(events) {
   const index = indexes.get(events) ?? inherited(events);
   indexes.set(events, index);
   for (; index.read < events.length; index.read += 1) {
-    const { situation, survived, tries, moment, guilt } = events[index.read];
+    const { situation, tries, moment, guilt } = events[index.read];
     if (situation) index.situation.push(index.read);
-    if (survived !== undefined) index.survived.push(index.read);
     if (tries) index.tries.push(index.read);
     if (moment) index.moment.push(index.read);
     if (guilt) index.guilt.push(index.read);
@@ -40,15 +40,7 @@ function indexOf(events) {
 }
 
 /** The place in `seqs` of the last one below `count`, or -1. @param {number[]} seqs ascending @param {number} count */
-function lastBelow(seqs, count) {
-  let [low, high] = [0, seqs.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (seqs[middle] < count) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-}
+const lastBelow = (seqs, count) => countWhile(seqs, (seq) => seq < count) - 1;
 
 /** The events that have an annotation, ascending. @param {WireEvent[]} events @param {Key} key @returns {readonly number[]} */
 export const annotatedSeqs = (events, key) => indexOf(events)[key];
@@ -63,17 +55,25 @@ export function latestAnnotation(events, key, count) {
   return events[seqs[lastBelow(seqs, count)]]?.[key];
 }
 
-/** How things stand after `count` events. A run opens just before its closing event, which therefore counts.
- * @param {WireEvent[]} events @param {number} count */
-export const situationAt = (events, count) =>
-  latestAnnotation(events, "situation", count + Number(events[count]?.kind === "run-ended"));
+/** A run opens just before its closing event, which therefore counts. @param {WireEvent[]} events @param {number} count */
+const withClosing = (events, count) => count + Number(events[count]?.kind === "run-ended");
+
+/** -1 before the first event. @param {WireEvent[]} events @param {number} count */
+export const lastToldTick = (events, count) => events[withClosing(events, count) - 1]?.at ?? -1;
+
+/** How things stand after `count` events. @param {WireEvent[]} events @param {number} count */
+export const situationAt = (events, count) => latestAnnotation(events, "situation", withClosing(events, count));
 
 /** The situation with the sentence about its causes and their way out, once these have come.
- * @param {Pick<import("../types.js").Trace, "events" | "causes">} trace @param {number} count */
-export function explainedAt({ events, causes }, count) {
+ * @param {Pick<import("../types.js").Trace, "events" | "accounts">} trace @param {number} count */
+export function explainedAt({ events, accounts }, count) {
   const situation = situationAt(events, count);
-  const found = situation?.word ? causes.find(({ asked }) => asked === situation.asked) : undefined;
-  return situation && { ...situation, causes: found?.text ?? "", way_out: situation.way_out ?? found?.way_out };
+  const askedTick = situation?.word ? events[situation.asked ?? -1]?.at : Infinity;
+  let found;
+  for (let at = indexAt(accounts, lastToldTick(events, count)); !found && accounts[at]?.tick >= askedTick; at -= 1) {
+    found = accounts[at].causes.findLast(({ asked }) => asked === situation?.asked);
+  }
+  return situation && { ...situation, causes: found?.text ?? "", way_out: found?.way_out ?? situation.way_out };
 }
 
 /** The tick since which the situation after `count` events has been amber or red without a break.

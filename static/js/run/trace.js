@@ -7,6 +7,7 @@
  * @typedef {import("../types.js").WireEvent} WireEvent
  */
 
+import { nextAccounts } from "./account-changes.js";
 import { addLaterViews, inheritLaterViews } from "./later-views.js";
 import { asPending, unreachedLiveness } from "./unreached-liveness.js";
 import { splitUntil } from "../text/live-text.js";
@@ -15,7 +16,7 @@ import { splitUntil } from "../text/live-text.js";
 export function emptyTrace() {
   return {
     revision: -1, header: null, events: [], former: [], digest: "", done: false, report: null,
-    causes: [], explaining: false, faults: [],
+    accounts: [], accountedTick: -1, explaining: false,
   };
 }
 
@@ -106,23 +107,7 @@ function next(trace, frame, events, former) {
     done: frame.done,
     ...(frame.partial && { partial: true }),
     report: frame.report ?? (frame.revision > trace.revision ? null : trace.report),
-    causes: nextCauses(trace, frame),
+    ...nextAccounts(trace, frame, events),
     explaining: Boolean(frame.explaining),
-    faults: nextFaults(trace, frame),
   };
-}
-
-/** Those of the kept events stay until they come again, so that the sentence does not flicker.
- * @param {Trace} trace @param {FrameTrace} frame */
-function nextCauses({ causes }, { keep, causes: added = [] }) {
-  const kept = causes.filter(({ asked }) => asked < keep && !added.some((one) => one.asked === asked));
-  return kept.length === causes.length && added.length === 0 ? causes : [...kept, ...added];
-}
-
-/** They come with the report. Until then, those of the run before stay as far as they still hold.
- * @param {Trace} trace @param {FrameTrace} frame */
-function nextFaults({ faults }, { report, header, keep }) {
-  const has = (/** @type {string} */ change) => header?.do.some(({ text }) => text === change);
-  const next = report?.faults ?? (header ? faults.filter(({ seq, changes }) => seq < keep && changes.every(has)) : faults);
-  return JSON.stringify(next) === JSON.stringify(faults) ? faults : next;
 }

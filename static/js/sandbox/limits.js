@@ -33,6 +33,9 @@ export const LIVE_EVENTS_MAX = 240_000;
 export const LIVE_TOTAL_MAX_BYTES = 100_000_000;
 /** Messages of the protocol that are in flight at once. Drawing more would block the page. */
 export const IN_FLIGHT_MAX = 600;
+/** Lines of the account at one tick, and summed over all its changes. */
+export const ACCOUNT_LINES_MAX = 5_000;
+export const ACCOUNT_LINES_PER_RUN_MAX = 10_000_000;
 /** Shapes of all state views. A grid of 64 by 64 cells must fit. */
 export const SHAPES_AT_ONCE_MAX = 30_000;
 export const SHAPES_PER_FRAME_MAX = 150_000;

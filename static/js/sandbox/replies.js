@@ -1,7 +1,9 @@
 // Reads what a worker sends. After it got a source, all of that may be forged. Each function throws
 // the error of `stopped` for what the page must not get.
 import { applyTrace } from "../run/trace.js";
-import { EVENTS_MAX, IN_FLIGHT_MAX, LIVE_EVENTS_MAX, VALUES_MAX, stopped, stoppedFor } from "./limits.js";
+import {
+  ACCOUNT_LINES_MAX, ACCOUNT_LINES_PER_RUN_MAX, EVENTS_MAX, IN_FLIGHT_MAX, LIVE_EVENTS_MAX, VALUES_MAX, stopped, stoppedFor,
+} from "./limits.js";
 import { problemIn } from "./schema.js";
 import { checkViewLimits } from "./view-limits.js";
 
@@ -34,6 +36,16 @@ export function readReply(text, name, shapes) {
   return { [key]: value };
 }
 
+/** Before it is expanded: `keep` can stand for many lines.
+ * @param {import("../wire.js").AccountPart} part @param {Trace} before */
+function checkAccount({ first, last, changes }, { accounts }) {
+  const ticks = [first, ...changes.map(({ tick }) => tick), last];
+  if (ticks.some((tick, at) => tick < ticks[at - 1]) || changes.some(({ keep }) => keep < 0)) throw invalid("its account is out of order");
+  const sizes = [...accounts.map(({ lines }) => lines.length), ...changes.map(({ keep, lines }) => keep + lines.length)];
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  if (total > ACCOUNT_LINES_PER_RUN_MAX || sizes.some((size) => size > ACCOUNT_LINES_MAX)) throw stoppedFor("size");
+}
+
 /** The trace after a frame of the right shape, if the frame continues the run.
  * @param {Trace} before @param {import("../types.js").FrameTrace} frame @param {number} revision */
 export function continuedTrace(before, frame, revision) {
@@ -47,6 +59,7 @@ export function continuedTrace(before, frame, revision) {
   const most = (frame.header ?? before.header)?.live ? LIVE_EVENTS_MAX : EVENTS_MAX;
   // Before references are expanded: a few bytes can stand for many events.
   if (counts.reduce((sum, count) => sum + count, frame.keep) > most) throw stoppedFor("size");
+  if (frame.account) checkAccount(frame.account, before);
   const { trace, gap } = applyTrace(before, frame);
   if (gap) throw invalid("events are missing");
   const nodes = new Set(trace.header?.nodes.map(({ id }) => id));

@@ -2,7 +2,7 @@
 // which still sets the pace of the playhead.
 import { sameViews } from "../branches/diff/indistinguishability.js";
 import { isAtEnd } from "../player/session.js";
-import { keyMoments } from "../run/key-moments.js";
+import { linesAt } from "../run/account.js";
 import { identity } from "../run/twins.js";
 import { nodeTitle } from "../text/format.js";
 import { byId, el, set, setText } from "../ui/dom.js";
@@ -130,9 +130,9 @@ export function createSees({ store, session, diagram, toast }) {
 
 /** Tells two runs apart that look the same. @param {State["trace"]} trace @param {number} count */
 const faultsOf = (trace, count) =>
-  keyMoments(trace, count)
-    .filter(({ sort, changes }) => sort === "fault" && changes?.length)
-    .map(({ text }) => text)
+  linesAt(trace, count)
+    .filter(({ changes }) => changes.length > 0)
+    .map(({ text }) => `${text}.`)
     .join(" ");
 
 /** All that does not depend on the playhead. @param {State} state */

@@ -23,7 +23,7 @@ export function linkTab(shared, copied, teaching) {
   const withoutWords = el("p", { class: "small share-left-out" }, "A class does not show your title and notes.");
   const warnOfWords = () => show(withoutWords, writeNotes(shared.notes) !== "");
   warnOfWords();
-  const fields = noteFields(shared.state, (notes) => {
+  const fields = noteFields(shared.stage.store, shared.state, (notes) => {
     shared.notes = notes;
     shared.stage.shared.write(notes);
     foot.changed();

@@ -1,73 +1,84 @@
-// The share dialog's fields for the title and for a note at each key moment.
-import { toldCount } from "../panels/moments/follow.js";
-import { momentNumber } from "../panels/moments/number.js";
-import { keyMoments, titleOf } from "../run/key-moments.js";
+// The share dialog's fields for the title and for notes: at each fault, and at any tick.
+import { toldCount, withAccount } from "../panels/account/follow.js";
+import { faultNumber } from "../panels/account/number.js";
+import { accountAt, isFault, linesAt } from "../run/account.js";
 import { isAddedKey, lengthOf, NOTE_MAX_CHARS, NOTES_MAX, plainLine, TITLE_MAX_CHARS } from "../text/link-notes.js";
 import { button, el, icon, set, setText, show } from "../ui/dom.js";
+import { elementByKey, reconcile } from "../ui/svg.js";
 
+/** @typedef {import("../run/account.js").Line} Line */
 /** @typedef {import("../text/link-notes.js").Notes} Notes */
 
-const TOO_MANY = `A link holds ${NOTES_MAX} notes and added moments. Remove one to add this one.`;
+const TOO_MANY = `A link holds ${NOTES_MAX} notes. Remove one to add this one.`;
 
-/** @param {import("../store.js").State} state @param {(notes: Notes) => void} onChange */
-export function noteFields(state, onChange) {
-  const { trace, hidesSituation } = state;
-  const count = toldCount(state);
+/** @param {import("../store.js").Store} store @param {import("../store.js").State} state as the dialog opens
+ * @param {(notes: Notes) => void} onChange */
+export function noteFields(store, state, onChange) {
+  const { hidesSituation } = state;
+  let told = state;
   const notes = new Map(state.notes);
   let { title } = state;
-  const moments = () => (hidesSituation ? [] : keyMoments(trace, count, notes));
   const changed = () => onChange({ title, notes: new Map(notes) });
-  // The reader's page makes the same title from the run, so the link needs only one that was typed.
-  const suggested = titleOf(trace, moments(), count);
-  const titleField = textField(
-    { id: "share-run-title", value: title || suggested, placeholder: suggested || "Add a title" },
-    TITLE_MAX_CHARS,
-    (text) => {
-      title = text;
-      changed();
-      return "";
-    },
-  );
-  const list = el("ol", { class: "share-moments" });
+  const titleField = textField({ id: "share-run-title", value: title }, TITLE_MAX_CHARS, (text) => {
+    title = text;
+    changed();
+    return "";
+  });
+  const list = el("ol", { class: "share-notes" });
   const now = String(state.tick);
   const full = el("p", { class: "share-problem", role: "alert" });
   const add = button(
     { class: "share-add" },
-    addMoment,
+    addNote,
     el("span", { "aria-hidden": "true" }, "+"),
-    el("strong", {}, "Add this moment"),
-    el("span", { class: "muted" }, ` tick ${now}`),
+    el("strong", {}, "Add a note"),
+    el("span", { class: "muted" }, ` at tick ${now}`),
   );
-  /** A row stays while the dialog is open, with what was typed into it. @type {Map<string, HTMLElement>} */
-  const rows = new Map();
-  drawRows();
+  drawAll(state);
+  void withAccount(store, state).then(drawAll);
   return [
     el("label", { class: "share-label", for: "share-run-title" }, "Title"),
     ...titleField,
     el(
       "p",
-      { class: "share-moments-head" },
-      el("strong", { class: "share-label" }, "Moments"),
-      el("span", { class: "muted" }, " “Watch” stops at each moment and shows your note."),
+      { class: "share-notes-head" },
+      el("strong", { class: "share-label" }, "Notes"),
+      el("span", { class: "muted" }, " “Watch” stops at each note and shows it."),
     ),
     list,
     add,
     full,
   ];
 
+  /** @param {typeof state} next */
+  function drawAll(next) {
+    told = next;
+    // The reader's page gets the same title with the run, so the link needs only one that was typed.
+    const suggested = hidesSituation ? "" : accountAt(told.trace, toldCount(told)).title;
+    // The attribute does not replace what has been typed.
+    set(titleField[0], { value: state.title || suggested, placeholder: suggested || "Add a title" });
+    drawRows();
+  }
+
   function drawRows() {
-    const items = moments().map((moment) => {
-      const item = rows.get(moment.key) ?? momentRow(moment);
-      rows.set(moment.key, item);
-      item.firstElementChild?.replaceWith(momentNumber(moment));
-      return item;
-    });
-    list.replaceChildren(...items);
+    const { trace } = told;
+    const reached = linesAt(trace, toldCount(told), notes).filter(({ key }) => key);
+    const isLater = (/** @type {Line} */ { key }) => notes.has(key) && !reached.some((line) => line.key === key);
+    const lines = hidesSituation ? [] : [...reached, ...linesAt(trace, trace.events.length, notes).filter(isLater)];
+    reconcile(
+      list,
+      lines,
+      ({ key }) => key,
+      noteRow,
+      () => {},
+      ({ number, text }) => `${number} ${text}`,
+    );
     show(add, !notes.has(now) && !hidesSituation && state.count > 0);
   }
 
-  /** @param {import("../run/key-moments.js").KeyMoment} moment */
-  function momentRow({ key, sort, text, tick }) {
+  /** @param {Line} line */
+  function noteRow(line) {
+    const { key, sort, text, tick } = line;
     const id = `share-note-${key}`;
     const [input, problem] = textField(
       { id, value: notes.get(key), placeholder: "Add a note" },
@@ -81,30 +92,35 @@ export function noteFields(state, onChange) {
       },
     );
     const remove =
-      isAddedKey(key) &&
+      !isFault(line) &&
       button(
-        { class: "button button-small button-icon button-quiet", "aria-label": `Remove the moment at tick ${tick}` },
-        () => removeMoment(key),
+        { class: "button button-small button-icon button-quiet", "aria-label": `Remove the note at tick ${tick}` },
+        () => removeNote(key),
         icon("close"),
       );
-    const words = sort === "added" ? `Tick ${tick}. ${text}` : text;
-    const label = el("label", { for: id }, words);
-    return el("li", { "data-sort": sort }, el("span"), label, el("div", {}, input, remove), problem);
+    const label = el("label", { for: id }, text);
+    return el(
+      "li",
+      { "data-sort": sort },
+      isFault(line) ? faultNumber(line) : el("span"),
+      label,
+      el("div", {}, input, remove),
+      problem,
+    );
   }
 
-  function addMoment() {
+  function addNote() {
     setText(full, notes.size >= NOTES_MAX ? TOO_MANY : "");
     if (notes.size >= NOTES_MAX) return;
     notes.set(now, "");
     changed();
     drawRows();
-    rows.get(now)?.querySelector("input")?.focus();
+    elementByKey(list, now)?.querySelector("input")?.focus();
   }
 
   /** @param {string} key */
-  function removeMoment(key) {
+  function removeNote(key) {
     notes.delete(key);
-    rows.delete(key);
     setText(full, "");
     changed();
     drawRows();

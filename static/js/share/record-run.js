@@ -28,7 +28,7 @@ function lastTick({ header, ends }) {
  */
 export function recordRun(wire, scenario, { signal, extend, onTick }) {
   const recording = /** @type {Recording} */ (
-    /** @type {unknown} */ ({ header: null, events: [], causes: [], ends: [] })
+    /** @type {unknown} */ ({ header: null, events: [], account: [], ends: [] })
   );
   /** @type {object} */
   let command = { open: { scenario, have: 0, digest: "" } };
@@ -36,12 +36,13 @@ export function recordRun(wire, scenario, { signal, extend, onTick }) {
   const send = () => wire.send(JSON.stringify({ id: `record-${++sent}`, ...command }));
 
   /** @param {FrameTrace} frame @returns {boolean} whether the recording is complete */
-  function add({ header, keep, events, report, digest, until = 0, causes = [], explaining }) {
+  function add({ header, keep, events, report, digest, until = 0, account, explaining }) {
     recording.header = header ?? recording.header;
     recording.events.length = keep;
     // The first run on a connection has no earlier one to refer to.
     for (const event of /** @type {Recording["events"]} */ (events)) recording.events.push(event);
-    recording.causes.push(...causes);
+    if (account)
+      recording.account = recording.account.filter(({ tick }) => tick < account.first).concat(account.changes);
     onTick?.(recording.events.at(-1)?.at ?? 0, until || recording.header.until);
     if (!report || explaining) return false;
     recording.ends.push({ until, count: recording.events.length, digest, report });

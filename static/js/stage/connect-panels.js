@@ -2,7 +2,7 @@
 import { createDrawer } from "../panels/drawer.js";
 import { createFutureOption } from "../panels/future-option.js";
 import { createHelp } from "../panels/help.js";
-import { followMoments } from "../panels/moments/follow.js";
+import { followAccount } from "../panels/account/follow.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createPresenting } from "../panels/presenting.js";
@@ -67,7 +67,7 @@ export function connectPanels(parts, selection, options) {
   store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));
   store.watch(["aim"], ({ aim }) => set(document.body, { "data-challenge": aim !== "" }));
   createScenarioList(store, openers.open);
-  followMoments(store, diagram.update);
+  followAccount(store, diagram.update);
   createNextStep(store, { perform: openers.openChanged, show: session.flip, dismiss: branches.dismiss });
   createUndoButtons(store, { undo: history.undo, redo: history.redo });
   createCausalityOptions(store, diagram.update);

@@ -1,6 +1,8 @@
 // Offers Watch on the stage and in an embed: its button, the list that a phone shows first, and the way back to
 // the shared run. Watch itself is loaded when it is first needed.
+import { accountedTrace, toldCount } from "../panels/account/follow.js";
 import { readFragment } from "../player/opening-position.js";
+import { annotatedBefore } from "../run/latest-annotation.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, el, set, show } from "../ui/dom.js";
 import { loadSheet } from "../ui/style-sheet.js";
@@ -45,13 +47,12 @@ export function offerWatch(parts, shared, fragment, isPhone) {
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let watch;
 
-  /** Resolves once the whole run is there too. */
+  /** Resolves once the whole run and its account are there too. */
   async function load() {
     const [{ createWatch }] = await Promise.all([
       import("../watch/watch.js"),
       loadSheet(byId("watch-card").dataset.sheet ?? ""),
-      store.get().trace.done ||
-        new Promise((resolve) => store.watch(["trace"], ({ trace }) => trace.done && resolve(true))),
+      accountedTrace(store),
     ]);
     watch ??= createWatch(parts, { restore: isShared ? shared.restore : null, left: focusControls });
     return watch;
@@ -70,10 +71,13 @@ export function offerWatch(parts, shared, fragment, isPhone) {
       byId("play").focus({ preventScroll: true });
     });
   }
-  store.watch(["scenario", "trace", "count", "moments", "watchEnd", "aim"], ({ trace, moments, watchEnd, aim }) => {
+  store.watch(["scenario", "trace", "count", "account", "spoilers", "hidesSituation", "watchEnd", "aim"], (state) => {
+    const { trace, account, hidesSituation, watchEnd, aim } = state;
+    const hasStops =
+      !hidesSituation && account.lines.length + annotatedBefore(trace.events, "moment", toldCount(state)) > 0;
     const isChanged = trace.header !== null && !shared.isShown();
-    const isFilled = isShared && !isChanged && byId("way-out").hidden && moments.length > 0;
-    show(opener, moments.length > 0 && watchEnd === null && !aim);
+    const isFilled = isShared && !isChanged && byId("way-out").hidden && hasStops;
+    show(opener, hasStops && watchEnd === null && !aim);
     opener.classList.toggle("button-main", isFilled);
     set(document.body, { "data-watch-filled": isFilled });
     for (const one of waysBack) show(one, isShared && isChanged && !aim);

@@ -10,7 +10,7 @@ import { drawHandles } from "../diagram/input/drag-handles.js";
 import { layoutGhosts } from "../diagram/layout/ghosts.js";
 import { printPages } from "../diagram/print-pages.js";
 import { createOverview } from "../panels/explanation/overview.js";
-import { createWhatHappened } from "../panels/moments/what-happened.js";
+import { createAccountSection } from "../panels/account/section.js";
 import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createTryThis } from "../panels/try-this.js";
 import { connectGuilt } from "./connect-guilt.js";
@@ -35,7 +35,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
     visit: selection.visit,
     open: (text) => actions.openWithParameters(text, true),
   });
-  createWhatHappened(store, { seek: session.seek, remove: (texts) => session.act({ add: null, remove: texts }) });
+  createAccountSection(store, { seek: session.seek, remove: (texts) => session.act({ add: null, remove: texts }) });
   diagram.update({ ghostCode: { layoutGhosts, drawGhosts } });
   diagram.addTools({ createDragging, drawHandles, drawCausality });
   branches.startComparing(compareRuns);

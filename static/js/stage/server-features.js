@@ -1,5 +1,6 @@
 // The parts of the stage that need a protocol which the server knows: sharing, rooms and
 // challenges. They are loaded when they are first used. A published folder hides the controls for rooms and lessons.
+import { withAccount } from "../panels/account/follow.js";
 import { markSolved } from "../challenges/remember-solved.js";
 import { addressOf } from "../player/undo-history.js";
 import { connectShareButton } from "../share/share-button.js";
@@ -30,7 +31,7 @@ function teachingWith({ store, origin, toast, session }) {
       detail: "one step for each moment",
       act: async (state) => {
         session.writeAddress(); // for the browser's Back
-        await (await lessons()).openAsTour(state, origin, location);
+        await (await lessons()).openAsTour(await withAccount(store, state), origin, location);
       },
     },
     {

@@ -7,7 +7,7 @@ import { joinUntil, splitUntil } from "../text/live-text.js";
  * @typedef {object} Recording
  * @property {NonNullable<FrameTrace["header"]>} header
  * @property {import("../types.js").WireEvent[]} events
- * @property {import("../wire.js").Causes[]} causes
+ * @property {import("../wire.js").AccountChange[]} account
  * @property {End[]} ends
  */
 /** @typedef {{recording: Recording, end: End}} Shown a recording, as far as the page has it */
@@ -47,8 +47,17 @@ function commonStart(before, next) {
 
 /** The frame that brings a page with `keep` events to the end. @param {Shown} shown @param {number} keep */
 export function frameFrom({ recording, end: { until, count, digest, report } }, keep) {
-  const [events, causes] = [recording.events.slice(keep, count), recording.causes.filter(({ asked }) => asked < count)];
-  return { keep, events, causes, digest, done: true, report, ...(until && { until }) };
+  const last = recording.events[count - 1]?.at ?? 0;
+  const account = { first: 0, last, changes: recording.account.filter(({ tick }) => tick <= last) };
+  return {
+    keep,
+    events: recording.events.slice(keep, count),
+    account,
+    digest,
+    done: true,
+    report,
+    ...(until && { until }),
+  };
 }
 
 /** The first and only frame of a revision.

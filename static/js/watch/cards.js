@@ -1,9 +1,10 @@
 // The contents of the card on each of Watch's three screens: the list, one moment, and the end.
-import { drawMomentList, sendersNote } from "../panels/moments/list.js";
+import { drawAccount, sendersNote, wordAndText } from "../panels/account/list.js";
 import { writeSentence } from "../panels/situation.js";
-import { consequenceOf, titleOf } from "../run/key-moments.js";
+import { accountAt, linesAt } from "../run/account.js";
 import { explainedAt } from "../run/latest-annotation.js";
 import { button, el, icon } from "../ui/dom.js";
+import { currentIndex } from "./stops.js";
 
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("./types.js").Plan} Plan */
@@ -26,14 +27,15 @@ function situationLine(trace, count) {
 
 /** @param {State} state @param {Plan} plan @param {{go: (index: number) => void}} hands @returns {Card} */
 export function listCard(state, { moments, end }, { go }) {
-  const { trace, title } = state;
-  const list = el("ol", { class: "moments" });
-  drawMomentList(list, { ...state, moments, count: end, spoilers: false }, { visit: ({ number }) => go(number - 1) });
+  const { trace, title, notes } = state;
+  const list = el("ol", { class: "account-lines" });
+  const visit = (/** @type {{seq: number}} */ { seq }) => go(currentIndex(moments, seq + 1));
+  drawAccount(list, linesAt(trace, end, notes), { notes, count: end, watchEnd: null }, { visit });
   const lastTick = trace.events[end - 1]?.at ?? 0;
   return {
     text: [
       el("p", { class: "over" }, "What happened"),
-      el("h2", { dir: "auto" }, title || titleOf(trace, moments, end) || state.description.title),
+      el("h2", { dir: "auto" }, title || accountAt(trace, end).title || state.description.title),
       list,
       el(
         "div",
@@ -51,12 +53,10 @@ export function listCard(state, { moments, end }, { go }) {
 
 /** @param {State} state @param {Plan} plan @param {{index: number, arrived: boolean}} place
  * @param {{back: () => void, next: () => void}} hands @returns {Card} */
-export function momentCard({ trace, notes }, { moments, stops }, { index, arrived }, { back, next }) {
+export function momentCard({ notes }, { moments }, { index, arrived }, { back, next }) {
   const moment = moments[index];
   const note = notes.get(moment.key);
   const bars = moments.map((_, at) => el("i", { "data-place": at < index ? "past" : at === index && "now" }));
-  // It has its room during the move, so the card keeps its height.
-  const consequence = consequenceOf(trace, moments, moment, stops[index]);
   return {
     text: [
       el(
@@ -67,9 +67,10 @@ export function momentCard({ trace, notes }, { moments, stops }, { index, arrive
       ),
       el(
         "div",
-        { class: "watch-moment", "data-sort": moment.sort },
-        el("h2", {}, moment.text),
-        consequence ? el("p", { class: "watch-consequence", "data-early": !arrived }, consequence) : null,
+        {},
+        el("h2", {}, ...wordAndText(moment)),
+        // It has its room during the move, so the card keeps its height.
+        moment.detail ? el("p", { class: "watch-detail", "data-early": !arrived }, moment.detail) : null,
       ),
       note ? sendersNote(note) : null,
     ],

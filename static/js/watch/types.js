@@ -15,7 +15,7 @@
 /**
  * @typedef {object} Plan
  * @property {import("../types.js").WireEvent[]} events a changed run has another list
- * @property {import("../run/key-moments.js").KeyMoment[]} moments
+ * @property {import("../run/account.js").Line[]} moments
  * @property {number[]} stops the playhead for each moment
  * @property {number} end the playhead at the end
  * @property {number} origin the playhead before Watch began

@@ -1,6 +1,6 @@
-// Watch takes a reader through the key moments of a run. It has three screens: the list that a phone shows first,
+// Watch takes a reader through the account of a run. It has three screens: the list that a phone shows first,
 // one moment, and the end. Its card takes the place of the playback controls.
-import { keyMoments } from "../run/key-moments.js";
+import { stopsAt } from "../run/account.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { keyName } from "../ui/keyboard-layouts.js";
 import { endCard, listCard, momentCard } from "./cards.js";
@@ -18,8 +18,8 @@ const BACK_KEYS = ["ArrowLeft", "PageUp"];
 /** @param {import("../store.js").State} state @returns {Plan} */
 function planOf(state) {
   const { trace, notes, count, playing } = state;
-  const end = endOf(state, keyMoments(trace, trace.events.length, notes));
-  const moments = keyMoments(trace, end, notes);
+  const end = endOf(state, stopsAt(trace, trace.events.length, notes));
+  const moments = stopsAt(trace, end, notes);
   return {
     events: trace.events,
     moments,
@@ -63,8 +63,6 @@ export function createWatch(parts, { restore, left }) {
     if (plan && screen && (playing || trace.events !== plan.events)) closeCard();
   });
   store.watch(["count"], followPlayhead);
-  // The causes of a problem, and their way out, come after the events.
-  store.watch(["trace"], () => screen !== "moment" && draw());
   page.addEventListener("keydown", pressed, true);
   // The tab remembers whether the future shows.
   page.defaultView?.addEventListener("pagehide", closeCard);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { tourOf } from "../../../static/js/lesson/markdown.js";
 
-const moment = (tick, note = "") => ({ text: "S1 crashes.", tick, count: 2 * tick, consequence: "", note });
+const moment = (tick, note = "") => ({ text: "S1 crashes.", tick, count: 2 * tick, detail: "", note });
 
 test("each moment is a step, and only the first names the run", () => {
   assert.equal(

@@ -22,7 +22,7 @@ test("a running cluster's news is the election, not a late vote or a property th
     { kind: "property-violated" },
   ];
   const story = { byName: new Map([["vote", { sent: 0 }], ["late", { sent: 1 }]]) };
-  assert.deepEqual([3, 4, 5, 6].map((count) => latestNews({ trace: { events, causes: [] }, story, count })), [2, 2, 2, 5]);
+  assert.deepEqual([3, 4, 5, 6].map((count) => latestNews({ trace: { events, accounts: [] }, story, count })), [2, 2, 2, 5]);
 });
 
 test("what a timer sends again to a node that is down is no news", () => {
@@ -34,7 +34,7 @@ test("what a timer sends again to a node that is down is no news", () => {
     { kind: "message-dropped", message: "again", by: "crash" },
   ];
   const story = { byName: new Map([["again", { sent: 2 }]]) };
-  const news = (up) => latestNews({ trace: { events, causes: [] }, story, count: 4, now: { nodes: { 2: { up } } } });
+  const news = (up) => latestNews({ trace: { events, accounts: [] }, story, count: 4, now: { nodes: { 2: { up } } } });
   assert.deepEqual([news(false), news(true)], [0, 3]);
 });
 
@@ -51,7 +51,7 @@ test("the situation is the large sentence, unless a question hides it", () => {
   const situation = { word: "Broken", text: "1 retreats." };
   const events = [EVENTS[7], { ...EVENTS[13], situation }];
   const texts = (count, hidesSituation) =>
-    sentencesAt({ trace: { events, causes: [] }, count, hidesSituation, whatif: {} }).map(({ text }) => text);
+    sentencesAt({ trace: { events, accounts: [] }, count, hidesSituation, whatif: {} }).map(({ text }) => text);
   assert.deepEqual(texts(2, false), ["1 retreats.", "Node 3 crashes."]);
   events[0] = { ...events[0], situation: { word: "Waiting", text: "Node 3 is down." } };
   assert.deepEqual(texts(1, true), ["Node 3 crashes.", ""]);
@@ -60,13 +60,13 @@ test("the situation is the large sentence, unless a question hides it", () => {
 test("the small line repeats no tag, and has no satisfied property below a broken one", () => {
   const situation = { word: "Broken", text: "1 retreats." };
   const events = [{ ...EVENTS[7], situation }, { kind: "property-satisfied", at: 9, text: "Satisfied: Termination." }];
-  const [, small] = sentencesAt({ trace: { events, causes: [] }, count: 2, whatif: {} });
+  const [, small] = sentencesAt({ trace: { events, accounts: [] }, count: 2, whatif: {} });
   assert.deepEqual(small, { word: "", text: "Node 3 crashes." });
 });
 
 test("a problem has its causes once they have come", () => {
   const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads.", asked: 0 } }];
-  const large = (...causes) => sentencesAt({ trace: { events, causes }, count: 1, whatif: {} })[0].causes;
+  const large = (...causes) => sentencesAt({ trace: { events, accounts: [{ tick: events[0].at, causes }] }, count: 1, whatif: {} })[0].causes;
   assert.equal(large(), "");
   assert.equal(large({ asked: 0, text: "Cause: Node 3 is down." }), "Cause: Node 3 is down.");
 });
@@ -74,16 +74,8 @@ test("a problem has its causes once they have come", () => {
 test("where a run stops, the causes take the place of the last event", () => {
   const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads.", asked: 0 } }];
   const causes = [{ asked: 0, text: "Cause: Node 3 is down." }];
-  const small = (done) => sentencesAt({ trace: { events, causes, done }, count: 1, whatif: {}, branches: {} })[1].text;
+  const small = (done) => sentencesAt({ trace: { events, accounts: [{ tick: events[0].at, causes }], done }, count: 1, whatif: {}, branches: {} })[1].text;
   assert.deepEqual([small(false), small(true)], ["Node 3 crashes.", ""]);
-});
-
-test("what a fault did replaces the last event, but not an event that the user steps on", () => {
-  const first = { ...EVENTS[7], situation: { word: "", text: "Node 2 leads." }, survived: "Node 3 is down." };
-  const events = [first, { kind: "node-started", at: 9, node: "1", text: "Node 1 starts." }, { kind: "run-ended", at: 9 }];
-  const story = { byName: new Map() };
-  const small = (count) => sentencesAt({ trace: { events, causes: [], done: true }, story, count, whatif: {} })[1].text;
-  assert.deepEqual([small(1), small(2)], ["Node 3 crashes.", "Node 3 is down."]);
 });
 
 test("the caption of “Try this” says what a click does", () => {
@@ -98,7 +90,7 @@ test("in folded ticks, the second line sums them up and does not tell of each dr
   const events = Array.from({ length: 9 }, (_, at) => ({ kind: "message-dropped", at, text: "A retry is dropped." }));
   Object.assign(events[0], { situation });
   Object.assign(events[1], { quiet: "retries" });
-  const trace = { events, causes: [], done: false, header: null };
+  const trace = { events, accounts: [], done: false, header: null };
   const small = (count) => sentencesAt({ trace, count, playing: false, whatif: {}, branches: {} })[1].text;
   assert.deepEqual([small(3), small(8)], ["A retry is dropped.", "Since tick 1 there have been only retries."]);
 });

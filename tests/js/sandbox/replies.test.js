@@ -41,6 +41,11 @@ test("a frame must continue the run", () => {
   assert.throws(() => next({ events: [{ at: 5, to: "b" }] }), /unknown node/);
   assert.throws(() => next({ events: [[0, 2]] }), /missing/);
   assert.throws(() => next({ events: [[0, 1e9]] }), /more data/);
+  const account = (...changes) => ({ account: { first: 0, last: 5, changes: changes.map(([tick, keep]) => ({ tick, keep, lines: [] })) } });
+  assert.equal(next(account([1, 0], [5, 0])).accounts.length, 2);
+  for (const second of [[0, 0], [6, 0], [2, -1]]) assert.throws(() => next(account([1, 0], second)), /account is out of order/);
+  assert.throws(() => next(account([1, 5_001])), /more data/);
+  assert.throws(() => next(account(...Array(3_000).fill([1, 4_000]))), /more data/);
   const [sent, delivered] = ["message-sent", "message-delivered"].map((kind) => Array(400).fill({ at: 5, kind }));
   assert.equal(next({ events: [...sent, ...delivered, ...sent] }).events.length, 1201);
   assert.throws(() => next({ events: [...sent, ...sent] }), /messages in flight/);

@@ -5,7 +5,7 @@ import { recordedWire } from "../../../static/js/standalone/recorded-wire.js";
 import { Peer } from "../peer.js";
 
 const LIVE = "p/?seed=1&live=1";
-const eventsNamed = (...names) => names.map((name) => ({ name }));
+const eventsNamed = (...names) => names.map((name) => ({ name, at: name.charCodeAt(0) }));
 const end = (until, count, reason = "horizon") => ({
   until,
   count,
@@ -16,19 +16,19 @@ const RECORDINGS = {
   [LIVE]: {
     header: { text: `${LIVE}&until=40`, until: 40, live: true },
     events: eventsNamed("a", "b", "c", "d"),
-    causes: [{ asked: 3, text: "Cause: A is down." }],
+    account: [{ tick: eventsNamed("d")[0].at, title: "P with a crash" }],
     ends: [end(40, 2), end(60, 3), end(80, 4)],
   },
   "p/?one": {
     header: { text: "p/?one", until: 9 },
     events: eventsNamed("a", "b"),
-    causes: [],
+    account: [],
     ends: [end(0, 2, "settled")],
   },
   "p/?two": {
     header: { text: "p/?two", until: 9 },
     events: eventsNamed("a", "x", "y"),
-    causes: [],
+    account: [],
     ends: [end(0, 3, "settled")],
   },
 };
@@ -59,7 +59,7 @@ test("a live recording opens at the link's length and is extended in the same re
   assert.deepEqual(ack, { ack: { id: "e", revision: 1 } });
   assert.deepEqual([trace.revision, trace.keep, trace.events, trace.until], [1, 3, eventsNamed("d"), 80]);
   assert.equal(trace.report.end.reason, "horizon");
-  assert.deepEqual([first.causes, trace.causes], [[], RECORDINGS[LIVE].causes]);
+  assert.deepEqual([first.account.changes, trace.account.changes], [[], RECORDINGS[LIVE].account]);
   assert.equal(starts.length, 0);
 });
 

@@ -21,10 +21,10 @@ def give_raft_lecture(page: Page) -> Stage:
     stage = Stage(page)
 
     def click(name: str) -> None:
-        before = stage.rows().count()
+        before = len(stage.listed())
         # The way out may have the name of a node's own button, which comes first.
         page.get_by_role("button", name=re.compile(f"^{name}", re.IGNORECASE)).first.click()
-        expect(stage.rows()).to_have_count(before + 1, timeout=ANSWER_MS)
+        stage.until(lambda: len(stage.listed()) == before + 1, ANSWER_MS / 1000)
         expect(page.locator("#state-views")).to_be_in_viewport()
         expect(page.locator("#diagram .countdown:visible").first).to_be_in_viewport()
         expect(page.locator("#place")).to_contain_text("running")

@@ -40,15 +40,43 @@ def large_sentence(situation: dict[str, Any]) -> str:
     return f"{situation['word']}: {situation['text']} {causes}".removeprefix(": ").strip()
 
 
-def frame_of(text: str) -> dict[str, Any]:
-    """All events of the run as one frame of the wire. A diagram needs no causes."""
+def is_last_frame(trace: dict[str, Any]) -> bool:
+    return bool(trace["done"] and not trace.get("explaining"))
+
+
+def _frames(text: str, is_enough: Callable[[dict[str, Any]], bool]) -> list[dict[str, Any]]:
     stream = RunStream(1, lambda: StartedRun(promised(text), 0), None)
     frames = []
-    while not (frames and frames[-1].get("done")):
+    while not (frames and is_enough(frames[-1])):
         if frame := stream.turn(1_000):
             frames.append(json.loads(write(Down(trace=trace_frame(frame))))["trace"])
+    return frames
+
+
+def frame_of(text: str) -> dict[str, Any]:
+    """All events of the run as one frame of the wire. A diagram needs no account."""
+    frames = _frames(text, lambda frame: frame["done"])
     events = [event for frame in frames for event in frame["events"]]
     return frames[0] | {"events": events, "done": True, "explaining": False}
+
+
+def account_of(text: str, count: int | None = None) -> dict[str, Any]:
+    """The title and the lines that Python sends for so many events of the run, or for its end."""
+    events, title, lines = promised(text).events[:count], "", []
+    for frame in _frames(text, is_last_frame):
+        for change in frame.get("account", {}).get("changes", []):
+            if change["tick"] <= events[-1].at:
+                title, lines = change["title"], lines[: change["keep"]] + change["lines"]
+    return {"title": title, "lines": [line for line in lines if line["seq"] < len(events)]}
+
+
+def line_texts(account: dict[str, Any]) -> list[str]:
+    """The text content of each line on the page."""
+    return [
+        f"{line['number'] or ''}{line['word']}{line['word'] and (': ' if line['text'] else '.')}"
+        f"{line['text']}{line['detail']}"
+        for line in account["lines"]
+    ]
 
 
 def choose(page: Page, item: str) -> None:
@@ -96,7 +124,7 @@ class Stage:
             socket.on("framereceived", lambda data: self._hear(socket, data))
 
     def _hear(self, socket: WebSocket, data: str | bytes) -> None:
-        if socket is self.socket:  # the page before a reload may still get the causes of its run
+        if socket is self.socket:  # the page before a reload may still get its account
             self.frames.append(json.loads(data))
 
     # --- What was heard and what is seen
@@ -114,15 +142,15 @@ class Stage:
 
     def settle(self) -> "Stage":
         """All that was asked for has come, and is on the page."""
-        self.until(lambda: self.traces() and self.last()["done"])
+        self.until(lambda: self.traces() and is_last_frame(self.last()))
         count = len(promised(self.text()).events)
         expect(self.scrubber).to_have_attribute("max", str(count))
         expect(self.page.locator("#why-panel[aria-busy]")).to_have_count(0)
         return self
 
-    def until(self, true: Callable[[], Any]) -> None:
+    def until(self, true: Callable[[], Any], longest_s: float = LONGEST_S) -> None:
         """Lets the page go on until it is true: frames are heard only meanwhile."""
-        end, pause_ms = time.monotonic() + LONGEST_S, FIRST_PAUSE_MS
+        end, pause_ms = time.monotonic() + longest_s, FIRST_PAUSE_MS
         while not true():
             assert time.monotonic() < end, "it never came true"
             self.page.wait_for_timeout(pause_ms)
@@ -160,9 +188,14 @@ class Stage:
     def after(self, act: Callable[[], Any]) -> "Stage":
         """Does it, and waits for the run that comes of it."""
         heard = len(self.traces())
+        until = self.last().get("until") if heard else None
+
+        def is_news(trace: dict[str, Any]) -> bool:
+            return bool("header" in trace or trace["events"] or trace.get("until") != until)
+
         act()
-        # Causes of the run before may still arrive.
-        self.until(lambda: any("causes" not in trace for trace in self.traces()[heard:]))
+        # The account of the run before may still arrive.
+        self.until(lambda: any(map(is_news, self.traces()[heard:])))
         return self.settle()
 
     def at(self) -> int:
@@ -202,17 +235,17 @@ class Stage:
         return self.page.locator(".broken-card").filter(has_text=name)
 
     def rows(self) -> Locator:
-        """The rows of “What happened” that hold interventions. Alike faults of a tick share one."""
-        return self.page.locator("#what-happened [data-changes]")
+        """The rows of “Your faults” that hold interventions. A repair is in its fault's row."""
+        return self.page.locator("#account [data-changes]")
 
     def listed(self) -> list[str]:
         """The interventions in those rows."""
         return self.rows().evaluate_all(
-            "rows => rows.flatMap(row => row.dataset.changes.split(' '))"
+            "rows => [...new Set(rows.flatMap(row => row.dataset.changes.split(' ')))]"
         )
 
     def row(self, intervention: str) -> Locator:
-        return self.page.locator(f'#what-happened [data-changes~="{intervention}"]')
+        return self.page.locator(f'#account [data-changes~="{intervention}"]')
 
     def remove(self, intervention: str) -> "Stage":
         """Clicks its × in the list."""

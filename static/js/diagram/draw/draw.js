@@ -17,7 +17,7 @@ import { makeBand, shapeBand } from "./rounds-and-faults.js";
 import { drawFolds } from "./folds.js";
 import { drawHighlights, highlightsLegend } from "./highlights.js";
 import { drawLegend } from "./legend.js";
-import { drawMomentNumbers } from "./moment-numbers.js";
+import { drawFaultNumbers } from "./fault-numbers.js";
 import { drawPhases } from "./phases.js";
 import { isDrawn } from "./skip-unchanged.js";
 import { drawStatusBars } from "./status-bars.js";
@@ -61,7 +61,7 @@ export function drawView(frame, marks, view, range, eyes, moreLegend = []) {
   drawStatusBars(frame, marks, view, range.from, to);
   drawHighlights(frame, marks, view);
   drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
-  drawMomentNumbers(frame, marks, view, range, eyes.sight.from);
+  drawFaultNumbers(frame, marks, view, range, eyes.sight.from);
   drawFolds(frame, marks, view, range.from, to);
 }
 

@@ -39,14 +39,14 @@ export function createLayers(root) {
     HOLD.map((name) => groups[name]));
   const ticks = svg("svg", { class: "dg-ticks" });
   const moving = movers();
-  const moments = html("div", { class: "dg-moments" });
-  const earlierMoment = html("div", { class: "dg-earlier-moment", "aria-hidden": "true" });
-  const axis = html("div", { class: "dg-axis", "aria-hidden": "true" }, [ticks, moving.pointer, moments]);
+  const faultNumbers = html("div", { class: "dg-fault-numbers" });
+  const earlierFault = html("div", { class: "dg-earlier-fault", "aria-hidden": "true" });
+  const axis = html("div", { class: "dg-axis", "aria-hidden": "true" }, [ticks, moving.pointer, faultNumbers]);
   const nodes = html("div", { class: "dg-nodes" });
   const copies = html("div", { class: "dg-copies" });
   const gaps = html("div", { class: "dg-gaps" });
   const heads = html("div", { class: "dg-heads", role: "group", "aria-label": "Nodes" },
-    [nodes, copies, gaps, earlierMoment]);
+    [nodes, copies, gaps, earlierFault]);
   const cover = html("div", { class: "dg-cover", "aria-hidden": "true" },
     [moving.veil, moving.now]);
   const folds = html("div", { class: "dg-folds" });
@@ -57,7 +57,7 @@ export function createLayers(root) {
   const legend = html("p", { class: "dg-key", "aria-hidden": "true" });
   const quiet = html("p", { class: "dg-quiet", hidden: true }, [html("span"), html("button", { type: "button" })]);
   root.replaceChildren(scroller, html("div", { class: "dg-foot" }, [legend, quiet]), more);
-  return { root, scroller, heads, nodes, copies, gaps, paper, sheet, axis, ticks, moments, earlierMoment, layers, folds, more,
+  return { root, scroller, heads, nodes, copies, gaps, paper, sheet, axis, ticks, faultNumbers, earlierFault, layers, folds, more,
     legend, quiet, ...moving };
 }
 

@@ -16,6 +16,7 @@
  * @typedef {import("./layout-types.js").Settings} Settings
  */
 
+import { countWhile } from "../../run/binary-search.js";
 import { addLabels, queueLabel } from "./arrow-labels.js";
 import { piecesOf, readableWay, wayOf } from "./arrows.js";
 import { placeCellCaptions } from "./captions.js";
@@ -218,15 +219,7 @@ function addArrows(marks, story, last, done) {
 }
 
 /** How many messages are sent before an event. @param {StoryMessage[]} messages @param {number} seq */
-function sentBefore(messages, seq) {
-  let [low, high] = [0, messages.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (messages[middle].sent < seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const sentBefore = (messages, seq) => countWhile(messages, ({ sent }) => sent < seq);
 
 /** The messages that come out of a band are found by their ends, so no event of a band is read.
  * @param {Marks} marks @param {Story} story @param {number} start the first new event @param {boolean} done */

@@ -33,7 +33,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {import("./ghosts.js").PreviousRun|null} previousRun what the run before had otherwise
  * @property {{layoutGhosts: typeof import("./ghosts.js").layoutGhosts, drawGhosts: (...args: any[]) => void}} [ghostCode]
  *   shows `previousRun`; it loads after the first diagram
- * @property {import("../../run/key-moments.js").KeyMoment[]} moments their numbers stand at the margin
+ * @property {import("../../run/account.js").Line[]} faultRows their numbers stand at the margin
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("../../run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {boolean} textbookClocks
@@ -51,6 +51,6 @@ export function blankView() {
     trace, story: readStory(trace), description: null, count: 0, fraction: 0, rate: 0,
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
     clocks: "none", textbookClocks: false, steps: false, ruler: null, spot: null, cause: null, hovered: null, rows: "ticks",
-    controls: true, faults: null, countdowns: true, rawFields: null, hideQuiet: false, moments: [],
+    controls: true, faults: null, countdowns: true, rawFields: null, hideQuiet: false, faultRows: [],
   };
 }

@@ -1,8 +1,9 @@
-// The numbers of the key moments on the slider, and its dotted parts for folds.
+// The numbers of the faults on the slider, and its dotted parts for folds.
+import { isFault } from "../../run/account.js";
 import { closedFolds } from "../../run/folds.js";
 import { byId, inputById } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
-import { momentNumber } from "./number.js";
+import { faultNumber } from "./number.js";
 
 /** From the middle of one number to that of the next, at least. */
 const STEP_PX = 21;
@@ -27,25 +28,25 @@ function movedApart(places, width) {
 export function createSliderMarks(store, seek) {
   const [root, slider] = [byId("marks"), inputById("scrubber")];
   let [width, pressedAt] = [0, 0];
-  /** @type {{moment: import("../../run/key-moments.js").KeyMoment, x: number}[]} */
+  /** @type {{row: import("../../run/account.js").Line, x: number}[]} */
   let shown = [];
 
   function draw() {
-    const { moments, trace, watchEnd, count } = store.get();
-    const told = watchEnd === null ? moments : moments.filter(({ seq }) => seq < count);
+    const { account, trace } = store.get();
+    const told = account.lines.filter(isFault).sort((a, b) => a.count - b.count);
     const fitting = told.slice(Math.max(told.length - Math.floor((SHARE_MAX * width) / STEP_PX), 0));
     const places = movedApart(
       fitting.map((one) => Math.round((one.count / trace.events.length) * width)),
       width,
     );
-    shown = fitting.map((moment, at) => ({ moment, x: places[at] }));
+    shown = fitting.map((row, at) => ({ row, x: places[at] }));
     reconcile(
       root,
       shown,
-      ({ moment }) => moment.key,
-      ({ moment }) => momentNumber(moment),
+      ({ row }) => row.key,
+      ({ row }) => faultNumber(row),
       (number, { x }) => /** @type {HTMLElement} */ (number).style.setProperty("left", `min(${x}px, 100%)`),
-      ({ moment }) => `${moment.number} ${moment.sort}`,
+      ({ row }) => String(row.number),
     );
   }
 
@@ -64,7 +65,7 @@ export function createSliderMarks(store, seek) {
   slider.addEventListener("click", ({ clientX, detail }) => {
     const at = clientX - root.getBoundingClientRect().left;
     const hit = shown.find(({ x }) => Math.abs(x - at) <= STEP_PX / 2);
-    if (hit && detail > 0 && Math.abs(clientX - pressedAt) <= CLICK_PX) seek(hit.moment.count);
+    if (hit && detail > 0 && Math.abs(clientX - pressedAt) <= CLICK_PX) seek(hit.row.count);
   });
   new ResizeObserver(([{ contentRect }]) => {
     width = contentRect.width;
@@ -72,6 +73,5 @@ export function createSliderMarks(store, seek) {
     drawFolds();
   }).observe(root);
   store.watch(["trace", "count", "spoilers", "unfolded"], drawFolds);
-  store.watch(["moments", "trace", "watchEnd"], draw);
-  store.watch(["count"], ({ watchEnd }) => watchEnd !== null && draw());
+  store.watch(["account", "trace"], draw);
 }

@@ -1,45 +1,44 @@
-// Draws the numbers of the key moments at the diagram's margin. The latest one that has scrolled
+// Draws the numbers of the faults at the diagram's margin. The latest one that has scrolled
 // away stays in the corner above them.
 import { html, reconcile, setAttributes } from "../../ui/svg.js";
 
-/** @typedef {import("../../run/key-moments.js").KeyMoment} KeyMoment */
+/** @typedef {import("../../run/account.js").Line} Line */
 
 /** From the middle of one number to that of the next, at least. */
 const STEP_PX = 22;
 
-/** @param {KeyMoment} moment */
-const makeNumber = ({ number, sort, text }) =>
-  html("span", { class: "moment-number", "data-sort": sort, title: text }, [String(number)]);
+/** @param {Line} row */
+const makeNumber = ({ number, text }) => html("span", { class: "fault-number", title: text }, [String(number)]);
 
-/** @param {KeyMoment} moment */
+/** @param {Line} row */
 const signOf = ({ number, text }) => `${number} ${text}`;
 
 /** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {{from: number, to: number}} range what is drawn
  * @param {number} top of what is in sight */
-export function drawMomentNumbers({ moments, earlierMoment }, { scale }, view, range, top) {
-  const placed = view.moments
+export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view, range, top) {
+  const placed = view.faultRows
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
-    .map((moment) => ({ moment, y: scale.y[moment.seq] }));
+    .map((row) => ({ row, y: scale.y[row.seq] }));
   for (let at = 1; at < placed.length; at += 1) placed[at].y = Math.max(placed[at].y, placed[at - 1].y + STEP_PX);
   const drawn = placed.filter((one) => one.y >= range.from && one.y <= range.to);
   reconcile(
-    moments,
+    faultNumbers,
     drawn,
-    ({ moment }) => moment.key,
-    ({ moment }) => makeNumber(moment),
+    ({ row }) => row.key,
+    ({ row }) => makeNumber(row),
     (number, one) => {
-      setAttributes(number, { "data-count": one.moment.count });
+      setAttributes(number, { "data-count": one.row.count });
       /** @type {HTMLElement} */ (number).style.top = `${one.y}px`;
     },
-    ({ moment }) => signOf(moment),
+    ({ row }) => signOf(row),
   );
   const above = placed
     .filter((one) => one.y < top)
     .slice(-1)
-    .map(({ moment }) => moment);
+    .map(({ row }) => row);
   reconcile(
-    earlierMoment,
+    earlierFault,
     above,
     ({ key }) => key,
     makeNumber,
@@ -49,8 +48,8 @@ export function drawMomentNumbers({ moments, earlierMoment }, { scale }, view, r
 }
 
 /** @param {import("./layers.js").Frame} frame @param {(count: number) => void} seek @param {AbortSignal} signal */
-export function listenToMomentNumbers({ moments, earlierMoment }, seek, signal) {
-  for (const root of [moments, earlierMoment]) {
+export function listenToFaultNumbers({ faultNumbers, earlierFault }, seek, signal) {
+  for (const root of [faultNumbers, earlierFault]) {
     // The axis below would scrub.
     root.addEventListener("pointerdown", (event) => event.stopPropagation(), { signal });
     root.addEventListener(

@@ -1,0 +1,38 @@
+// Keeps the store's `account` in step with the run and the playhead.
+import { accountAt, isFault, lastCount, linesAt } from "../../run/account.js";
+
+/** @typedef {import("../../store.js").State} State */
+/** @typedef {import("../../store.js").Store} Store */
+
+/** How many events the account may tell of. @param {State} state */
+export const toldCount = ({ trace, count, spoilers }) => (spoilers ? trace.events.length : count);
+
+/** Resolves once the run on the stage and its account have come. @param {Store} store @returns {Promise<State["trace"]>} */
+export const accountedTrace = (store) =>
+  new Promise((resolve) => store.watch(["trace"], ({ trace }) => trace.done && !trace.explaining && resolve(trace)));
+
+/** An earlier state, with the account that was still to come then. @param {Store} store @param {State} state */
+export async function withAccount(store, state) {
+  const trace = await accountedTrace(store);
+  return trace.header?.text === state.trace.header?.text ? { ...state, trace } : state;
+}
+
+/** @param {Store} store @param {(view: {faultRows: State["account"]["lines"]}) => void} updateDiagram */
+export function followAccount(store, updateDiagram) {
+  store.watch(["account"], ({ account }) => updateDiagram({ faultRows: account.lines.filter(isFault) }));
+  /** @type {unknown[]} */
+  let basis = [];
+  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation"], (state) => {
+    const { trace, notes, hidesSituation } = state;
+    const count = toldCount(state);
+    const held = accountAt(trace, count);
+    // Most moves of the playhead pass no line. A note may stand at any tick.
+    const reached = notes.size > 0 ? count : held.lines.filter(({ seq }) => seq < count).length;
+    const next = [trace, held, notes, hidesSituation, reached, count >= lastCount(trace.events)];
+    if (next.every((one, place) => one === basis[place])) return;
+    basis = next;
+    const lines = hidesSituation ? [] : linesAt(trace, count, notes);
+    const account = { title: lines.some(isFault) ? held.title : "", lines };
+    if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });
+  });
+}

@@ -1,0 +1,136 @@
+"""The page shows the account that Python sends, and numbers the faults."""
+
+import json
+from collections.abc import Callable
+
+from playwright.sync_api import Locator, Page, WebSocketRoute, expect
+
+from tests.support.browser.saved_pages import offline_page, page_of
+from tests.support.browser.share import open_share
+from tests.support.browser.stage import Stage, account_of, is_last_frame, line_texts, promised
+
+CRASH, RESTART, CUT = "crash:s5@17", "recover:s5@30", "cut:s1,s2/s3,s4,s5@33"
+REQUEST = "request:s3:submit:command=b@35"
+CALM = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60"
+RUN = f"{CALM}&do={CRASH}&do={RESTART}&do={CUT}&do={REQUEST}&do=crash:s4@35"
+LINK = f"/{RUN}#e=9999"
+PHONE = {"viewport": {"width": 390, "height": 844}, "reduced_motion": "reduce"}
+
+
+def shows_the_account(place: Locator, count: int | None = None) -> None:
+    expect(place.locator(".account-link")).to_have_text(line_texts(account_of(RUN, count)))
+
+
+def scrubs_through_the_account(page: Page) -> None:
+    seqs = {line["seq"] for line in account_of(RUN)["lines"]}
+    for count in sorted(seqs | {seq + 1 for seq in seqs}, reverse=True):
+        Stage(page).seek(count)
+        shows_the_account(page.locator("#account"), count)
+
+
+def test_a_fault_is_visited_from_the_list_the_margin_and_the_slider(page: Page, accessible):
+    stage, place = Stage(page).open(LINK), page.locator("#place")
+    shows_the_account(page.locator("#account"))
+    expect(page.locator("#account-title")).to_have_text(account_of(RUN)["title"])
+    expect(page.locator(".account-line").last).to_be_in_viewport()
+    expect(stage.row(CUT)).to_have_attribute("data-box", "faults first")
+    expect(page.locator("#marks .fault-number")).to_have_text(["1", "2", "3"])
+    assert "--gaps" in stage.scrubber.get_attribute("style")
+    accessible(page)
+
+    stage.row(CUT).locator(".account-link").click()
+    expect(place).to_have_text("Tick 33, paused")
+    expect(page.locator("#account .fault-number")).to_have_count(2)  # free play hides the future
+    page.get_by_role("button", name="Back to tick").click()
+    shows_the_account(page.locator("#account"))
+
+    page.locator("#diagram .fault-number", has_text="3").first.click()
+    expect(place).to_have_text("Tick 35, paused")
+    box = page.locator("#marks .fault-number").first.bounding_box()
+    page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    expect(place).to_have_text("Tick 17, paused")
+
+
+def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: Page):
+    stage = Stage(page).open(LINK)
+    expect(page.locator("#other-changes-title")).to_have_text("1 request")
+    assert REQUEST not in stage.remove(REQUEST).changes()
+    assert stage.remove(CRASH).changes() == ["crash:s4@35", CUT]
+    assert stage.remove(CUT).remove("crash:s4@35").changes() == []
+    expect(page.locator(".account-line, .fault-number")).to_have_count(0)
+    expect(page.locator("#account-title")).to_be_empty()
+
+
+def test_scrubbing_shows_the_account_of_each_tick_and_asks_for_nothing(page: Page):
+    stage, sent = Stage(page).open(LINK), []
+    stage.socket.on("framesent", lambda frame: sent.append(json.loads(frame)))
+    scrubs_through_the_account(page)
+    assert sent == []
+
+
+def test_a_saved_page_has_the_account_of_each_tick(browser, watch, tmp_path):
+    path = tmp_path / "run.html"
+    path.write_text(page_of(f"{RUN}#e={len(promised(RUN).events)}"), "utf-8")
+    with offline_page(browser, watch, tmp_path) as page:
+        page.goto(path.as_uri())
+        shows_the_account(page.locator("#account"))
+        scrubs_through_the_account(page)
+
+
+def hold_the_account(page: Page) -> Callable[[], None]:
+    """The events come without it. Returns the function that sends it."""
+    held = []
+
+    def carry(route: WebSocketRoute) -> None:
+        def hear(text: str | bytes) -> None:
+            if trace := json.loads(text).get("trace"):
+                held.append((route, trace))
+                early = {key: one for key, one in trace.items() if key != "account"}
+                text = json.dumps({"trace": early | {"explaining": True}})
+            route.send(text)
+
+        route.connect_to_server().on_message(hear)
+
+    def release() -> None:
+        Stage(page).until(lambda: held and is_last_frame(held[-1][1]))
+        route, last = held[-1]
+        empty = {key: last[key] for key in ("revision", "digest", "done", "report")}
+        empty |= {"keep": len(promised(RUN).events), "events": []}
+        for part in [trace["account"] for _, trace in held if "account" in trace]:
+            route.send(json.dumps({"trace": empty | {"account": part, "explaining": True}}))
+        route.send(json.dumps({"trace": empty}))
+
+    page.route_web_socket("**/ws/", carry)
+    return release
+
+
+def test_the_first_screen_of_a_phone_waits_for_the_account(person):
+    page = person(**PHONE)
+    release = hold_the_account(page)
+    page.goto(LINK)
+    expect(page.get_by_text("Loading what happened")).to_be_visible()
+    release()
+    shows_the_account(page.locator("#watch-card"))
+    expect(page.locator("#watch-card h2")).to_have_text(account_of(RUN)["title"])
+
+
+def test_share_follows_an_account_that_comes_late(page: Page):
+    release = hold_the_account(page)
+    page.goto(LINK)
+    expect(page.locator("#scrubber")).to_have_value(str(len(promised(RUN).events)))
+    dialog = open_share(page)
+    expect(dialog.get_by_label("Title")).to_have_value("")
+    release()
+    expect(dialog.get_by_label("Title")).to_have_value(account_of(RUN)["title"])
+    expect(dialog.locator(".share-notes li > span")).to_have_text(["1", "2", "3"])
+
+
+def test_a_note_stands_with_its_fault_or_in_a_line_of_its_own(page: Page):
+    keys = ["8o", "12v", "17f", "17r", "50"]
+    notes = "&".join(f"note={key}:{key}" for key in keys)
+    for run, with_a_fault in ((RUN, ["17f"]), (CALM, [])):
+        Stage(page).open(f"/{run}#{notes}&e=9999")
+        expect(page.locator(".senders-note > span")).to_have_text(keys)
+        expect(page.locator("[data-sort=fault] .senders-note > span")).to_have_text(with_a_fault)
+        fields = open_share(page).get_by_placeholder("Add a note").all()
+        assert [one.input_value() for one in fields if one.input_value()] == keys
