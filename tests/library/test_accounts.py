@@ -46,7 +46,9 @@ def situations(run, first, last):
 
 def check_causes(run, episode, finding):
     now, problem = finding.at, situations(run, finding.at, finding.at)[0]
-    assert finding.tried == "all"
+    assert finding.tried == "all" or (
+        episode.word == "Waiting" and (episode.end or run.world.twins)
+    )
 
     def shown(some, ticks=0):
         kept, is_planned = finding.kept | {*some}, not episode.broken
@@ -64,7 +66,8 @@ def check_causes(run, episode, finding):
         for part in (each for size in range(len(some)) for each in combinations(some, size)):
             assert not any(map(is_alike, shown(part))), f"{part} is enough"
     rest = {*range(len(finding.faults))} - {*finding.causes, *finding.further} - finding.kept
-    if rest and finding.causes and not shown(())[0]["word"]:
+    has_more = rest and finding.causes and shown({*rest, *finding.further})[0]["word"]
+    if has_more and not shown(())[0]["word"]:
         assert not shown(rest)[0]["word"], f"{rest} are not named"
 
 

@@ -58,7 +58,7 @@ LINKS = {
     "one direction is a cut link": (
         "raft/?n=3&seed=8&live=1&until=60&do=cut:s1~s2@30&do=cut:s2~s1@30"
     ),
-    "a new request": ("two-phase-commit/?tries=0&live=1&until=40&do=crash:p1@20"),
+    "a new request": "quorum-store/?live=1&until=40&do=hold:c,s1/s2,s3@20",
     "a traitor that stops": (
         "pbft/?endless=1&live=1&until=60&do=traitor:2:mislead@10&do=request:client:submit@11"
         "&do=traitor:2:person@30"
@@ -67,6 +67,8 @@ LINKS = {
         "event-driven/?story=user&live=1&until=40&do=twin:broker:client,users/notes,notifier@10"
         "&do=request:client:sign_up@11"
     ),
+    "a missed request": "raft/?n=3&seed=8&live=1&until=40&do=crash:s2@30&do=recover:s2@31"
+    "&do=request:s2:submit:command=a@30",
     "a rescue": ("two-phase-commit/?tries=0&live=1&until=40&do=drop:c~p2.Decision"),
 }
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1"

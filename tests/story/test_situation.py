@@ -153,7 +153,7 @@ def test_undo_leaves_the_faults_that_are_no_causes(play):
 
 def test_faults_that_are_each_enough_are_all_named_and_undone(play):
     player = play("live=1&do=drop:s~c.Answer&do=cut:s~c@2&do=heal@9&do=pause:t@1-3")
-    assert player.causes.endswith("enough for a problem: the link from S1 to the Client was down.")
+    assert player.causes.endswith("from S1 to the Client was down) would lead to a standstill.")
     assert [str(one) for one in player.way_out().scenario.do] == ["pause:t@1-3"]
 
 

@@ -49,7 +49,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.story.facts": SIMULATION,
     "protocols.story.words": FACTS,
     "protocols.story.readers": (*FACTS, *VIEWS, "protocols.story.words"),
-    "protocols.story.replay": (*READERS, "protocols.story.words"),
+    "protocols.story.replay": READERS,
     "protocols.story.report": STORY[:-1],
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,

@@ -21,8 +21,10 @@ FaultSet = frozenset[int]
 class Weight(IntEnum):
     """How much a step matters. The label of a decisive one has a filled mark."""
 
+    MESSAGE = auto()
     TIMEOUT = auto()
     LABEL = auto()
+    FORMER_HOLDER = auto()
     DECISIVE = auto()
     HOLDER = auto()
 
@@ -30,7 +32,7 @@ class Weight(IntEnum):
 class Step(NamedTuple):
     """What these nodes do in one tick. `kind` does not depend on its values.
 
-    `name` is that of the timer, or of the status that the nodes now hold.
+    `name` is that of the message, of the timer, or of the status that the nodes take or give up.
     """
 
     at: int
@@ -46,10 +48,11 @@ class Step(NamedTuple):
 class Finding(NamedTuple):
     """The causes of a problem at the tick `at`. Each of `sets` gives it, and no smaller part does.
 
-    Each of `others` would give a problem too, and each of `obstacles`, which are among them, one
-    that stays. Without the `involved` faults, the problem would be of another kind, or at fewer
-    nodes. Those in `kept` were in every replay. `tried` says which faults were left out in turn;
-    with "none" there are no sets.
+    `is_shared`: each set gives only a part of the problem. Without the `involved` faults, it would
+    be of another kind, or at fewer nodes. Each of `others` would give a problem too, and each of
+    `obstacles`, which are among them, one that stays. `remaining` is the word of the problem that
+    is left without the causes. The faults in `kept` were in every replay. `tried` says which were
+    left out in turn; with "none" there are no sets.
     """
 
     at: int
@@ -58,6 +61,8 @@ class Finding(NamedTuple):
     sets: Sequence[FaultSet] = ()
     others: Sequence[FaultSet] = ()
     obstacles: Sequence[FaultSet] = ()
+    remaining: str = ""
+    is_shared: bool = False
     involved: Sequence[int] = ()
     kept: FaultSet = frozenset()
 
@@ -71,12 +76,22 @@ class Finding(NamedTuple):
         """The faults that are only in `others`."""
         return sorted({*united(self.others)} - {*self.causes})
 
+    def in_the_way(self, word: str) -> list[int]:
+        """The further faults, if they last and would block the run as the causes do."""
+        do_last = all(self.faults[one].until is None for one in self.further)
+        return (
+            self.further
+            if do_last and word == "Waiting" and self.remaining in ("", *BLOCKED)
+            else []
+        )
+
 
 class Episode(NamedTuple):
     """A problem from the tick `at` to `end`, which is None while it lasts.
 
     `text` is its first sentence. `is_present`: the situation still shows that problem. `broken`
     names the violated property. `finding` has the causes at its onset, and `latest` at its end.
+    `is_overtaken`: it has ended with a new fault or request, so the nodes may not have solved it.
     """
 
     word: str
@@ -88,13 +103,17 @@ class Episode(NamedTuple):
     broken: str
     finding: Finding
     latest: Finding
+    latest_seq: int
+    is_overtaken: bool
 
     @property
     def has_new_causes(self) -> bool:
-        """Whether other faults have taken over from the first ones. A violation stays theirs."""
-        enough = [*self.latest.sets, *self.latest.others]
-        are_enough = self.finding.sets and all(one in enough for one in self.finding.sets)
-        return bool(self.latest.causes) and not (are_enough or self.broken)
+        """Whether the latest causes are worth naming too. A violation stays with its first ones."""
+        first, latest = self.finding, self.latest
+        is_new = (
+            latest.sets != first.sets if self.end is None else {*latest.causes} - {*first.causes}
+        )
+        return bool(latest.causes and is_new and not self.broken)
 
 
 class NoEffect(NamedTuple):
@@ -118,6 +137,8 @@ class Row(NamedTuple):
     fault: int
     held: tuple[tuple[str, str], ...] = ()
     hit: tuple[Event, str] | None = None
+    has_more_hits: bool = False
+    missed_at: int | None = None  # the first request that came while its node was down
     no_effect: NoEffect | None = None
 
 
@@ -126,9 +147,9 @@ class Group(NamedTuple):
 
     `is_unchanged`: the nodes without a fault take the same decisive steps as without the group.
     `goes_on`: the run has done what it would do without the group, and has no problem ahead;
-    `progress` is a step that shows it.
-    `is_partial`: some nodes make progress during a lasting problem. `blockers` would make a new
-    request wait. `saved` is the sentence of “Try this”. Past the limit of work, `is_judged` is off.
+    `progress` is a step that shows it, or one that nodes take despite a lasting problem.
+    `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
+    Past the limit of work, `is_judged` is off.
     """
 
     rows: Sequence[Row]
@@ -138,7 +159,6 @@ class Group(NamedTuple):
     goes_on: bool = False
     progress: Step | None = None
     is_tolerated: bool = False
-    is_partial: bool = False
     blockers: Finding | None = None
     saved: str = ""
     is_judged: bool = True
@@ -187,8 +207,10 @@ def gist_of(account: Account) -> Gist:
     episodes = [one for group in groups for one in group.episodes]
     worst = max(reversed(episodes), key=_importance, default=None)
     if worst and (worst.end is None or worst.word in ("Lost", "Broken")):
-        is_present = worst.end is None and worst.has_new_causes
-        causes = (worst.latest if is_present else worst.finding).causes
+        found = worst.latest if worst.end is None and not worst.broken else worst.finding
+        causes = united(
+            one for one in found.sets if found.is_shared or len(one) == len(found.sets[0])
+        )
         return Gist(Claim.CAUSE if causes else Claim.COINCIDE, causes or everything, worst)
     if blockers := groups[-1].blockers:
         return Gist(Claim.WOULD_BLOCK, blockers.causes)
@@ -196,9 +218,11 @@ def gist_of(account: Account) -> Gist:
     if not acting:
         return Gist(Claim.NO_EFFECT, everything)
     acted = [one for group in acting for one in group.acting]
-    if worst and (causes := worst.finding.causes):
-        has_recovered = acting[-1].goes_on
-        return Gist(Claim.RECOVERED, acted) if has_recovered else Gist(Claim.CAUSE, causes, worst)
+    if worst and (causes := united(s for o in episodes for s in (*o.finding.sets, *o.latest.sets))):
+        if acting[-1].goes_on:
+            return Gist(Claim.RECOVERED, causes)
+        if causes := united((*worst.finding.sets, *worst.latest.sets)):
+            return Gist(Claim.CAUSE, causes, worst)
     if all(group.is_survived for group in acting):
         return Gist(Claim.SURVIVED, acted)
     return Gist(Claim.NOTHING, everything)

@@ -61,10 +61,18 @@ def link_parts(fault: RunFault) -> list[str]:
 
 
 def started(scenario: Scenario, effective: Mapping[str, Onset]) -> list[Started]:
-    """The interventions that have taken effect, in that order."""
-    found = ((effective.get(str(one)), one) for one in scenario.do)
-    known = [(onset, one) for onset, one in found if onset]
-    return sorted(known, key=lambda pair: pair[0])
+    """The interventions that have taken effect, and all requests, in the order of their ticks.
+
+    A request that a node has missed, or has put off, may still reach it in a replay.
+    """
+    known = []
+    for one in scenario.do:
+        onset = effective.get(str(one))
+        if isinstance(one, do.Request) and (onset is None or onset.tick != one.at):
+            onset = Onset(0, one.at)
+        if onset:
+            known.append((onset, one))
+    return sorted(known, key=lambda pair: pair[0][::-1])
 
 
 def incidents(known: list[Started], now: int) -> list[Incident]:

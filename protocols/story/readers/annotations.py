@@ -271,7 +271,8 @@ class _Reader:
         is_single = event.message in self._moved if sent else event.by == "you"
         if is_single or event.by or event.honest:
             is_quiet = arrow["weight"] == "quiet"
-            channel = (event.by, event.sender, event.receiver, is_quiet)
+            first = (event.by, event.sender, event.receiver, is_quiet)
+            channel = (first, (first, False) in self._hit)
             if is_single or channel not in self._hit:
                 self._hit = self._hit if is_single else self._hit | {channel}
                 self.entries += (journal.Hit(number, event.at, event, arrow["label"], is_quiet),)

@@ -1,4 +1,4 @@
-"""The step that a node takes with an event: a label, a new holder of a status, or a timeout."""
+"""The step that a node takes with an event: a label, a change of a held status, or a timeout."""
 
 from __future__ import annotations
 
@@ -28,13 +28,35 @@ def step_of(past: Past, event: Event, seq: int, words: dict[str, Any], held: str
     kind: tuple[str, ...]
     if name and kind_of_label(name) != kind_of_label(held) and event.kind != "node-started":
         weight, kind = Weight.HOLDER, (kind_of_label(name), node)
+    elif event.kind == "request-made":  # the user's step
+        return None
     elif label and mark.get("state") == FINAL:
         weight, kind = Weight.DECISIVE, (kind_of_label(label),)
-    elif label and event.kind not in ("request-made", "coin-tossed"):
+    elif held and not name and not label and event.kind != "node-crashed":
+        weight, kind, name = Weight.FORMER_HOLDER, ("", kind_of_label(held), node), held
+    elif label and event.kind != "coin-tossed":
         weight, kind = Weight.LABEL, (kind_of_label(label),)
     elif event.kind == "timer-fired" and "note" not in words:  # an empty note hides the timer
         name = name_parts(dict(event.more)["timer"])[1]
         weight, kind = Weight.TIMEOUT, ("", name)
     else:
         return None
-    return Step(event.at, seq, (node,), weight, kind, label, name, node not in past.traitors)
+    return Step(
+        event.at, seq, (event.node or "",), weight, kind, label, name, node not in past.traitors
+    )
+
+
+def sending_of(past: Past, event: Event, seq: int) -> Step:
+    """A message is a step too, for reactions that have no label."""
+    assert event.body is not None
+    node, name = identity(event.node or ""), event.body.kind
+    return Step(
+        event.at,
+        seq,
+        (event.node or "",),
+        Weight.MESSAGE,
+        ("", name),
+        "",
+        name,
+        node not in past.traitors,
+    )

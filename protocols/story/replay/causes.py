@@ -7,8 +7,9 @@ from contextlib import suppress
 from itertools import combinations, takewhile
 from typing import Final
 
+from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.common.limits import ticks_max
-from protocols.kernel.scenario.intervention import Cut
+from protocols.kernel.scenario.intervention import Cut, Pause, Twin
 from protocols.story.facts.account import FaultSet, Finding, united
 from protocols.story.readers.journal import Shown
 from protocols.story.readers.situation import TOLERANCE_TICKS, ProblemKey
@@ -58,6 +59,8 @@ class Inquiry:
         for doubted in dict.fromkeys(self._suspects(group)):
             with suppress(Unanswered):
                 found = self._among(doubted)
+                if self._is_uncertain(found):
+                    break
                 if found.sets and (found.causes or not found.kept):
                     is_whole = doubted >= (history.everything if self._is_violation else group)
                     return found if is_whole else found._replace(tried="latest")
@@ -66,6 +69,13 @@ class Inquiry:
     @property
     def _is_violation(self) -> bool:
         return self._problem.word == "Broken"
+
+    def _is_uncertain(self, found: Finding) -> bool:
+        """Without a twin that the protocol does not expect, other rules say who is blocked."""
+        faults = (found.faults[n] for one in found.sets if len(one) > 1 for n in one)
+        has_twin = any(isinstance(part, Twin) for one in faults for part in one.parts)
+        is_expected = Fault.TRAITOR in self._history.scenario.protocol.faults
+        return has_twin and not is_expected and self._problem.word == "Waiting"
 
     def _suspects(self, group: FaultSet) -> Iterator[FaultSet]:
         history = self._history
@@ -85,28 +95,42 @@ class Inquiry:
 
         sets = enough = minimal_sets(history, doubted, gives_it)
         preferences: Sequence[Callable[[FaultSet], bool]] = (
-            self._came_before,
             lambda some: self._has_kind(kept | some),
+            self._came_before,
             self._has_acted,
         )
         for is_preferred in preferences:
             sets = (sets[1:] and [one for one in sets if is_preferred(one)]) or sets
         found = Finding(history.now, history.faults, "all", sets, kept=kept)
-        if not found.causes:
-            return found
+        return self._with_others(found, doubted, enough) if found.causes else found
 
-        def has_problem(some: FaultSet) -> bool:
-            return bool(self._at(kept | some, history.now) or self._at(kept | some, self._last))
+    def _with_others(self, found: Finding, doubted: FaultSet, enough: list[FaultSet]) -> Finding:
+        history, kept, causes = self._history, found.kept, frozenset(found.causes)
 
-        rest = minimal_sets(history, doubted - {*united(sets)}, has_problem)
-        enough = [one for one in enough if not any(part and part < one for part in rest)]
-        others = [one for one in dict.fromkeys([*enough, *rest]) if one and one not in sets]
-        obstacles = [one for one in others if self._at(kept | one, self._last)]
-        named = frozenset(united([*sets, *others]))
-        exact = minimal_sets(
-            history, doubted - named, lambda some: self._has_kind(kept | named | some)
+        def problem_of(some: FaultSet) -> ProblemKey | None:
+            return self._at(kept | some, history.now) or self._at(kept | some, self._last)
+
+        remaining = problem_of(doubted - causes)
+        others = []
+        if remaining:
+            others = [
+                *filter(
+                    None, minimal_sets(history, doubted - causes, lambda s: bool(problem_of(s)))
+                )
+            ]
+        if not others and self._problem.word == "Waiting":  # as for a fourth crash among five
+            more = (one for one in enough if one & causes and one - causes)
+            others = [one for one in more if all(history.faults[n].until is None for n in one)]
+            remaining = None
+        named = kept.union(causes, *others)
+        exact = minimal_sets(history, doubted - named, lambda some: self._has_kind(named | some))
+        return found._replace(
+            others=others,
+            obstacles=[one for one in others if self._at(kept | one, self._last)],
+            remaining=remaining.word if remaining else "",
+            is_shared=bool(found.sets[1:]) and not self._has_kind(kept | found.sets[0]),
+            involved=united(exact),
         )
-        return found._replace(others=others, obstacles=obstacles, involved=united(exact))
 
     def _replay(self, faults: FaultSet) -> Replay:
         planned = None if self._is_violation else NEVER
@@ -116,11 +140,14 @@ class Inquiry:
         return self._replay(faults).at(ticks_max if self._is_at_end else tick).problem
 
     def _has_word(self, faults: FaultSet) -> bool:
-        """Whether the replay has a problem with the same word now, or violates the property."""
-        problem, found = self._problem, self._at(faults, self._history.now)
+        """Whether it violates the property, or has the same word now or from a little later on."""
+        problem = self._problem
         if problem.broken:
             return problem._replace(kind=()).is_among(self._nearby(faults))
-        return found is not None and found.word in (problem.word, WORSE.get(problem.word))
+        now = self._at(faults, self._history.now)
+        if now and now.word in (problem.word, WORSE.get(problem.word)):
+            return True
+        return problem._replace(kind=problem.kind[:1]).is_among([self._at(faults, self._last)])
 
     def _has_kind(self, faults: FaultSet) -> bool:
         """Whether the replay has the very same problem, perhaps a little earlier or later."""
@@ -142,10 +169,14 @@ class Inquiry:
         return all(self._history.faults[one].onset.tick <= onset.at for one in faults)
 
     def _has_acted(self, faults: FaultSet) -> bool:
-        """Nodes can wait for a partition to heal, but it does no harm unless it drops a message."""
-        history = self._history
-        cuts = (n for n in faults if any(type(one) is Cut for one in history.faults[n].parts))
-        return self._problem.word == "Waiting" or all(any(history.hits(one)) for one in cuts)
+        """False for a pause that a crash has ended, and for a cut that has dropped nothing."""
+        for number in faults:
+            match (fault := self._history.faults[number]).parts:
+                case [Pause(until=until)] if fault.until not in (None, until):
+                    return False
+                case [Cut(), *_] if not self._history.first_hits[number]:
+                    return False
+        return True
 
 
 def _gist(problem: ProblemKey) -> object:

@@ -25,7 +25,13 @@ from protocols.story.readers.journal import Shown
 from protocols.story.readers.situation import TOLERANCE_TICKS
 from protocols.story.replay.causes import FAULTS_MAX, Inquiry
 from protocols.story.replay.history import CALM_TICKS, History, Source
-from protocols.story.replay.reactions import Comparison, blockers, no_effect, steps_between
+from protocols.story.replay.reactions import (
+    Comparison,
+    blockers,
+    changes_deeds,
+    no_effect,
+    steps_between,
+)
 from protocols.story.replay.replays import Tick, Unanswered
 
 HISTORIES_KEPT: Final = 8
@@ -173,9 +179,11 @@ class Finder:
     def _row(self, history: History, fault: int) -> Row:
         onset, hit = history.faults[fault].onset.tick, history.first_hits[fault]
         state = self._state(onset - 1) if onset else None
-        return Row(
-            fault, (*state.holders.items(),) if state else (), hit and (hit.event, hit.label)
-        )
+        row = Row(fault, (*state.holders.items(),) if state else ())
+        row = row._replace(missed_at=history.missed_request(fault))
+        if hit is None:
+            return row
+        return row._replace(hit=(hit.event, hit.label), has_more_hits=len(history.hits[fault]) > 1)
 
     def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
         """It is followed only to the end of the watched ticks in which it begins."""
@@ -232,7 +240,7 @@ class Finder:
         worst = max(
             ended, key=lambda one: (_severity(one), (one[1] or 0) - one[0][0].at), default=None
         )
-        if worst and not (lasting and _severity(worst) <= _severity(lasting[0])):
+        if worst and not (lasting and _severity(worst) < _severity(lasting[0])):
             lasting.insert(0, worst)
         return [self._episode(shown, end, now) for shown, end in lasting]
 
@@ -244,7 +252,20 @@ class Finder:
             self.causes(first, first.at),
             self.causes(last, now if end is None else end - 1),
         )
+        if end is not None and problem.word == "Waiting":
+            early, late = (
+                one
+                if self._have_acted(end, (*one.causes,))
+                else Finding(one.at, one.faults, "none")
+                for one in (early, late)
+            )
+        history = self._history(now)
+        actions = (
+            *(one.onset.tick for one in history.faults),
+            *(one.at for one in history.requests),
+        )
         return Episode(
+            is_overtaken=end in actions,
             word=problem.word,
             at=first.at,
             seq=first.seq,
@@ -256,7 +277,17 @@ class Finder:
             broken="".join(problem.broken[:1]),
             finding=early,
             latest=late,
+            latest_seq=last.seq,
         )
+
+    @_kept
+    def _have_acted(self, tick: int, causes: tuple[int, ...]) -> bool:
+        """A protocol may call it waiting when a node is out of reach, although none needed it."""
+        with suppress(Unanswered):
+            return not causes[1:] or all(
+                changes_deeds(self._history(tick), n, tick) for n in causes
+            )
+        return False
 
 
 Span = tuple[list[Shown], int | None]

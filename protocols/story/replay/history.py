@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from functools import cached_property
 from typing import Final, NamedTuple
 
@@ -56,7 +56,7 @@ class History:
         self.requests = [one for _, one in known if isinstance(one, do.Request)]
         self.faults: list[RunFault] = [*source.settings, *incidents(self._made, now)]
         self.everything = frozenset(range(len(self.faults)))
-        self.length = max(known[-1][0].event if known else 0, journal[-1].seq if journal else 0)
+        self.length = max([0, *(one.event for one, _ in known), *(one.seq for one in journal[-1:])])
         self._variants: dict[object, Variant] = {}
 
     @cached_property
@@ -71,21 +71,40 @@ class History:
         found = (one for one in reversed(self._journal) if isinstance(one, Saved))
         return next((one.sentence for one in found if one.seq >= since), "")
 
-    def hits(self, fault: int) -> Iterator[Hit]:
-        """The first messages that the fault has affected."""
-        found, journal = self.faults[fault], self._journal
-        end = self.end_of(fault)
-        last = self.now if end is None else end + self.scenario.network.hi
-        start, stop = (
-            bisect_left(journal, at, key=lambda one: one.at) for at in (found.onset.tick, last + 1)
-        )
-        return (one for one in journal[start:stop] if isinstance(one, Hit) and _is_by(one, found))
+    @cached_property
+    def hits(self) -> list[list[Hit]]:
+        """The first messages that each fault has affected. Of two cuts, the older one counts."""
+        found: list[list[Hit]] = []
+        taken, journal = set[int](), self._journal
+        for number, fault in enumerate(self.faults):
+            end = self.end_of(number)
+            ticks = (
+                fault.onset.tick,
+                (self.now if end is None else end + self.scenario.network.hi) + 1,
+            )
+            start, stop = (bisect_left(journal, at, key=lambda one: one.at) for at in ticks)
+            during = (one for one in journal[start:stop] if isinstance(one, Hit))
+            found.append([one for one in during if one.seq not in taken and _is_by(one, fault)])
+            if any(isinstance(one, do.Cut) for one in fault.parts):
+                taken.update(one.seq for one in found[-1])
+        return found
 
     @cached_property
     def first_hits(self) -> list[Hit | None]:
         """For each fault; a heartbeat only if there is nothing else."""
-        found = map(self.hits, range(len(self.faults)))
-        return [min(each, key=lambda one: one.is_quiet, default=None) for each in found]
+        return [min(each, key=lambda one: one.is_quiet, default=None) for each in self.hits]
+
+    def missed_request(self, fault: int) -> int | None:
+        """The tick of the first request for a node that this fault has stopped."""
+        match found := self.faults[fault]:
+            case Incident([do.Crash(node, _, after) | do.PowerLoss(node, _, after), *_]):
+                down = range(
+                    found.onset.tick + bool(after),
+                    self.now + 1 if found.until is None else found.until,
+                )
+                return next((o.at for o in self.requests if o.node == node and o.at in down), None)
+            case _:
+                return None
 
     def end_of(self, fault: int) -> int | None:
         """The last tick at which it acts, which for a late message is to come; None if it lasts."""
@@ -113,7 +132,7 @@ class History:
         """
         changes = {onset.tick for onset, _ in self._made}
         for number, fault in enumerate(self.faults):
-            hit, end = next(self.hits(number), None), self.end_of(number)
+            hit, end = next(iter(self.hits[number]), None), self.end_of(number)
             changes |= {fault.onset.tick, *([hit.at] if hit else ()), *([end] if end else ())}
         starts = {one for one in changes if one <= self.now}
         recoveries = [one.at for one in self.shown if one.question is None]

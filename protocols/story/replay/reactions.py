@@ -31,8 +31,7 @@ def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
         if history.work_since(history.everything - kept) > COMPARED_EVENTS_MAX:
             return None
         pair = [history.replay(one, onset) for one in (kept, kept - {fault})]
-        deeds = [((t.at, t.deeds) for t in one.between(onset, last) if t.deeds) for one in pair]
-        if any(one != other for one, other in zip_longest(*deeds)):
+        if not (_have_same_deeds(pair, onset, last) and _have_same_problems(pair, onset, last)):
             return None
         is_final &= pair[0].at(now).state == pair[1].at(now).state
     before = history.replay(history.everything, onset).at(onset - 1)
@@ -40,8 +39,25 @@ def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
     return NoEffect(None, is_final, is_idle)
 
 
+def changes_deeds(history: History, fault: int, last: int) -> bool:
+    """Whether any node acts otherwise without the fault, up to that tick."""
+    onset, everything = history.faults[fault].onset.tick, history.everything
+    pair = (history.replay(one, onset) for one in (everything, everything - {fault}))
+    return bool(history.hits[fault]) or not _have_same_deeds([*pair], onset, last)
+
+
+def _have_same_deeds(pair: Sequence[Replay], first: int, last: int) -> bool:
+    deeds = (((t.at, t.deeds) for t in one.between(first, last) if t.deeds) for one in pair)
+    return all(one == other for one, other in zip_longest(*deeds))
+
+
+def _have_same_problems(pair: Sequence[Replay], first: int, last: int) -> bool:
+    ticks = {tick.at for one in pair for tick in one.between(first, last) if tick.problems}
+    return all(pair[0].at(one).problem == pair[1].at(one).problem for one in ticks)
+
+
 def steps_between(replay: Replay, first: int, last: int) -> list[Step]:
-    """Those of the honest nodes."""
+    """Those that may be told."""
     return [one for tick in replay.between(first, last) for one in tick.steps]
 
 
@@ -60,47 +76,57 @@ class Comparison:
         self._other = history.replay(history.everything - members, self._onset)
         latest = self._other.at(self._ahead).latest
         self._usual = {kind for kind, at in latest.items() if at >= self._onset}
-        self._progress = [s for s in steps if s.weight >= Weight.DECISIVE and s.kind in self._usual]
+        decisive = (one for one in steps if one.is_honest and one.weight >= Weight.DECISIVE)
+        self._progress = [one for one in decisive if one.kind in self._usual]
 
     def judged(self) -> Group:
         """The group with all that the comparison shows."""
         group = self._group
-        lasting = [one.at + CALM_TICKS for one in group.episodes if one.end is None]
-        recently = max([self._now - CALM_TICKS, *lasting])
+        lasting = [one for one in group.episodes if one.end is None]
         goes_on = not lasting and self._goes_on()
-        reactions = self._reactions()
+        reactions, onset = self._reactions(), self._history.faults[group.acting[-1]].onset.tick
+        # What follows a fault at once may have been on its way before.
+        after = max([onset, *(one.at for one in lasting)]) + self._history.scenario.network.hi
+        shows_progress = goes_on or any(one.word in BLOCKED for one in lasting)
         return group._replace(
             reactions=reactions,
-            progress=self._progress_after(reactions) if goes_on else None,
+            progress=self._progress_after(after, () if lasting else reactions)
+            if shows_progress
+            else None,
             goes_on=goes_on,
-            is_unchanged=goes_on and self._is_unchanged(),
+            is_unchanged=not group.episodes and self._is_unchanged(),
             is_tolerated=self._is_tolerated(),
-            is_partial=any(one.at > recently for one in self._progress),
         )
 
     def _reactions(self) -> list[Step]:
         """The first, the weightiest, and the last or else the first progress after a problem."""
-        firsts: dict[object, Step] = {}
-        for one in self._steps:
-            if one.kind not in self._usual:
-                firsts.setdefault(one.kind, one)
+        firsts: dict[object, int] = {}
         new = [
-            one for at, one in enumerate(firsts.values()) if one.weight > Weight.TIMEOUT or not at
+            one
+            for one in self._steps
+            if one.kind not in self._usual and firsts.setdefault(one.kind, one.at) == one.at
         ]
+        timeouts = [one for one in new[:1] if one.weight is Weight.TIMEOUT]
+        messages = [one for one in new if one.weight is Weight.MESSAGE]
+        new = [one for one in new if one.weight >= Weight.LABEL]
+        # Beside a problem, a message or a bare timeout would seem to explain it.
+        if not (self._group.episodes or new[1:] or any(o.weight is Weight.HOLDER for o in new)):
+            new = sorted([*new, *messages[:1]])
+        new = [*timeouts, *new] if new or not self._group.episodes else []
         ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
         after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
         if back := next(after, None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
         new = list({(one.at, one.label, one.name): one for one in reversed(new)}.values())[::-1]
         if len(new) > REACTIONS_MAX:
-            new = [new[0], max(new[-2:0:-1], key=lambda one: one.weight), new[-1]]
+            last = back or max(new[:0:-1], key=_weight)
+            new = [new[0], max((one for one in new[1:] if one != last), key=_weight), last]
         return sorted(map(self._with_all_nodes, new))
 
-    def _progress_after(self, reactions: Sequence[Step]) -> Step | None:
-        """Of the kinds of step that follow all faults and reactions, the one that comes last."""
-        onset = self._history.faults[self._group.acting[-1]].onset.event
-        after = max([onset, *(one.seq for one in reactions)])
-        later = (s for s in reversed(self._progress) if s.seq > after and s.weight < Weight.HOLDER)
+    def _progress_after(self, tick: int, reactions: Sequence[Step]) -> Step | None:
+        """Of the kinds of step that follow the tick and the reactions, the one that comes last."""
+        after = max([(tick + 1, 0), *(one[:2] for one in reactions)])
+        later = (s for s in reversed(self._progress) if s[:2] > after and s.weight < Weight.HOLDER)
         found = max({one.kind: one for one in later}.values(), default=None)
         return found and self._with_all_nodes(found)
 
@@ -119,6 +145,11 @@ class Comparison:
         onset = self._history.faults[group.acting[-1]].onset.tick
         after = max([onset, *(one.end - 1 for one in group.episodes if one.end)])
         has_progress = any(one.at > after for one in self._progress)
+        causes = (self._history.faults[n] for one in group.episodes for n in one.latest.causes)
+        if any(one.is_overtaken for one in group.episodes):
+            return False
+        if not has_progress and any(one.until is None for one in causes):
+            return False  # the nodes may only have given up
         if not (has_progress or after + CALM_TICKS <= now or real.at(now).is_idle):
             return False
         if real.at(ahead).problem or any(one.problem for one in real.between(now, ahead)):
@@ -131,14 +162,17 @@ class Comparison:
         if real.at(ahead).is_pending or all(one.is_pending for one in since):
             return False
         due = [one for one in usual if one.at <= now and one.weight is Weight.DECISIVE]
-        taken = {one.label for one in self._steps if due and one.at >= self._first}
+        taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
         return bool(group.episodes) or not due or due[-1].label in taken
 
     def _decisive(self, replay: Replay, last: int) -> list[Step]:
         return [one for tick in replay.between(self._first, last) for one in tick.decisive]
 
     def _is_unchanged(self) -> bool:
-        if self._first > self._onset:
+        state = self._real.at(self._now)
+        if self._first > self._onset or not (
+            state.is_idle or self._now >= self._onset + CALM_TICKS
+        ):
             return False
         faults = (self._history.faults[one.fault] for one in self._group.rows)
         victims = {getattr(part, "node", "") for one in faults for part in one.parts}
@@ -162,7 +196,12 @@ class Comparison:
             (str(p[0]), MENU.get(kind_of(p)) or Fault.TRAITOR) for p in parts if hasattr(p, "node")
         ]
         has_bug = protocol.mutation in protocol.mutations
-        return not (has_bug or budget.broken(used, sorted(counted_nodes(budget, hits))))
+        is_unexpected = has_bug or any(kind not in protocol.faults for _, kind in hits)
+        return not (is_unexpected or budget.broken(used, sorted(counted_nodes(budget, hits))))
+
+
+def _weight(step: Step) -> Weight:
+    return step.weight
 
 
 def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
@@ -172,6 +211,11 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
     def is_blocked(some: FaultSet) -> bool:
         replay = history.with_new_request(kept | some, tick)
         if replay is None:
+            return False
+        soon = replay.at(tick + CALM_TICKS)
+        if not (soon.problem or soon.is_pending) and any(
+            one.decisive for one in replay.between(tick + 1, soon.at)
+        ):
             return False
         ticks = [replay.at(last - CALM_TICKS), *replay.between(last - CALM_TICKS, last)]
         return all(one.problem and one.problem.word in BLOCKED for one in ticks)

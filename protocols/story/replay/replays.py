@@ -11,8 +11,9 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import memo_values_max, ticks_max
+from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.scenario.intervention import Intervention
+from protocols.kernel.scenario.intervention import Intervention, Request
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event, channel_of
@@ -25,11 +26,13 @@ from protocols.story.readers.muted import may_print, muted
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.situation import ProblemKey, SituationReader
 from protocols.story.readers.step_labels import StepLabels
-from protocols.story.readers.steps import held_by, step_of
+from protocols.story.readers.steps import held_by, sending_of, step_of
 from protocols.views.past import ROUTINE, Past
 
 REPLAYS_KEPT: Final = 40
 """between two questions; five faults have 32 subsets"""
+NEAR_TICKS: Final = 64
+"""before those that a question needs, which a replay keeps for other questions"""
 CHECKPOINT_TICKS: Final = 16
 CHECKPOINTS_KEPT: Final = 5
 """of one replay: so many of the latest, and as many from just before a fault"""
@@ -48,9 +51,10 @@ class Tick(NamedTuple):
     """A replay at the end of a tick, after `length` events.
 
     `problems` were shown during the tick, and `problem` is at its end. `latest` has the last tick
-    of each kind of step. `deeds` is a hash of the tick's messages, decisive steps, new holders and
-    new problem, or None without any. `state` is a hash of all that later ticks depend on.
-    `steps` are those of honest nodes.
+    of each kind of step. `deeds` are the tick's messages, requests, decisive steps and changes
+    of holders. `state` has all that later ticks depend on.
+    `steps` are those of honest nodes and of twins, which do what their labels say; `decisive`
+    ones are honest.
     """
 
     at: int
@@ -61,11 +65,11 @@ class Tick(NamedTuple):
     used: Mapping[AnyFault, int]
     is_pending: bool
     is_idle: bool
-    state: int
+    state: tuple[object, ...]
     problems: tuple[ProblemKey | None, ...] = ()
     steps: tuple[Step, ...] = ()
     decisive: tuple[Step, ...] = ()
-    deeds: int | None = None
+    deeds: frozenset[object] = frozenset()
 
 
 class Checkpoint(NamedTuple):
@@ -91,13 +95,21 @@ class Variant(NamedTuple):
 class Replay:
     """Follows only the situation and the steps: state views would cost many times as much.
 
-    It knows what happens after the first of its `ticks`.
+    It knows what happens from the tick `since` on.
     """
 
     def __init__(
-        self, variant: Variant, owner: Replays, start: Checkpoint | None, parent: Replay | None
+        self,
+        variant: Variant,
+        owner: Replays,
+        start: Checkpoint | None,
+        parent: Replay | None,
+        since: int,
     ) -> None:
-        """`start` is a checkpoint of `parent`, or else of the run itself."""
+        """`start` is a checkpoint of `parent`, or else of the run itself.
+
+        Long before the tick `since`, it looks for no steps and keeps no ticks.
+        """
         scenario, machine = variant.scenario, owner.machine_for(variant.scenario)
         self.variant, self._owner, self._has_failed = variant, owner, False
         past = start.situation.moments.past.copy() if start else Past(machine)
@@ -119,7 +131,11 @@ class Replay:
         self.ticks: list[Tick] = [self._tick(start.length if start else 0, self._holders(), {})]
         if parent:
             self.checkpoints = [one for one in parent.checkpoints if one.world.now <= world.now]
-            self.ticks = parent.ticks[: bisect_right(parent.ticks, world.now, key=_AT)]
+            self.ticks = (
+                parent.ticks[: bisect_right(parent.ticks, world.now, key=_AT)] or self.ticks
+            )
+        is_near = world.now >= since - NEAR_TICKS
+        self.since = self.ticks[0].at + 1 if is_near else since - NEAR_TICKS
 
     def at(self, tick: int) -> Tick:
         """The last tick up to this one in which anything happens. Raises Unanswered, TurnOver."""
@@ -183,6 +199,8 @@ class Replay:
         steps, problems = self._read(events, start, before.length - start)
         has_changes = any(one.state or one.kind not in ROUTINE for one in events[start:])
         holders, latest = self._holders() if has_changes else before.holders, before.latest
+        if events[start].at < self.since:
+            self.ticks.clear()
         if steps:
             steps = [
                 s for s in steps if s.label or s.weight < Weight.HOLDER or s.nodes[0] in holders
@@ -194,14 +212,18 @@ class Replay:
             for one in events[start:]
             if one.message
         }
-        deeds.update((one.nodes, one.label) for one in steps if one.weight >= Weight.DECISIVE)
-        if (holders, tick.problem) != (before.holders, before.problem):
-            deeds.add((*holders.items(), tick.problem))
-        digest = hash(frozenset(deeds)) if deeds else None
-        honest = tuple(one for one in steps if one.is_honest)
-        decisive = tuple(one for one in honest if one.weight >= Weight.DECISIVE)
+        deeds.update(
+            (identity(one.nodes[0]), one.label) for one in steps if one.weight >= Weight.DECISIVE
+        )
+        if has_changes:
+            deeds.update(one.name for one in events[start:] if one.kind == "request-made")
+            deeds.update(holders.items() ^ before.holders.items())
+        told = tuple(s for s in steps if s.is_honest or identity(s.nodes[0]) in self.past.twins)
+        decisive = tuple(one for one in told if one.is_honest and one.weight >= Weight.DECISIVE)
         self.ticks.append(
-            tick._replace(problems=(*problems,), steps=honest, decisive=decisive, deeds=digest)
+            tick._replace(
+                problems=(*problems,), steps=told, decisive=decisive, deeds=frozenset(deeds)
+            )
         )
         if self.variant.scenario.live:  # only the end of a run looks back
             events.clear()
@@ -211,9 +233,17 @@ class Replay:
     ) -> tuple[list[Step], list[ProblemKey | None]]:
         past, situation, moments = self.past, self._situation, self._situation.moments
         scenario, steps, problems = self.variant.scenario, [], []
+        is_kept, sent = events[start].at >= self.since, set()
         for number in range(start, len(events)):
             event = events[number]
-            is_labelled = self._labels.concerns(event)
+            if (
+                is_kept
+                and event.kind == "message-sent"
+                and (event.node, type(event.body)) not in sent
+            ):
+                sent.add((event.node, type(event.body)))
+                steps.append(sending_of(past, event, offset + number))
+            is_labelled = is_kept and self._labels.concerns(event)
             if (node := event.node) and (is_labelled or event.state):
                 state, held = past.states.get(node, ()), held_by(past, node)
                 past.read(event)
@@ -239,7 +269,7 @@ class Replay:
     ) -> Tick:
         live, situation = self._simulation.live, self._situation
         world, is_pending = live.world, bool(situation.moments.pending)
-        state = hash((*world.states.values(), frozenset(world.timers.items()), *world.flights))
+        state = (*world.states.values(), *world.timers, *world.timers.values(), *world.flights)
         used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
         return Tick(world.now, length, problem, holders, latest, used, is_pending, rests, state)
 
@@ -285,17 +315,18 @@ class Replays:
 
     def of(self, variant: Variant, since: int, run: Variant, snapshots: Snapshots) -> Replay:
         """A replay that knows what happens from that tick on, and how things stood before it."""
-        usable = self._usable(variant, since)
-        same = (one for one in usable if one.variant.do.keys() == variant.do.keys())
+        settings, texts = variant.settings, variant.do.keys()
+        alike = [one for one in self._kept if one.variant.settings == settings]
+        same = (one for one in alike if one.since <= since and one.variant.do.keys() == texts)
         found = max(same, key=lambda one: one.reached, default=None)
         if found is None or found.reached < since - 1:
-            start, parent = self._start(variant, usable, ticks_max)
+            start, parent = self._start(variant, alike, since, ticks_max)
             if run.settings == variant.settings:
                 own = _common((one for one in snapshots() if one.world.now < since), run, variant)
                 if own and (start is None or own.length > start.length):
                     start, parent = own, None
             if found is None or (start and start.length > found.ticks[-1].length):
-                self._kept.append(found := Replay(variant, self, start, parent))
+                self._kept.append(found := Replay(variant, self, start, parent, since))
         self._kept.remove(found)
         self._kept.append(found)
         return found
@@ -303,12 +334,12 @@ class Replays:
     def past_at(self, replay: Replay, tick: int, run: Variant, snapshots: Snapshots) -> Past:
         """The nodes of a replay at the end of a tick."""
         replay.at(tick)
-        start, parent = self._start(replay.variant, [replay], tick)
+        start, parent = self._start(replay.variant, [replay], tick + 1, tick)
         if start is None and run.settings == replay.variant.settings:
             start = _common(
                 (one for one in snapshots() if one.world.now <= tick), run, replay.variant
             )
-        again, allowance = Replay(replay.variant, self, start, parent), self.allowance
+        again, allowance = Replay(replay.variant, self, start, parent, tick), self.allowance
         self.allowance = inf  # nobody keeps this replay, so it could not go on in the next turn
         try:
             again.at(tick)
@@ -326,12 +357,8 @@ class Replays:
         """Frees all that was kept."""
         self._kept, self._machines = [], {}
 
-    def _usable(self, variant: Variant, since: int) -> list[Replay]:
-        settings = variant.settings
-        return [o for o in self._kept if o.ticks[0].at < since and o.variant.settings == settings]
-
     def _start(
-        self, variant: Variant, others: Iterable[Replay], tick: int
+        self, variant: Variant, others: Iterable[Replay], since: int, tick: int
     ) -> tuple[Checkpoint | None, Replay | None]:
         """The latest checkpoint up to the tick that the variant has in common, with its replay."""
         best, parent = None, None
@@ -341,6 +368,7 @@ class Replays:
                 one
                 for one in reversed(other.checkpoints)
                 if one.length > (best.length if best else 0) and one.world.now <= tick
+                if other.since <= since or one.world.now < since
                 # While the nodes are idle, verdicts depend on whether anything is planned.
                 if planned > one.world.now or one.world.timers
             ]
@@ -352,8 +380,9 @@ class Replays:
 def _common(checkpoints: Iterable[Checkpoint], old: Variant, new: Variant) -> Checkpoint | None:
     """The first of these checkpoints of one variant that the other one has too."""
     removed = old.do.keys() - new.do.keys()
-    added = [new.do[text] for text in new.do.keys() - old.do.keys()]
+    changed = [new.do[text] for text in new.do.keys() - old.do.keys()]
+    changed += [one for text in removed if isinstance(one := old.do[text], Request)]  # may wait
     for one in checkpoints:
-        if removed.isdisjoint(one.world.effective) and all(is_ahead(a, one.world) for a in added):
+        if removed.isdisjoint(one.world.effective) and all(is_ahead(a, one.world) for a in changed):
             return one
     return None

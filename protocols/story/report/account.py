@@ -14,6 +14,7 @@ from math import inf
 from operator import eq
 from typing import Any, Final, NamedTuple
 
+from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.story.facts.account import Account, Finding
 from protocols.story.facts.fault_moments import fault_moments
@@ -90,7 +91,7 @@ class RunAccount:
         elif not max_events:
             last = first - 1
         elif self._told_until < last:
-            with suppress(TurnOver):
+            with suppress(TurnOver), collecting_rarely():
                 self._tell_until(last, max_events)
         last, size = max(min(last, self._told_until), first - 1), 0
         changes: list[Json] = []

@@ -14,7 +14,7 @@ from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row
 from protocols.story.facts.faults import Incident, RunFault, Setting
 from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.causes import causes_by_number
-from protocols.story.words.events import timer_title
+from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
 from protocols.story.words.tolerance import traitor_warning
 
@@ -59,8 +59,10 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
         yield verdict._replace(text=said, detail=causes_by_number(group.blockers))
     if group.saved and all(one.end is not None for one in group.episodes):
         yield verdict._replace(text=group.saved)
-    elif group.goes_on and not (group.episodes or group.blockers):
+    elif (group.goes_on or group.is_unchanged) and not (group.episodes or group.blockers):
         yield verdict._replace(text=_going_on(protocol, faults, group))
+    elif (step := group.progress) and not group.goes_on:
+        yield verdict._replace(text=f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).")
     elif not (lines or group.is_judged):
         yield verdict._replace(text="Parley could not replay this run without these faults.")
     elif group.acting and not lines and group is not account.groups[-1]:
@@ -74,10 +76,17 @@ def step_clause(protocol: Protocol, step: Step) -> str:
         return (
             f"The {timer_title(protocol.places, f'{step.nodes[0]}.{step.name}')} of {who} expires"
         )
+    if step.weight is Weight.MESSAGE:
+        return f"{capitalised(who)} {'send' if is_plural else 'sends'} “{step.name}”"
     if plural := in_plural(step.label):
         return f"{capitalised(who)} {plural if is_plural else step.label}"
-    if step.weight is Weight.HOLDER and not step.label:
-        return f"{capitalised(who)} now {'have' if is_plural else 'has'} the status “{step.name}”"
+    if not step.label:
+        when = "now" if step.weight is Weight.HOLDER else "no longer"
+        if is_office(step.name) and not is_plural:
+            return f"{capitalised(who)} is {when} the {step.name}"
+        return (
+            f"{capitalised(who)} {when} {'have' if is_plural else 'has'} the status “{step.name}”"
+        )
     return f"At {who}: {step.label}"
 
 
@@ -86,7 +95,8 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
         parts = (part for one in group.rows for part in faults[one.fault].parts)
         other = "other " * any(hasattr(one, "node") for one in parts)
         these = "these faults" if group.rows[1:] else "this fault"
-        return f"The {other}nodes reach the same results as without {these}."
+        so_far = "" if group.goes_on else "so far, "
+        return capitalised(f"{so_far}the {other}nodes reach the same results as without {these}.")
     if step := group.progress:
         said = f"{step_clause(protocol, step)} (tick {step.at})."
         return said if group.is_survived else f"The run goes on: {said}"
@@ -94,46 +104,63 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
 
 
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
-    text, first, latest = "" if one.is_present else one.text, one.finding, one.latest
-    if not (one.has_new_causes or one.broken) and latest.causes:
-        others = [each for each in (*latest.sets, *latest.others) if each not in first.sets]
-        first = latest._replace(sets=first.sets, others=others)
-    causes = causes_by_number(first, one.word)
+    text, found = "" if one.is_present else one.text, one.latest
+    if one.has_new_causes or one.broken or one.end is not None:
+        found = one.finding._replace(others=())  # other obstacles matter only for the way out
+    causes = causes_by_number(found, one.word)
     if one.broken:
         title = next(each.title for each in protocol.properties if each.name == one.broken)
         text = f"“{title}” is violated. {text}".rstrip()
         yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
         return
     when = f"since tick {one.at}" if one.end is None else f"from tick {one.at} to {one.end}"
+    if one.end is not None and (one.is_overtaken or one.word in ("Stuck", "Lost")):
+        when = f"at tick {one.at}"
+    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes)
     if one.has_new_causes:
-        causes += f" {causes_by_number(latest, one.word, f'Cause by tick {latest.at}')}"
-    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes.strip())
+        at, causes = one.latest.at, causes_by_number(one.latest, one.word)
+        yield Line(
+            "problem", one.latest_seq, at, "", f"Still {one.word.lower()} at tick {at}", causes
+        )
 
 
 def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
     protocol, fault = scenario.protocol, faults[row.fault]
-    details = []
+    details: list[str] = []
     if isinstance(fault, Setting):
         text = setting_clause(scenario, fault.key)
     else:
         text = _heading(protocol, fault, row)
-        twins = [one for one in fault.parts if isinstance(one, do.Twin)]
-        for node, sides, at in twins[-1:]:
-            since = f"since tick {at}, " * (at > fault.onset.tick)
-            details.append(capitalised(f"{since}{sides_named(protocol, node, sides)}."))
-        if isinstance(cut := fault.parts[0], do.Cut | do.Hold):
-            apart = [(n, s) for n, s in row.held if n in min(cut.groups, key=len) and is_office(s)]
-            details += [
-                f"{capitalised(nodes_named(protocol, [n]))} was the {s}." for n, s in apart[:1]
-            ]
+        details += _circumstances(protocol, fault, row)
     if row.no_effect:
         details.append(_no_effect(fault, row.no_effect))
+    elif row.missed_at is not None:
+        details.append(f"It misses a request (tick {row.missed_at}).")
     elif row.hit:
-        details.append(_hit(protocol, fault, *row.hit))
+        details.append(_hit(protocol, fault, *row.hit, ", among others" * row.has_more_hits))
+    elif any(isinstance(one, do.Traitor) for one in fault.parts):
+        details.append(_no_hit(fault))
     warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
     detail = " ".join(filter(None, [*details, warning * (warning != before)]))
     changes = [str(one) for one in fault.parts]
     return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1, "", changes)
+
+
+def _circumstances(protocol: Protocol, fault: Incident, row: Row) -> Iterator[str]:
+    match fault.parts[0], row.held:
+        case do.Twin(), _:
+            node, sides, at = [one for one in fault.parts if isinstance(one, do.Twin)][-1]
+            since = f"since tick {at}, " * (at > fault.onset.tick)
+            yield capitalised(f"{since}{sides_named(protocol, node, sides)}.")
+        case do.Cut(groups) | do.Hold(groups), [(holder, status)] if is_office(status):
+            if holder in min(groups, key=len):
+                yield f"{capitalised(nodes_named(protocol, [holder]))} was the {status}."
+        case do.Pause(until=until), _ if fault.until not in (None, until):
+            yield f"It was to last until tick {until}."
+        case do.Traitor(), _ if fault.until is not None:
+            yield f"{capitalised(STILL_FAULTY)}."
+        case _:
+            pass
 
 
 def _place(fault: RunFault) -> tuple[int, int]:
@@ -187,20 +214,23 @@ def _no_effect(fault: RunFault, found: NoEffect) -> str:
     if found.until is not None:
         return f"No effect up to tick {found.until}."
     said = "No effect." if found.is_final else "No effect so far."
-    if found.is_idle:
-        return f"{said} The nodes had nothing left to do."
+    reason = "The nodes had nothing left to do." if found.is_idle else _no_hit(fault)
+    return f"{said} {reason}".rstrip()
+
+
+def _no_hit(fault: RunFault) -> str:
     match fault.parts:
         case [do.Cut(), *_]:
-            return f"{said} No message was sent that way."
+            return "It has dropped no message."
         case [do.Crash() | do.PowerLoss(), *_]:
-            return f"{said} It missed no message."
+            return "It has missed no message."
         case [do.Traitor(), *_]:
-            return f"{said} It has not lied."
+            return "It has not lied."
         case _:
-            return said
+            return ""
 
 
-def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
+def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str, more: str) -> str:
     sender, receiver = (
         nodes_named(protocol, [one or ""]) for one in (event.sender, event.receiver)
     )
@@ -215,4 +245,4 @@ def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
             said = f"{_message(protocol, event, label)} is lost"
         case _:
             return ""  # the heading names the message
-    return f"{said} (tick {event.at})."
+    return f"{said} (tick {event.at}){more}."

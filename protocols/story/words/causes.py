@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from math import comb
 from typing import Final
 
@@ -12,29 +12,33 @@ from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
-from protocols.story.facts.account import BLOCKED, FaultSet, Finding, united
+from protocols.story.facts.account import FaultSet, Finding, united
 from protocols.story.facts.faults import Incident, Setting
 from protocols.story.words.faults import clauses, setting_clause
 
 CLAUSES_LISTED_MAX: Final = 4
-FURTHER: Final = {True: "Also in the way", False: "Also enough for a problem"}
+HARMS: Final = {
+    "Waiting": "a wait",
+    "Stuck": "a standstill",
+    "Inconsistent": "an inconsistency",
+    "Lost": "a loss",
+    "Broken": "a violation",
+}
 NEEDS_NO_FAULT: Final = "This also happens without any fault."
 
 
-def causes_by_number(finding: Finding, word: str = "", heading: str = "") -> str:
+def causes_by_number(finding: Finding, word: str = "") -> str:
     """“Cause: 2 and 3 together.”"""
     if finding.tried == "none":
-        return "Parley could not find the cause within its limit of replays."
+        return "Parley cannot tell which faults cause this."
     if not finding.causes:
         return NEEDS_NO_FAULT
-    sentence = f"{heading or _heading(finding)}: {_sets(finding.sets)}."
-    if finding.further:
-        is_in_way = _is_in_way(finding, word)
-        said = _numbers(finding.further) if is_in_way else _sets(finding.others)
-        sentence += f" {FURTHER[is_in_way]}: {said}."
-    if finding.involved:
-        sentence += f" Also involved: {_numbers(finding.involved)}."
-    return sentence
+    said = (
+        f"{_numbers(finding.causes)}, each for a part of it"
+        if finding.is_shared
+        else _sets(finding.sets)
+    )
+    return f"{_heading(finding)}: {said}.{_further(finding, word, _numbers)}"
 
 
 def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
@@ -60,16 +64,11 @@ def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
     if said[1:]:
         # One fault alone may violate the property at other nodes than the situation names.
         alone = "for a violation" if word == "Broken" else "alone"
-        heading += f"s, each enough {alone}" if is_each_enough else "s"
+        heading += f"s, each enough {alone}" if is_each_enough and not finding.is_shared else "s"
     sentence = f"{heading}: {'; '.join(said)}."
     if are_two:
         sentence += f" Another cause: {', and '.join(named(sorted(sets[1])))}."
-    if finding.further:
-        is_in_way = _is_in_way(finding, word)
-        said = named(finding.further if is_in_way else united(finding.others))
-        sentence += f" {FURTHER[is_in_way]}: {'; '.join(said)}."
-    if finding.involved:
-        sentence += f" Also involved: {'; '.join(named(finding.involved))}."
+    sentence += _further(finding, word, lambda some: "; ".join(named(some)))
     return sentence + _too_many(scenario.protocol, [p for n in causes for p in faults[n].parts[:1]])
 
 
@@ -77,8 +76,15 @@ def _heading(finding: Finding) -> str:
     return "Cause" if finding.tried == "all" else "Latest cause"
 
 
-def _is_in_way(finding: Finding, word: str) -> bool:
-    return word in BLOCKED and all(finding.faults[one].until is None for one in finding.further)
+def _further(finding: Finding, word: str, named: Callable[[Sequence[int]], str]) -> str:
+    said = f" Also involved: {named(finding.involved)}." if finding.involved else ""
+    if finding.in_the_way(word):
+        return f"{said} Also in the way: {named(finding.further)}."
+    if finding.further:
+        harm = HARMS[finding.remaining]
+        others = "other faults" if finding.further[1:] else "another fault"
+        return f"{said} Without that, {others} ({named(finding.further)}) would lead to {harm}."
+    return said
 
 
 def _sets(sets: Sequence[FaultSet]) -> str:

@@ -22,8 +22,8 @@ CLAIMS: Final = {
     Claim.NOTHING: "{name} with {faults}",
 }
 PROBLEMS: Final = {
-    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} held up {name}"),
-    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} held up {name}"),
+    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} caused a wait in {name}"),
+    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} caused a standstill in {name}"),
     "Inconsistent": (
         "{faults} leave{s} {name} inconsistent",
         "{faults} made {name} inconsistent for a while",
@@ -53,7 +53,7 @@ def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
     ends = [n.until for g in account.groups for row in g.rows if (n := row.no_effect) and n.until]
     parts = {
         "s": "s" * (len(faults) == 1),
-        "part": "part of " * account.groups[-1].is_partial,
+        "part": "part of " * bool(account.groups[-1].progress),
         "when": f"up to tick {min(ends)}" if ends else "so far",
     }
     nouns = _counted(protocol, (account.faults[one] for one in faults))
