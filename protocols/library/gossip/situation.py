@@ -116,7 +116,7 @@ def _out_of_reach(
             everybody = "everybody" if protocol.mode == TELEPHONE else "every live peer"
             without = [one for one in lacking if item not in one.known]
             said = f"{named([item])} cannot reach {everybody}: {_lack(without)} it"
-            return view.blocked(said, holder, apart, kind=item)
+            return view.blocked(said, holder, apart, kind=(item, *(one.id for one in apart)))
     return None
 
 

@@ -89,7 +89,7 @@ class Finding(NamedTuple):
 class Episode(NamedTuple):
     """A problem from the tick `at` to `end`, which is None while it lasts.
 
-    `text` is its first sentence. `is_present`: the situation still shows that problem. `broken`
+    `text` is its first sentence. `has_changed`: it was later of another kind. `broken`
     names the violated property. `finding` has the causes at its onset, and `latest` at its end.
     `is_overtaken`: it has ended with a new fault or request, so the nodes may not have solved it.
     """
@@ -99,7 +99,7 @@ class Episode(NamedTuple):
     seq: int
     end: int | None
     text: str
-    is_present: bool
+    has_changed: bool
     broken: str
     finding: Finding
     latest: Finding
@@ -158,6 +158,7 @@ class Group(NamedTuple):
     is_unchanged: bool = False
     goes_on: bool = False
     progress: Step | None = None
+    pending: tuple[str, str] | None = None  # a liveness property that it delays, and the reason
     is_tolerated: bool = False
     blockers: Finding | None = None
     saved: str = ""

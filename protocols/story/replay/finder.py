@@ -136,7 +136,7 @@ class Finder:
             return True
         state = self._state(tick)
         is_calm = history.faults[-1].onset.tick + CALM_TICKS <= tick
-        return state is not None and not state.is_pending and (is_calm or state.is_idle)
+        return state is not None and not state.pending and (is_calm or state.is_idle)
 
     @_kept
     def _state(self, tick: int) -> Tick | None:
@@ -172,9 +172,11 @@ class Finder:
         if not group.acting:
             return group
         try:
-            return Comparison(self._history(last), group, self._steps(last, start), last).judged()
+            group = Comparison(self._history(last), group, self._steps(last, start), last).judged()
         except Unanswered:
             return group._replace(is_judged=False)
+        is_watched = not is_closed and now < history.watched[-1][1]
+        return group if is_watched else group._replace(pending=None)
 
     def _row(self, history: History, fault: int) -> Row:
         onset, hit = history.faults[fault].onset.tick, history.first_hits[fault]
@@ -271,9 +273,7 @@ class Finder:
             seq=first.seq,
             end=end,
             text=first.text,
-            is_present=end is None
-            and last.question is not None
-            and last.question.problem == problem,
+            has_changed=any(o.question and o.question.problem != problem for o in shown),
             broken="".join(problem.broken[:1]),
             finding=early,
             latest=late,

@@ -87,13 +87,18 @@ class Comparison:
         reactions, onset = self._reactions(), self._history.faults[group.acting[-1]].onset.tick
         # What follows a fault at once may have been on its way before.
         after = max([onset, *(one.at for one in lasting)]) + self._history.scenario.network.hi
-        shows_progress = goes_on or any(one.word in BLOCKED for one in lasting)
+        shows_progress = (
+            goes_on
+            or any(one.word in BLOCKED for one in lasting)
+            or not (reactions or group.episodes)
+        )
         return group._replace(
             reactions=reactions,
             progress=self._progress_after(after, () if lasting else reactions)
             if shows_progress
             else None,
             goes_on=goes_on,
+            pending=None if lasting else self._pending(),
             is_unchanged=not group.episodes and self._is_unchanged(),
             is_tolerated=self._is_tolerated(),
         )
@@ -109,6 +114,10 @@ class Comparison:
         timeouts = [one for one in new[:1] if one.weight is Weight.TIMEOUT]
         messages = [one for one in new if one.weight is Weight.MESSAGE]
         new = [one for one in new if one.weight >= Weight.LABEL]
+        statuses = {one.kind[0] for one in new if one.weight is Weight.HOLDER}
+        holders = [s for s in self._steps if s.weight is Weight.HOLDER and s.kind[0] in statuses]
+        if holders and holders[-1].kind not in self._usual:  # or an earlier one would seem to stay
+            new = sorted({*new, holders[-1]})
         # Beside a problem, a message or a bare timeout would seem to explain it.
         if not (self._group.episodes or new[1:] or any(o.weight is Weight.HOLDER for o in new)):
             new = sorted([*new, *messages[:1]])
@@ -117,7 +126,7 @@ class Comparison:
         after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
         if back := next(after, None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
-        new = list({(one.at, one.label, one.name): one for one in reversed(new)}.values())[::-1]
+        new = list({(one.at, one.label or one.kind): one for one in reversed(new)}.values())[::-1]
         if len(new) > REACTIONS_MAX:
             last = back or max(new[:0:-1], key=_weight)
             new = [new[0], max((one for one in new[1:] if one != last), key=_weight), last]
@@ -131,6 +140,8 @@ class Comparison:
         return found and self._with_all_nodes(found)
 
     def _with_all_nodes(self, step: Step) -> Step:
+        if step.weight is Weight.HOLDER and not step.label:  # they may have followed each other
+            return step
         same = (
             s for s in self._steps if (s.at, s.label, s.name) == (step.at, step.label, step.name)
         )
@@ -159,11 +170,17 @@ class Comparison:
             coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
             return has_progress and any(one.at > now for one in coming)
         since = [real.at(now), *real.between(max(after + 1, self._first), now)]
-        if real.at(ahead).is_pending or all(one.is_pending for one in since):
+        if real.at(ahead).pending or all(one.pending for one in since):
             return False
         due = [one for one in usual if one.at <= now and one.weight is Weight.DECISIVE]
         taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
         return bool(group.episodes) or not due or due[-1].label in taken
+
+    def _pending(self) -> tuple[str, str] | None:
+        """What the run has not reached and does not reach soon, although it would have by now."""
+        is_due = not (self._other.at(self._now).pending or self._other.at(self._ahead).pending)
+        stays = is_due and all(one.pending for one in self._real.between(self._now, self._ahead))
+        return self._real.at(self._now).pending if stays else None
 
     def _decisive(self, replay: Replay, last: int) -> list[Step]:
         return [one for tick in replay.between(self._first, last) for one in tick.decisive]
@@ -213,7 +230,7 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
         if replay is None:
             return False
         soon = replay.at(tick + CALM_TICKS)
-        if not (soon.problem or soon.is_pending) and any(
+        if not (soon.problem or soon.pending) and any(
             one.decisive for one in replay.between(tick + 1, soon.at)
         ):
             return False

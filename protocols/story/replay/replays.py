@@ -54,7 +54,7 @@ class Tick(NamedTuple):
     of each kind of step. `deeds` are the tick's messages, requests, decisive steps and changes
     of holders. `state` has all that later ticks depend on.
     `steps` are those of honest nodes and of twins, which do what their labels say; `decisive`
-    ones are honest.
+    ones are honest. `pending` has a liveness property that is not reached, and the reason.
     """
 
     at: int
@@ -63,7 +63,7 @@ class Tick(NamedTuple):
     holders: Mapping[str, str]
     latest: Mapping[tuple[str, ...], int]
     used: Mapping[AnyFault, int]
-    is_pending: bool
+    pending: tuple[str, str] | None
     is_idle: bool
     state: tuple[object, ...]
     problems: tuple[ProblemKey | None, ...] = ()
@@ -268,10 +268,12 @@ class Replay:
         self, length: int, holders: Mapping[str, str], latest: Mapping[tuple[str, ...], int]
     ) -> Tick:
         live, situation = self._simulation.live, self._situation
-        world, is_pending = live.world, bool(situation.moments.pending)
+        world, names = live.world, situation.moments.pending
+        verdicts = zip(live.scenario.protocol.properties, world.verdicts, strict=False)
+        pending = next(((p.name, why) for p, why in verdicts if why and p.name in names), None)
         state = (*world.states.values(), *world.timers, *world.timers.values(), *world.flights)
         used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
-        return Tick(world.now, length, problem, holders, latest, used, is_pending, rests, state)
+        return Tick(world.now, length, problem, holders, latest, used, pending, rests, state)
 
     def _remember(self) -> None:
         kept, length, situation = self.checkpoints, self.ticks[-1].length, self._situation
@@ -381,7 +383,7 @@ def _common(checkpoints: Iterable[Checkpoint], old: Variant, new: Variant) -> Ch
     """The first of these checkpoints of one variant that the other one has too."""
     removed = old.do.keys() - new.do.keys()
     changed = [new.do[text] for text in new.do.keys() - old.do.keys()]
-    changed += [one for text in removed if isinstance(one := old.do[text], Request)]  # may wait
+    changed += [old.do[text] for text in removed if type(old.do[text]) is Request]  # may wait
     for one in checkpoints:
         if removed.isdisjoint(one.world.effective) and all(is_ahead(a, one.world) for a in changed):
             return one

@@ -53,20 +53,33 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     lines.sort(key=lambda one: one.seq)
     yield from lines
     last = max([_place(faults[group.rows[-1].fault]), *((one.seq, one.tick) for one in lines)])
-    verdict = Line("verdict", *last, word="Survived" * group.is_survived)
-    if group.blockers:
-        said = "A new request would have to wait."
-        yield verdict._replace(text=said, detail=causes_by_number(group.blockers))
+    for word, text, detail in _verdicts(protocol, account, group):
+        yield Line("verdict", *last, text, word, detail)
+
+
+def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
+    """The word, the text and the detail of each."""
+    has_result = group.is_survived or group.is_unchanged or (group.goes_on and group.progress)
+    word, is_bare = "Survived" * group.is_survived, not (group.episodes or group.reactions)
     if group.saved and all(one.end is not None for one in group.episodes):
-        yield verdict._replace(text=group.saved)
-    elif (group.goes_on or group.is_unchanged) and not (group.episodes or group.blockers):
-        yield verdict._replace(text=_going_on(protocol, faults, group))
+        yield word, group.saved, ""
+    elif has_result and not (group.episodes or group.blockers):
+        yield word, _going_on(protocol, account.faults, group), ""
     elif (step := group.progress) and not group.goes_on:
-        yield verdict._replace(text=f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).")
-    elif not (lines or group.is_judged):
-        yield verdict._replace(text="Parley could not replay this run without these faults.")
-    elif group.acting and not lines and group is not account.groups[-1]:
-        yield verdict._replace(text="No problem followed.")
+        yield "", f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).", ""
+    elif is_bare and not group.is_judged:
+        yield "", "Parley could not replay this run without these faults.", ""
+    elif is_bare and group.acting and group is not account.groups[-1]:
+        yield "", "No problem followed.", ""  # or the next group's lines would seem to be its own
+    if group.pending:
+        name, reason = group.pending
+        yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
+    if group.blockers:
+        yield "", "A new request would have to wait.", causes_by_number(group.blockers)
+
+
+def _title(protocol: Protocol, name: str) -> str:
+    return next(one.title for one in protocol.properties if one.name == name)
 
 
 def step_clause(protocol: Protocol, step: Step) -> str:
@@ -100,22 +113,26 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
     if step := group.progress:
         said = f"{step_clause(protocol, step)} (tick {step.at})."
         return said if group.is_survived else f"The run goes on: {said}"
-    return "" if group.is_survived else "No problem has followed."
+    return ""
 
 
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
-    text, found = "" if one.is_present else one.text, one.latest
+    # While the problem stays as it began, the situation has its sentence.
+    text = f"At first: {one.text}" if one.has_changed else "" if one.end is None else one.text
+    found = one.latest
     if one.has_new_causes or one.broken or one.end is not None:
-        found = one.finding._replace(others=())  # other obstacles matter only for the way out
+        is_worse = one.broken and one.finding.remaining == "Broken"
+        found = one.finding if is_worse else one.finding._replace(others=())
     causes = causes_by_number(found, one.word)
     if one.broken:
-        title = next(each.title for each in protocol.properties if each.name == one.broken)
-        text = f"“{title}” is violated. {text}".rstrip()
+        text = f"“{_title(protocol, one.broken)}” is violated. {text}".rstrip()
         yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
         return
     when = f"since tick {one.at}" if one.end is None else f"from tick {one.at} to {one.end}"
     if one.end is not None and (one.is_overtaken or one.word in ("Stuck", "Lost")):
         when = f"at tick {one.at}"
+    if one.is_overtaken:
+        causes += f" It was unsolved when the next fault or request came (tick {one.end})."
     yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes)
     if one.has_new_causes:
         at, causes = one.latest.at, causes_by_number(one.latest, one.word)
@@ -138,7 +155,7 @@ def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
         details.append(f"It misses a request (tick {row.missed_at}).")
     elif row.hit:
         details.append(_hit(protocol, fault, *row.hit, ", among others" * row.has_more_hits))
-    elif any(isinstance(one, do.Traitor) for one in fault.parts):
+    elif any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
     warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
     detail = " ".join(filter(None, [*details, warning * (warning != before)]))

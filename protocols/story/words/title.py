@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import capitalised, listed
@@ -22,8 +23,8 @@ CLAIMS: Final = {
     Claim.NOTHING: "{name} with {faults}",
 }
 PROBLEMS: Final = {
-    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} caused a wait in {name}"),
-    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} caused a standstill in {name}"),
+    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} cause{s} a wait in {name}"),
+    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} cause{s} a standstill in {name}"),
     "Inconsistent": (
         "{faults} leave{s} {name} inconsistent",
         "{faults} made {name} inconsistent for a while",
@@ -57,9 +58,14 @@ def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
         "when": f"up to tick {min(ends)}" if ends else "so far",
     }
     nouns = _counted(protocol, (account.faults[one] for one in faults))
+    counted = _several(len(faults), "fault", "faults")
+    if faults[1:] and kind_of_fault(protocol, account.faults[faults[0]]) == MUTATION:
+        # Without the bug, the title would blame the correct protocol.
+        others = _several(len(faults) - 1, "fault", "faults")
+        counted = f"{_counted(protocol, account.faults[:1])} and {others}"
     for name in (protocol.title, "the protocol"):
-        for what in (*broken, ""):
-            for named in (nouns, _several(len(faults), "fault", "faults")):
+        for named in (nouns, counted):
+            for what in (*broken, ""):
                 yield form.format(name=name, what=what, faults=named, **parts)
 
 
