@@ -76,14 +76,16 @@ def preview_headline(run: Run) -> str:
 
 
 def preview_story(run: Run) -> tuple[str, str]:
-    """The account's title, and the latest faults with the situation at the end.
+    """The account's title, and the faults with the situation at the end.
 
     Both are empty for a preset, and without faults.
     """
     told = account_after(run, 0 if preset_title(run) else len(run.finish().events))
-    faults = [f"{one.text}." for one in told.lines if one.number][-SUMMARY_FAULTS_MAX:]
-    ending = headline(run, DEFAULT_OPTIONS, with_causes=False).text
-    return told.title, " ".join([*faults, f"At the end: {ending}"]) if faults else ""
+    faults = [f"{one.text}." for one in told.lines if one.number]
+    is_long = len(faults) > SUMMARY_FAULTS_MAX
+    ending = f"At the end: {headline(run, DEFAULT_OPTIONS, with_causes=is_long).text}"
+    listed = [f"{len(faults)} faults."] if is_long else faults
+    return told.title, " ".join([*listed, ending]) if faults else ""
 
 
 def preview_svg(run: Run, *, is_beginning: bool = False) -> str:

@@ -91,6 +91,7 @@ class Episode(NamedTuple):
 
     `text` is its first sentence. `has_changed`: it was later of another kind. `broken`
     names the violated property. `finding` has the causes at its onset, and `latest` at its end.
+    `is_repaired`: it has ended with a fault.
     `is_overtaken`: it has ended with a new fault or request, so the nodes may not have solved it.
     """
 
@@ -104,6 +105,7 @@ class Episode(NamedTuple):
     finding: Finding
     latest: Finding
     latest_seq: int
+    is_repaired: bool
     is_overtaken: bool
 
     @property
@@ -212,6 +214,8 @@ def gist_of(account: Account) -> Gist:
         causes = united(
             one for one in found.sets if found.is_shared or len(one) == len(found.sets[0])
         )
+        # A later fault may change the sentence while the first cause still blocks the run.
+        causes = sorted({*causes, *({*worst.finding.causes} & {*found.further})})
         return Gist(Claim.CAUSE if causes else Claim.COINCIDE, causes or everything, worst)
     if blockers := groups[-1].blockers:
         return Gist(Claim.WOULD_BLOCK, blockers.causes)
@@ -222,7 +226,9 @@ def gist_of(account: Account) -> Gist:
     if worst and (causes := united(s for o in episodes for s in (*o.finding.sets, *o.latest.sets))):
         if acting[-1].goes_on:
             return Gist(Claim.RECOVERED, causes)
-        if causes := united((*worst.finding.sets, *worst.latest.sets)):
+        if worst.word != "Waiting" and (
+            causes := united((*worst.finding.sets, *worst.latest.sets))
+        ):
             return Gist(Claim.CAUSE, causes, worst)
     if all(group.is_survived for group in acting):
         return Gist(Claim.SURVIVED, acted)

@@ -269,9 +269,12 @@ class _Reader:
         if sent and event.body is not None:
             self._in_flight[event.message] = sent
         is_single = event.message in self._moved if sent else event.by == "you"
-        if is_single or event.by or event.honest:
+        traffic, is_paused = self._moments.traffic, event.receiver in self._past.paused
+        is_held = traffic.held and channel_of(event) in traffic.held
+        waits = sent and (is_paused or is_held) and channel_of(event) not in traffic.cut
+        if is_single or waits or event.by or event.honest:
             is_quiet = arrow["weight"] == "quiet"
-            first = (event.by, event.sender, event.receiver, is_quiet)
+            first = (event.by, event.honest is None, event.sender, event.receiver, is_quiet)
             channel = (first, (first, False) in self._hit)
             if is_single or channel not in self._hit:
                 self._hit = self._hit if is_single else self._hit | {channel}

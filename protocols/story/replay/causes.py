@@ -122,13 +122,17 @@ class Inquiry:
             more = (one for one in enough if one & causes and one - causes)
             others = [one for one in more if all(history.faults[n].until is None for n in one)]
             remaining = None
+        obstacles = [one for one in others if self._at(kept | one, self._last)]
+        is_shared = found.sets[1:] and not (
+            self._is_violation or self._has_kind(kept | found.sets[0])
+        )
         named = kept.union(causes, *others)
         exact = minimal_sets(history, doubted - named, lambda some: self._has_kind(named | some))
         return found._replace(
             others=others,
-            obstacles=[one for one in others if self._at(kept | one, self._last)],
+            obstacles=obstacles,
             remaining=remaining.word if remaining else "",
-            is_shared=bool(found.sets[1:]) and not self._has_kind(kept | found.sets[0]),
+            is_shared=bool(is_shared),
             involved=united(exact),
         )
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import wraps
 from itertools import groupby, pairwise
@@ -11,6 +11,7 @@ from typing import Any, Concatenate, Final, ParamSpec, TypeVar
 
 from protocols.kernel.common.limits import ticks_max
 from protocols.story.facts.account import (
+    BLOCKED,
     SEVERITY,
     Account,
     Episode,
@@ -214,9 +215,9 @@ class Finder:
         return steps_between(history.replay(history.everything, first), first, last)
 
     def _trial(self, now: int, start: int) -> Finding | None:
-        """While a fault of a live run lasts, the main button is tried once the nodes are calm."""
+        """In a live run, the main button is tried once the nodes are calm."""
         history, last = self._history(now), self._last_watched(now)
-        if not history.scenario.live or all(one.until is not None for one in history.faults):
+        if not history.scenario.live:
             return None
         change = max([history.last_change, *(one.at for one in history.shown[-1:])])
         if change > last:
@@ -236,7 +237,7 @@ class Finder:
 
     def _episodes(self, now: int, onset: int) -> list[Episode]:
         """The problem that lasts, after the worst one that has ended unless that is milder."""
-        spans = [one for one in _spans(self._history(now).shown) if (one[1] or now + 1) > onset]
+        spans = [one for one in _spans(self._history(now)) if (one[1] or now + 1) > onset]
         lasting = [one for one in spans if one[1] is None]
         ended = [one for one in spans if one[1] is not None]
         worst = max(
@@ -266,8 +267,10 @@ class Finder:
             *(one.onset.tick for one in history.faults),
             *(one.at for one in history.requests),
         )
+        is_repaired = any(one.onset.tick != end == one.until for one in history.faults if end)
         return Episode(
-            is_overtaken=end in actions,
+            is_repaired=is_repaired,
+            is_overtaken=end in actions and not is_repaired,
             word=problem.word,
             at=first.at,
             seq=first.seq,
@@ -293,19 +296,32 @@ class Finder:
 Span = tuple[list[Shown], int | None]
 
 
-def _spans(shown: Sequence[Shown]) -> Iterator[Span]:
-    """What is shown under one word without a break, and the tick at which that ends."""
-    runs = [
-        list(each) for _, each in groupby(shown, lambda o: o.question and o.question.problem.word)
-    ]
+def _spans(history: History) -> list[Span]:
+    """What is shown under one word, and the tick at which that ends.
+
+    A short break without a repair does not count: the nodes have only tried again.
+    """
+    runs = [list(each) for _, each in groupby(history.shown, _word)]
+    repairs = [one.until for one in history.faults if one.until and one.until > one.onset.tick]
+    spans: list[Span] = []
     for run, end in zip(runs, [*(one[0].at for one in runs[1:]), None], strict=False):
         if run[0].question:
-            yield run, end
+            before, gone = spans[-1] if spans else (run, None)
+            gap = range(gone or 0, run[0].at + 1)
+            is_back = gone and _word(before[0]) == _word(run[0]) and len(gap) <= CALM_TICKS
+            is_same = (
+                is_back and _word(run[0]) in BLOCKED and not any(one in gap for one in repairs)
+            )
+            spans.append((spans.pop()[0] + run if is_same else run, end))
+    return spans
+
+
+def _word(shown: Shown) -> str:
+    return shown.question.problem.word if shown.question else ""
 
 
 def _severity(span: Span) -> int:
-    question = span[0][0].question
-    return SEVERITY.index(question.problem.word) if question else 0
+    return SEVERITY.index(_word(span[0][0]))
 
 
 def _members(history: History, start: int) -> FaultSet:

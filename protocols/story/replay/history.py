@@ -84,7 +84,13 @@ class History:
             )
             start, stop = (bisect_left(journal, at, key=lambda one: one.at) for at in ticks)
             during = (one for one in journal[start:stop] if isinstance(one, Hit))
-            found.append([one for one in during if one.seq not in taken and _is_by(one, fault)])
+            found.append(
+                [
+                    one
+                    for one in during
+                    if one.seq not in taken and _is_by(one, fault, self.scenario.network.hi)
+                ]
+            )
             if any(isinstance(one, do.Cut) for one in fault.parts):
                 taken.update(one.seq for one in found[-1])
         return found
@@ -201,17 +207,22 @@ class History:
         return {str(one): one for one in self.requests}
 
 
-def _is_by(hit: Hit, fault: RunFault) -> bool:
+def _is_by(hit: Hit, fault: RunFault, delay_max: int) -> bool:
     event = hit.event
     if not isinstance(fault, Incident):
         return event.by == fault.key
     sender, receiver = channel = channel_of(event)
+    is_during = fault.until is None or hit.at < fault.until
+    is_sent_during = is_during and event.kind == "message-sent"
     match fault.parts[0]:
         case do.Crash(node) | do.PowerLoss(node):
-            is_down = fault.until is None or hit.at < fault.until
-            return is_down and event.by == "crash" and receiver == node
+            return is_during and event.by == "crash" and receiver == node
         case do.Cut(groups, oneway):
             return event.by == "partition" and channel in do.channels(groups, oneway)
+        case do.Hold(groups, oneway):
+            return is_sent_during and channel in do.channels(groups, oneway)
+        case do.Pause(node, _, until):
+            return is_sent_during and receiver == node and hit.at + delay_max < until
         case do.Traitor(node) | do.Twin(node):
             return event.honest is not None and sender == node
         case do.Drop(name) | do.Delay(name) | do.Deliver(name) | do.Copy(name):

@@ -7,7 +7,8 @@ from itertools import zip_longest
 from typing import Final
 
 from protocols.kernel.authoring.fault import Fault, counted_nodes
-from protocols.kernel.scenario.intervention import kind_of
+from protocols.kernel.common.twins import identity
+from protocols.kernel.scenario.intervention import Twin, kind_of
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import BLOCKED, FaultSet, Finding, Group, NoEffect, Step, Weight
 from protocols.story.readers.situation import TOLERANCE_TICKS
@@ -35,7 +36,11 @@ def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
             return None
         is_final &= pair[0].at(now).state == pair[1].at(now).state
     before = history.replay(history.everything, onset).at(onset - 1)
-    is_idle = before.is_idle and all(one.at < onset for one in history.requests)
+    is_idle = (
+        before.is_idle
+        and not (before.pending or before.problem)
+        and all(one.at < onset for one in history.requests)
+    )
     return NoEffect(None, is_final, is_idle)
 
 
@@ -76,6 +81,8 @@ class Comparison:
         self._other = history.replay(history.everything - members, self._onset)
         latest = self._other.at(self._ahead).latest
         self._usual = {kind for kind, at in latest.items() if at >= self._onset}
+        self._expected = self._decisive(self._other, self._ahead)
+        self._never_rests = any(one.at > self._ahead - CALM_TICKS for one in self._expected[-1:])
         decisive = (one for one in steps if one.is_honest and one.weight >= Weight.DECISIVE)
         self._progress = [one for one in decisive if one.kind in self._usual]
 
@@ -106,9 +113,15 @@ class Comparison:
     def _reactions(self) -> list[Step]:
         """The first, the weightiest, and the last or else the first progress after a problem."""
         firsts: dict[object, int] = {}
+        parts = (part for one in self._group.acting for part in self._history.faults[one].parts)
+        twins = {one.node for one in parts if isinstance(one, Twin)}
+        # Steps during a problem that lasts would seem to follow from its causes, or to solve it.
+        stop = next((one.at for one in self._group.episodes if one.end is None), self._now)
         new = [
             one
             for one in self._steps
+            if one.is_honest or identity(one.nodes[0]) in twins
+            if one.at <= stop or one.weight is Weight.HOLDER
             if one.kind not in self._usual and firsts.setdefault(one.kind, one.at) == one.at
         ]
         timeouts = [one for one in new[:1] if one.weight is Weight.TIMEOUT]
@@ -133,10 +146,12 @@ class Comparison:
         return sorted(map(self._with_all_nodes, new))
 
     def _progress_after(self, tick: int, reactions: Sequence[Step]) -> Step | None:
-        """Of the kinds of step that follow the tick and the reactions, the one that comes last."""
+        """The last one after the tick and the reactions. If endless, each kind counts once."""
         after = max([(tick + 1, 0), *(one[:2] for one in reactions)])
         later = (s for s in reversed(self._progress) if s[:2] > after and s.weight < Weight.HOLDER)
-        found = max({one.kind: one for one in later}.values(), default=None)
+        found = max(
+            {one.kind: one for one in later}.values() if self._never_rests else later, default=None
+        )
         return found and self._with_all_nodes(found)
 
     def _with_all_nodes(self, step: Step) -> Step:
@@ -165,14 +180,15 @@ class Comparison:
             return False
         if real.at(ahead).problem or any(one.problem for one in real.between(now, ahead)):
             return False
-        usual = self._decisive(self._other, ahead)
-        if usual and usual[-1].at > ahead - CALM_TICKS:
+        if self._never_rests:
             coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
             return has_progress and any(one.at > now for one in coming)
+        if group.episodes:  # it has not recovered while a later request is open
+            after = max(after, self._history.last_change - 1)
         since = [real.at(now), *real.between(max(after + 1, self._first), now)]
         if real.at(ahead).pending or all(one.pending for one in since):
             return False
-        due = [one for one in usual if one.at <= now and one.weight is Weight.DECISIVE]
+        due = [one for one in self._expected if one.at <= now and one.weight is Weight.DECISIVE]
         taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
         return bool(group.episodes) or not due or due[-1].label in taken
 

@@ -167,10 +167,10 @@ class RunAccount:
     def _lines(self, account: Account) -> Iterator[Line]:
         """A row has the key under which released links hold a note on its fault."""
         for group in account.groups:
-            for place, line in enumerate(group_lines(self._live.scenario, account, group)):
-                key = f"{line.tick}g{group.rows[0].fault}n{place}"
-                name = link_parts(account.faults[line.number - 1])[0] if line.number else ""
-                yield line._replace(key=self._keys.get(name, key))
+            for line in group_lines(self._live.scenario, account, group):
+                name = link_parts(account.faults[line.number - 1])[0]
+                key = self._keys.get(name, f"{line.tick}n{line.number}")
+                yield line._replace(key=key) if line.number else line
 
     def _causes(self, shown: Shown, finding: Finding) -> Json:
         assert shown.question

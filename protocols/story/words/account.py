@@ -65,7 +65,7 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
         yield word, group.saved, ""
     elif has_result and not (group.episodes or group.blockers):
         yield word, _going_on(protocol, account.faults, group), ""
-    elif (step := group.progress) and not group.goes_on:
+    elif (step := group.progress) and not (group.goes_on or group.episodes):
         yield "", f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
@@ -87,7 +87,7 @@ def step_clause(protocol: Protocol, step: Step) -> str:
     who, is_plural = nodes_named(protocol, step.nodes), len(step.nodes) > 1
     if step.weight is Weight.TIMEOUT:
         return (
-            f"The {timer_title(protocol.places, f'{step.nodes[0]}.{step.name}')} of {who} expires"
+            f"The {timer_title(protocol.places, f'{step.nodes[0]}.{step.name}')} expires at {who}"
         )
     if step.weight is Weight.MESSAGE:
         return f"{capitalised(who)} {'send' if is_plural else 'sends'} “{step.name}”"
@@ -118,8 +118,8 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
 
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
     # While the problem stays as it began, the situation has its sentence.
-    text = f"At first: {one.text}" if one.has_changed else "" if one.end is None else one.text
-    found = one.latest
+    text = one.text if one.end is not None else f"At first: {one.text}" * one.has_changed
+    found = one.latest._replace(involved=one.finding.involved) if one.has_changed else one.latest
     if one.has_new_causes or one.broken or one.end is not None:
         is_worse = one.broken and one.finding.remaining == "Broken"
         found = one.finding if is_worse else one.finding._replace(others=())
@@ -128,13 +128,16 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
         text = f"“{_title(protocol, one.broken)}” is violated. {text}".rstrip()
         yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
         return
-    when = f"since tick {one.at}" if one.end is None else f"from tick {one.at} to {one.end}"
-    if one.end is not None and (one.is_overtaken or one.word in ("Stuck", "Lost")):
-        when = f"at tick {one.at}"
+    when = f"since tick {one.at}" if one.end is None else f"at tick {one.at}"
+    # The word of a problem may go long before the nodes have what they waited for.
     if one.is_overtaken:
         causes += f" It was unsolved when the next fault or request came (tick {one.end})."
+    elif one.is_repaired and one.word == "Waiting" and not one.has_new_causes:
+        causes += f" The obstacle is gone at tick {one.end}."
+    elif one.end is not None and one.word == "Inconsistent":
+        when = f"from tick {one.at} to {one.end}"
     yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes)
-    if one.has_new_causes:
+    if one.has_new_causes and one.end is None:
         at, causes = one.latest.at, causes_by_number(one.latest, one.word)
         yield Line(
             "problem", one.latest_seq, at, "", f"Still {one.word.lower()} at tick {at}", causes
@@ -151,12 +154,12 @@ def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
         details += _circumstances(protocol, fault, row)
     if row.no_effect:
         details.append(_no_effect(fault, row.no_effect))
-    elif row.missed_at is not None:
-        details.append(f"It misses a request (tick {row.missed_at}).")
     elif row.hit:
         details.append(_hit(protocol, fault, *row.hit, ", among others" * row.has_more_hits))
     elif any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
+    if row.missed_at is not None:
+        details.append(f"It misses a request (tick {row.missed_at}).")
     warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
     detail = " ".join(filter(None, [*details, warning * (warning != before)]))
     changes = [str(one) for one in fault.parts]
@@ -258,6 +261,8 @@ def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str, more: st
             said = f"It withholds {_quoted(event, label)} from {receiver}"
         case [do.Traitor() | do.Twin(), *_]:
             said = f"It lies to {receiver}: {_quoted(event, label)}"
+        case [do.Pause() | do.Hold(), *_]:
+            said = f"{_message(protocol, event, label)} has to wait"
         case [do.Cut(), *_] | []:
             said = f"{_message(protocol, event, label)} is lost"
         case _:

@@ -23,7 +23,7 @@ CLAIMS: Final = {
     Claim.NOTHING: "{name} with {faults}",
 }
 PROBLEMS: Final = {
-    "Waiting": ("{faults} keep{s} {part}{name} waiting", "{faults} cause{s} a wait in {name}"),
+    "Waiting": ("{faults} keep{s} {part}{name} waiting", ""),
     "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} cause{s} a standstill in {name}"),
     "Inconsistent": (
         "{faults} leave{s} {name} inconsistent",
@@ -32,7 +32,7 @@ PROBLEMS: Final = {
     "Lost": ("{faults} cause{s} a loss in {name}", "{faults} caused a loss in {name}"),
     "Broken": ("{faults} break{s} {what}{name}", "{faults} broke {what}{name}"),
 }
-"""while the problem lasts, and once it has ended"""
+"""while the problem lasts, and once it has ended; a wait that is over gets no title"""
 
 
 def title_of(protocol: Protocol, account: Account) -> str:
