@@ -6,7 +6,7 @@ from typing import Any
 
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
 from protocols.pictures.proofs import read_guilt
-from protocols.pictures.story import event_moments, read_story
+from protocols.pictures.story import read_story
 from protocols.run import Run
 from protocols.story.report.protocol_json import header
 
@@ -18,9 +18,7 @@ def run_json(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> dict[str, A
     story = read_story(run, PictureOptions(words=options.words))
     moments = story.stops
     if story.account_title:
-        requests = (
-            one for one in event_moments(run, range(len(run.events))) if one.sort == "request"
-        )
+        requests = (one for one in story.stops if one.sort == "request")
         moments = tuple(sorted((*story.moments, *requests), key=lambda one: one.seq))
     guilt = read_guilt(run, len(run.events))
     return {

@@ -155,8 +155,8 @@ class _Writer:
             stops = (one for one in self.story.stops if one.seq == number)
             status += [self.note(one.words) for one in stops if one.number or one.note]
             if number == self.selected[-1]:
-                told = (one for one in self.story.moments if one.sort not in ("fault", "added"))
-                status += [self.note(one.text) for one in told]
+                told = (one for one in self.story.moments if one.sort != "added")
+                status += [self.note(one._replace(note="").words) for one in told]
             if number in selected:
                 yield from ((event.at, line) for line in (*lines, *status))
             elif event.kind.startswith(("node", "clock", "network")):

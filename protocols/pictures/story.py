@@ -6,12 +6,16 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_notes import tick_of_key
 from protocols.pictures.options import PictureOptions, sender_notes
 from protocols.pictures.selection import selected_events
 from protocols.run import Run, account_of, count_after_tick
+from protocols.story.facts.fault_moments import FaultMoment
 from protocols.story.facts.folds import Fold, folds
 from protocols.story.report.account import NOTHING, Told
+from protocols.story.words.account import Line
+from protocols.story.words.onsets import onset_clause
 
 
 class Moment(NamedTuple):
@@ -39,8 +43,8 @@ class Moment(NamedTuple):
 class Story(NamedTuple):
     """`moments` are the lines of the account and the notes. `title` is the sender's.
 
-    `stops` are in the order of their events: the same without details and verdicts, or in a run
-    without faults its requests and decisive steps.
+    `stops` are in the order of their events: the same without details and verdicts, the requests
+    and violations, and in a run without faults the decisive steps.
     """
 
     title: str = ""
@@ -67,21 +71,28 @@ def read_story(run: Run, options: PictureOptions) -> Story:
     for line in told.lines:
         note = notes.pop(line.key, "") if line.number else ""
         moments.append(Moment(line.number, line.sort, line.sentence, line.tick, line.seq, note))
-        if line.sort != "verdict":
-            stops.append(moments[-1]._replace(text=line._replace(detail="").sentence))
+        if line.sort not in ("verdict", "violation"):
+            stops.append(moments[-1]._replace(text=_at_its_tick(run, line)))
+    stops += [one for one in event_moments(run, selected) if one.sort != "outcome" or not moments]
     added = []
     for key, note in sorted(notes.items(), key=lambda one: tick_of_key(one[0])):
         tick = tick_of_key(key)
         is_present = selected.stop > 0 and run.events[selected.stop - 1].at == tick
         if (seq := (selected.stop if is_present else count_after_tick(run, tick)) - 1) in selected:
             added.append(Moment(0, "added", f"Tick {tick}.", tick, seq, note))
-    stops = [
-        one for one in (*(stops or event_moments(run, selected)), *added) if one.seq in selected
-    ]
+    stops = [one for one in (*stops, *added) if one.seq in selected]
     stops.sort(key=lambda one: one.seq)
     shows_all = options.show_all or options.ticks is not None
     quiet = () if shows_all else folds(run.events, run.beside, selected.stop)
     return Story(sent.title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
+
+
+def _at_its_tick(run: Run, line: Line) -> str:
+    """The line without what is known only later: “S5 crashes.”"""
+    if not line.changes:
+        return line._replace(detail="").sentence
+    begun = FaultMoment(line.seq, line.tick, [parse_intervention(line.changes[0])])
+    return f"{onset_clause(run.scenario, begun)}."
 
 
 def account_after(run: Run, count: int) -> Told:

@@ -131,7 +131,7 @@ def _moment_sentences(
 ) -> Caption:
     """Those of the shown moments, and of others that have a note but no panel.
 
-    `has_ticks`: their sentences name their ticks, as those of an account do.
+    `has_ticks`: the outcomes name their ticks, as those of an account do.
     """
     caption: Caption = {}
     for one in moments:
@@ -139,7 +139,9 @@ def _moment_sentences(
             topic = Topic.FAULT if one.is_intervention else Topic.OUTCOME
             text = (
                 one.text
-                if has_ticks or one.sort == "added" or one.tick == tick
+                if (has_ticks and one.sort in ("outcome", "problem"))
+                or one.sort == "added"
+                or one.tick == tick
                 else f"Tick {one.tick}: {one.text}"
             )
             caption[text] = Topic.VIOLATION if one.sort == "violation" else topic

@@ -760,20 +760,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * A key moment: faults or repairs that take effect with the event `seq`.
- *
- * `changes` are their interventions; a fault of the whole run, such as a bug, has none.
- *
- * @typedef {object} FaultMoment
- * @property {string} key
- * @property {"fault"|"repair"} sort
- * @property {string} text
- * @property {number} tick
- * @property {number} seq
- * @property {string[]} changes
- */
-
-/**
  * What is known of a run once it has ended.
  *
  * @typedef {object} Report

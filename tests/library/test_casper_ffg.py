@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 
 import protocols
+from protocols.pictures.story import account_after
 from protocols.story.facts.folds import folds
 from tests.support.library.casper_attacks import Judge, attack, offences
 from tests.support.library.player import Player
@@ -147,7 +148,8 @@ def test_the_budget_counts_stake(traitors, excess):
     budget, said = run.report()["budget"], f"a stake of {excess} of 120; the protocol tolerates 39."
     assert [one.endswith(said) for one in budget["broken"]] == [True] * bool(excess)
     assert (budget["used"]["nodes"] > budget["tolerated"]["nodes"]) == bool(excess)
-    assert ("tolerates" in run.situation_at(-1)["text"]) == bool(excess)
+    rows = account_after(run, len(run.events)).lines
+    assert any(one.detail.endswith(said) for one in rows) == bool(excess)
 
 
 @pytest.mark.parametrize(

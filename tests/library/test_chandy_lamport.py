@@ -180,7 +180,7 @@ def test_a_paused_bank_does_not_hide_that_a_snapshot_cannot_complete():
     player = Player(f"{SLUG}/?persist=1&live=1&until=40&do=request:1:next_snapshot@16")
     player.add("pause:1@21-221", "crash:0@14")
     assert player.situation["text"].startswith("Snapshot 1 cannot complete")
-    assert player.causes == "Cause: Bank 0 is down. Also in the way: Bank 1 is paused."
+    assert player.causes.startswith("Cause: Bank 0 is down. Without that, another fault (Bank 1")
 
 
 @pytest.mark.parametrize(

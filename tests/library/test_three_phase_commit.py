@@ -302,7 +302,7 @@ def test_the_diagram_tells_precommitted_from_in_doubt_and_says_why_a_site_aborts
     labels = [
         one["label"] for n in range(len(run.events)) for one in run.beside(n).get("marks", ())
     ]
-    assert labels == ["finds no PreCommit: aborts", *["learns “abort” from a site"] * 2]
+    assert labels == ["finds no PreCommit: aborts", "aborts", "aborts"]
 
 
 def test_the_coordinator_has_its_article():

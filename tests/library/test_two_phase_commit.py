@@ -341,4 +341,4 @@ def test_a_paused_coordinator_collects_no_votes():
 
 def test_a_site_that_learns_the_decision_from_a_site_has_a_label_of_its_own():
     player = Player("two-phase-commit/?live=1&until=40&do=drop:c~p2.Decision&do=crash:c@4")
-    assert [one["label"] for one in player.latest("marks")] == ["learns “commit” from a site"]
+    assert [one["label"] for one in player.latest("marks")] == ["learns from a site and commits"]

@@ -58,7 +58,7 @@ def test_a_diagram_shows_the_beginning_and_its_advice_gives_the_next_part():
 def test_folded_ticks_go_on_only_to_the_last_intervention():
     run = Run(parse(f"{RAFT}&do=crash:s1@1500"))
     picture = pictures.svg(run)
-    assert "S1 crashes" in picture and "Not drawn" in picture and run.world.now < 2_000
+    assert "S1 is down" in picture and "Not drawn" in picture and run.world.now < 2_000
 
 
 @pytest.mark.parametrize(

@@ -159,7 +159,7 @@ def test_faults_that_are_each_enough_are_all_named_and_undone(play):
 
 def test_two_different_sets_of_causes_are_named_apart(play):
     either = declared('view.blocked("it waits", "c", "st", 1) or "Fine."')
-    player = play("live=1&do=crash:s@1&do=pause:t@3-99&do=cut:c/s,t@3", either)
+    player = play("live=1&do=crash:s@1&do=pause:t@1-99&do=cut:c/s,t@1", either)
     assert player.causes == (
         "Cause: a partition separates the Client from S1 and S2. "
         "Another cause: S1 is down, and S2 is paused."

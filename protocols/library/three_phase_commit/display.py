@@ -30,7 +30,6 @@ from protocols.services.atomic_commitment import (
     COMMITTED,
     COORDINATOR,
     PREPARED,
-    VERB,
     WORKING,
     Vote,
     vote_and_outcome,
@@ -101,11 +100,7 @@ def labels(protocol: ThreePhaseCommit, step: Step) -> str | Cell | None:
     aborts = was.instance == me.instance and (was.state, me.state) == (PREPARED, ABORTED)
     if has_states and aborts and set(me.heard.values()) <= {PREPARED, LOST}:
         return Cell("", COLOUR[ABORTED], FINAL, "finds no PreCommit: aborts")
-    label = site_label(step)
-    if label and isinstance(step.message, DoCommit | Abort) and step.sender != COORDINATOR:
-        state = step.after.state
-        return Cell("", COLOUR[state], FINAL, f"learns “{VERB[state]}” from a site")
-    return label
+    return site_label(step)
 
 
 @display_of(Leader).shown_as

@@ -70,7 +70,7 @@ def labels(protocol: TwoPhaseCommit, step: Step) -> str | Cell | None:
     label = site_label(step)
     if label and isinstance(step.message, Decision) and step.sender != COORDINATOR:
         state = step.after.state
-        return Cell("", COLOUR[state], FINAL, f"learns “{VERB[state]}” from a site")
+        return Cell("", COLOUR[state], FINAL, f"learns from a site and {VERB[state]}s")
     return label
 
 

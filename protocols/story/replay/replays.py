@@ -126,6 +126,7 @@ class Replay:
             states = world.states.items()
             world.states = {n: machine.number(n, owner.machine.state(one)) for n, one in states}
         self.past, self._labels = past, StepLabels(type(scenario.protocol))
+        self._unlabelled: dict[object, object] = {}  # the latest state and message, by channel
         self.reached = world.now  # the last tick that is known
         self.checkpoints: list[Checkpoint] = []
         self.ticks: list[Tick] = [self._tick(start.length if start else 0, self._holders(), {})]
@@ -243,7 +244,7 @@ class Replay:
             ):
                 sent.add((event.node, type(event.body)))
                 steps.append(sending_of(past, event, offset + number))
-            is_labelled = is_kept and self._labels.concerns(event)
+            is_labelled = is_kept and self._may_have_label(event)
             if (node := event.node) and (is_labelled or event.state):
                 state, held = past.states.get(node, ()), held_by(past, node)
                 past.read(event)
@@ -260,6 +261,17 @@ class Replay:
                 if moments.read(events, number) and situation.read(events, number):
                     problems.append(situation.problem)
         return steps, problems
+
+    def _may_have_label(self, event: Event) -> bool:
+        """The protocol is asked only once about a heartbeat that repeats and changes nothing."""
+        if event.kind != "message-delivered" or event.state:
+            return self._labels.concerns(event)
+        channel, state = (event.sender, event.node), self.past.states[event.node or ""]
+        if self._unlabelled.get(channel) != (state, event.body):
+            if self._labels.read(self.past, state, event, 0):
+                return True
+            self._unlabelled[channel] = state, event.body
+        return False
 
     def _holders(self) -> dict[str, str]:
         return {one: name for one in self.past.machine.places if (name := held_by(self.past, one))}
@@ -385,6 +397,7 @@ def _common(checkpoints: Iterable[Checkpoint], old: Variant, new: Variant) -> Ch
     changed = [new.do[text] for text in new.do.keys() - old.do.keys()]
     changed += [old.do[text] for text in removed if type(old.do[text]) is Request]  # may wait
     for one in checkpoints:
-        if removed.isdisjoint(one.world.effective) and all(is_ahead(a, one.world) for a in changed):
+        begun = (*one.world.effective, *dict(one.world.undone))
+        if removed.isdisjoint(begun) and all(is_ahead(a, one.world) for a in changed):
             return one
     return None

@@ -147,11 +147,12 @@ class RunAccount:
         scenario, world, journal = self._live.scenario, self._live.world, self._annotations.journal
         basis = len(world.effective), len(world.undone), len(journal)
         if self._finder is None or self._finder[0] != basis:
-            known = started(scenario, world.effective | dict(world.undone))
+            begun = world.effective | dict(world.undone)
+            known = started(scenario, begun)
             run = Variant(scenario, {str(one): one for one in scenario.do})
             source = Source(run, self._settings, known, journal, self._snapshots, self._replays)
             self._finder = basis, Finder(source, self._results)
-            moments = fault_moments(scenario, world.effective)
+            moments = fault_moments(scenario, begun)
             self._keys = {one.setting or str(one.parts[0]): one.key for one in moments}
         if is_new_question:
             self._replays.trim()

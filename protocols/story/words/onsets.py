@@ -1,4 +1,4 @@
-"""Says that a fault or a repair begins, for the premise of a question: “S1 and S2 crash”."""
+"""Says that a fault or a repair begins: “S1 and S2 crash”."""
 
 from __future__ import annotations
 

@@ -29,7 +29,7 @@ def post(file: str, body: str, origin: str = "http://testserver") -> HttpRespons
 def test_a_chat_and_the_share_dialog_get_the_same_fault_and_outcome(web: Client) -> None:
     page = tags(web.get(f"/{PARTITION}", headers=CRAWLER).text)
     texts = web.get(f"/raft/preview.json?{QUERY}").json()
-    assert texts["title"].startswith("A partition isolates S4 and S5") and "S3" in texts["title"]
+    assert texts["title"] == "Raft with a partition"
     assert page["og:title"] == f"{texts['title']} · Raft · Parley"
     assert page["og:description"] == texts["description"]
     assert "S5 still acts as the leader" in texts["description"]
