@@ -1,13 +1,14 @@
-"""What the account costs the server: `python -m benchmarks.account OTHER_CHECKOUT [SLUG…]`.
+"""What the account costs the server: `python -m benchmarks.account [SLUG…]`.
 
-This checkout and the other one take turns, each in a new process. They open ten minutes of free
-play with five faults, and they crash a node after one minute. The figures are processor times.
+This checkout and that in `BASELINE` take turns, each in a new process. They open ten minutes of
+free play with five faults, and they crash a node after one minute. All are processor times.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -76,11 +77,13 @@ def measured_in(checkout: Path, links: list[str]) -> list[float]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("other", type=Path)
     parser.add_argument("slugs", nargs="*", default=SLUGS)
     asked = parser.parse_args()
     for slug in asked.slugs:
-        links, checkouts = [lecture(slug, 10), lecture(slug, 1)], (asked.other, Path.cwd())
+        links, checkouts = (
+            [lecture(slug, 10), lecture(slug, 1)],
+            (Path(os.environ["BASELINE"]), Path.cwd()),
+        )
         turns = [[measured_in(one, links) for one in checkouts] for _ in range(REPEATS)]
         for place, name in enumerate(FIGURES):
             old, new = (1000 * median(turn[side][place] for turn in turns) for side in (0, 1))

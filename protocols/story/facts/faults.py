@@ -63,15 +63,11 @@ def link_parts(fault: RunFault) -> list[str]:
 def started(scenario: Scenario, effective: Mapping[str, Onset]) -> list[Started]:
     """The interventions that have taken effect, and all requests, in the order of their ticks.
 
-    A request that a node has missed, or has put off, may still reach it in a replay.
+    A request that a node has missed may still reach it in a replay.
     """
-    known = []
-    for one in scenario.do:
-        onset = effective.get(str(one))
-        if isinstance(one, do.Request) and (onset is None or onset.tick != one.at):
-            onset = Onset(0, one.at)
-        if onset:
-            known.append((onset, one))
+    missed = {str(one): Onset(0, one.at) for one in scenario.do if isinstance(one, do.Request)}
+    onsets = {**missed, **effective}
+    known = [(onsets[str(one)], one) for one in scenario.do if str(one) in onsets]
     return sorted(known, key=lambda pair: pair[0][::-1])
 
 

@@ -104,13 +104,13 @@ class History:
         """The tick of the first request for a node that this fault has stopped."""
         match found := self.faults[fault]:
             case Incident([do.Crash(node, _, after) | do.PowerLoss(node, _, after), *_]):
-                down = range(
-                    found.onset.tick + bool(after),
-                    self.now + 1 if found.until is None else found.until,
-                )
-                return next((o.at for o in self.requests if o.node == node and o.at in down), None)
+                first = found.onset.tick + bool(after)
+            case Incident([do.Pause(node, at, _)]):
+                first = at
             case _:
                 return None
+        stopped = range(first, self.now + 1 if found.until is None else found.until)
+        return next((o.at for o in self.requests if o.node == node and o.at in stopped), None)
 
     def end_of(self, fault: int) -> int | None:
         """The last tick at which it acts, which for a late message is to come; None if it lasts."""

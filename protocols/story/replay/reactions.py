@@ -94,6 +94,7 @@ class Comparison:
         reactions, onset = self._reactions(), self._history.faults[group.acting[-1]].onset.tick
         # What follows a fault at once may have been on its way before.
         after = max([onset, *(one.at for one in lasting)]) + self._history.scenario.network.hi
+        progress = self._progress_after(after, () if lasting else reactions)
         shows_progress = (
             goes_on
             or any(one.word in BLOCKED for one in lasting)
@@ -101,29 +102,31 @@ class Comparison:
         )
         return group._replace(
             reactions=reactions,
-            progress=self._progress_after(after, () if lasting else reactions)
-            if shows_progress
-            else None,
+            progress=progress if shows_progress else None,
             goes_on=goes_on,
             pending=None if lasting else self._pending(),
             is_unchanged=not group.episodes and self._is_unchanged(),
             is_tolerated=self._is_tolerated(),
         )
 
-    def _reactions(self) -> list[Step]:
-        """The first, the weightiest, and the last or else the first progress after a problem."""
+    def _new_steps(self) -> list[Step]:
+        """The first ones of each kind that the replay lacks."""
         firsts: dict[object, int] = {}
         parts = (part for one in self._group.acting for part in self._history.faults[one].parts)
         twins = {one.node for one in parts if isinstance(one, Twin)}
         # Steps during a problem that lasts would seem to follow from its causes, or to solve it.
         stop = next((one.at for one in self._group.episodes if one.end is None), self._now)
-        new = [
+        return [
             one
             for one in self._steps
             if one.is_honest or identity(one.nodes[0]) in twins
             if one.at <= stop or one.weight is Weight.HOLDER
             if one.kind not in self._usual and firsts.setdefault(one.kind, one.at) == one.at
         ]
+
+    def _reactions(self) -> list[Step]:
+        """The first, the weightiest, and the last or else the first progress after a problem."""
+        new = self._new_steps()
         timeouts = [one for one in new[:1] if one.weight is Weight.TIMEOUT]
         messages = [one for one in new if one.weight is Weight.MESSAGE]
         new = [one for one in new if one.weight >= Weight.LABEL]
@@ -139,7 +142,7 @@ class Comparison:
         after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
         if back := next(after, None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
-        new = list({(one.at, one.label or one.kind): one for one in reversed(new)}.values())[::-1]
+        new = list({(one.at, one.label or one.name): one for one in new}.values())
         if len(new) > REACTIONS_MAX:
             last = back or max(new[:0:-1], key=_weight)
             new = [new[0], max((one for one in new[1:] if one != last), key=_weight), last]

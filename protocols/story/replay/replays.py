@@ -13,7 +13,7 @@ from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import memo_values_max, ticks_max
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.scenario.intervention import Intervention, Request
+from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event, channel_of
@@ -29,8 +29,9 @@ from protocols.story.readers.step_labels import StepLabels
 from protocols.story.readers.steps import held_by, sending_of, step_of
 from protocols.views.past import ROUTINE, Past
 
-REPLAYS_KEPT: Final = 40
-"""between two questions; five faults have 32 subsets"""
+REPLAYS_KEPT: Final = 6
+REPLAYS_KEPT_FOR_CAUSES: Final = 40
+"""while a problem lasts; five faults have 32 subsets"""
 NEAR_TICKS: Final = 64
 """before those that a question needs, which a replay keeps for other questions"""
 CHECKPOINT_TICKS: Final = 16
@@ -316,6 +317,7 @@ class Replays:
         self.allowance, self.events_max = inf, 0
         self.onsets: Sequence[int] = ()
         self._kept: list[Replay] = []  # the one that was used last at the end
+        self._used: set[Replay] = set()  # since the last `trim`
         self._machines: dict[str, StateMachine] = {}
 
     def machine_for(self, scenario: Scenario) -> StateMachine:
@@ -341,6 +343,7 @@ class Replays:
                     start, parent = own, None
             if found is None or (start and start.length > found.ticks[-1].length):
                 self._kept.append(found := Replay(variant, self, start, parent, since))
+        self._used.add(found)
         self._kept.remove(found)
         self._kept.append(found)
         return found
@@ -361,9 +364,12 @@ class Replays:
             self.allowance = allowance
         return again.past
 
-    def trim(self) -> None:
+    def trim(self, *, has_problem: bool) -> None:
         """Frees memory. During a question, that might undo the work of its earlier turns."""
-        del self._kept[:-REPLAYS_KEPT]
+        del self._kept[
+            : -(REPLAYS_KEPT_FOR_CAUSES if has_problem else max(REPLAYS_KEPT, len(self._used)))
+        ]
+        self._used.clear()
         if sum(one.weight for one in self._machines.values()) > memo_values_max:
             self.forget()
 
@@ -394,10 +400,9 @@ class Replays:
 def _common(checkpoints: Iterable[Checkpoint], old: Variant, new: Variant) -> Checkpoint | None:
     """The first of these checkpoints of one variant that the other one has too."""
     removed = old.do.keys() - new.do.keys()
-    changed = [new.do[text] for text in new.do.keys() - old.do.keys()]
-    changed += [old.do[text] for text in removed if type(old.do[text]) is Request]  # may wait
+    added = [new.do[text] for text in new.do.keys() - old.do.keys()]
     for one in checkpoints:
         begun = (*one.world.effective, *dict(one.world.undone))
-        if removed.isdisjoint(begun) and all(is_ahead(a, one.world) for a in changed):
+        if removed.isdisjoint(begun) and all(is_ahead(a, one.world) for a in added):
             return one
     return None

@@ -128,7 +128,7 @@ class RunAccount:
             self._changes.append(told)
         self._told_until = tick
         self._replays.allowance -= TICK_COST_EVENTS
-        self._replays.trim()
+        self._replays.trim(has_problem=bool(causes))
 
     def _shown_in(self, tick: int) -> list[Shown]:
         """The problems that begin in the tick, or else the one that lasts."""
@@ -155,7 +155,7 @@ class RunAccount:
             moments = fault_moments(scenario, begun)
             self._keys = {one.setting or str(one.parts[0]): one.key for one in moments}
         if is_new_question:
-            self._replays.trim()
+            self._replays.trim(has_problem=True)
         self._replays.allowance, self._replays.onsets = allowance, self._finder[1].onsets
         return self._finder[1]
 

@@ -118,23 +118,25 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
 
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
     # While the problem stays as it began, the situation has its sentence.
-    text = one.text if one.end is not None else f"At first: {one.text}" * one.has_changed
+    text = (
+        one.text if one.end is not None else f"{one.text} That has changed since." * one.has_changed
+    )
     found = one.latest._replace(involved=one.finding.involved) if one.has_changed else one.latest
     if one.has_new_causes or one.broken or one.end is not None:
         is_worse = one.broken and one.finding.remaining == "Broken"
         found = one.finding if is_worse else one.finding._replace(others=())
     causes = causes_by_number(found, one.word)
     if one.broken:
-        text = f"“{_title(protocol, one.broken)}” is violated. {text}".rstrip()
+        text = f"“{_title(protocol, one.broken)}” is violated. {one.text}"
         yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
         return
     when = f"since tick {one.at}" if one.end is None else f"at tick {one.at}"
     # The word of a problem may go long before the nodes have what they waited for.
     if one.is_overtaken:
         causes += f" It was unsolved when the next fault or request came (tick {one.end})."
-    elif one.is_repaired and one.word == "Waiting" and not one.has_new_causes:
+    elif one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
         causes += f" The obstacle is gone at tick {one.end}."
-    elif one.end is not None and one.word == "Inconsistent":
+    elif one.end is not None and one.word == "Inconsistent" and not one.is_repaired:
         when = f"from tick {one.at} to {one.end}"
     yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes)
     if one.has_new_causes and one.end is None:

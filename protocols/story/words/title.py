@@ -27,7 +27,7 @@ PROBLEMS: Final = {
     "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} cause{s} a standstill in {name}"),
     "Inconsistent": (
         "{faults} leave{s} {name} inconsistent",
-        "{faults} made {name} inconsistent for a while",
+        "{faults} made {name} inconsistent",
     ),
     "Lost": ("{faults} cause{s} a loss in {name}", "{faults} caused a loss in {name}"),
     "Broken": ("{faults} break{s} {what}{name}", "{faults} broke {what}{name}"),
