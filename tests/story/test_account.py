@@ -114,6 +114,12 @@ def test_no_effect_is_claimed_only_for_the_ticks_that_were_compared():
     assert player.wait(100).title == "Raft: no effect up to tick 80 from a cut link"
 
 
+def test_a_run_recovers_although_some_causes_last():
+    player = Player(f"{RAFT}&until=20").do("crash:s1", "crash:s2", "crash:s3")
+    player.request()
+    assert player.wait(5).way_out().wait(30).title == "Raft recovers from three crashes"
+
+
 def test_the_button_removes_a_second_obstacle_too():
     assert Player(LINKS["a later obstacle"]).way_out().wait(40).word == ""
 

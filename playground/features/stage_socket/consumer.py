@@ -20,6 +20,8 @@ from playground.infrastructure.wire.consumer import SocketConsumer
 from playground.infrastructure.wire.frames import Down, hello, id_of, refusal, write
 from protocols import errors
 
+PAINTING_SECONDS = 0.05
+"""between the events of a change and its replays, which would slow a browser on the same machine"""
 TOO_FAST = errors.LimitReached(
     "Too many commands at once.",
     f"At most {socket_limits.commands_per_second:.0f} a second; send it again in a moment.",
@@ -82,10 +84,11 @@ class RunSocket(SocketConsumer):
 
     async def _stream(self) -> None:
         """Simulate and send turn by turn. A newer command replaces the run that is being sent."""
+        is_change = False
         try:
             while (stream := self.session.stream) and not self.gone:
                 if stream.run is None:  # a new revision; an extension keeps its pace
-                    self.pace = Pace(stream.first)
+                    self.pace, is_change = Pace(stream.first), stream.base is not None
                 outcome, seconds = await perform(attempt, stream, self.pace.count)
                 self.pace.took(seconds, is_unseen=stream.is_catching_up)
                 frame = self.session.settle(stream, outcome)
@@ -94,6 +97,9 @@ class RunSocket(SocketConsumer):
                     text = write(frame)
                     self.gate.sent(monotonic(), len(text))
                     await self.put(text)
+                if is_change and stream.is_explaining:
+                    is_change = False
+                    await asyncio.sleep(PAINTING_SECONDS)
         except Exception as error:
             log_bug("the stream of a socket", error)
             await self.end(CloseCode.BUG)

@@ -154,6 +154,11 @@ class RunStream:
         run = self.run
         return run is not None and len(run.events) < annotations_of(run).first_laid_out
 
+    @property
+    def is_explaining(self) -> bool:
+        """Whether all events have been sent, but not all of their account."""
+        return self._last is not None and self._last.done and self._last.explaining
+
     def move(self, near: int) -> None:
         """The playhead is elsewhere. A frame follows, even if the client lacks nothing."""
         self.near = near

@@ -174,7 +174,8 @@ class Comparison:
         onset = self._history.faults[group.acting[-1]].onset.tick
         after = max([onset, *(one.end - 1 for one in group.episodes if one.end)])
         has_progress = any(one.at > after for one in self._progress)
-        causes = (self._history.faults[n] for one in group.episodes for n in one.latest.causes)
+        unrepaired = (one for one in group.episodes if not one.is_repaired)
+        causes = (self._history.faults[n] for one in unrepaired for n in one.latest.causes)
         if any(one.is_overtaken for one in group.episodes):
             return False
         if not has_progress and any(one.until is None for one in causes):
