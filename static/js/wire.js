@@ -536,6 +536,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * What the event's node, a twin's copy, did not send because `to` talks to the other copy.
+ *
+ * It is not drawn if that copy sends `to` an arrow of the same label and colour in this tick.
+ *
+ * @typedef {object} WithheldMessage
+ * @property {string} to
+ * @property {ArrowLook} arrow
+ */
+
+/**
  * One event. Its seq is its place in the list, from 0.
  *
  * `fault`: what a crash or restart does to the disk; `speed`: of the node's clock from now on, in
@@ -598,6 +608,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} [recalls]
  * @property {string[]} [between]
  * @property {ArrowLook} [arrow]
+ * @property {WithheldMessage[]} [withheld]
  * @property {Record<string, ViewChange>} [views]
  * @property {CellMark[]} [marks]
  * @property {string} [note]

@@ -11,7 +11,7 @@ from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
 from protocols.run import account_of
 
-BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason"}
+BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason", "withheld"}
 BESIDE |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
 BESIDE |= {"situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)

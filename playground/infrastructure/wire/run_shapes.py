@@ -56,6 +56,16 @@ class Status(TypedDict):
     since: int
 
 
+class WithheldMessage(TypedDict):
+    """What the event's node, a twin's copy, did not send because `to` talks to the other copy.
+
+    It is not drawn if that copy sends `to` an arrow of the same label and colour in this tick.
+    """
+
+    to: str
+    arrow: ArrowLook
+
+
 WireEvent = TypedDict(
     "WireEvent",
     {
@@ -97,6 +107,7 @@ WireEvent = TypedDict(
         "recalls": NotRequired[str],
         "between": NotRequired[list[str]],
         "arrow": NotRequired[ArrowLook],
+        "withheld": NotRequired[list[WithheldMessage]],
         "views": NotRequired[dict[str, ViewChange]],
         "marks": NotRequired[list[CellMark]],
         "note": NotRequired[str],

@@ -48,7 +48,8 @@ class Event(NamedTuple):
     late). `cause` names the event that caused this one. `state` holds the changed fields. `more`
     holds what only this kind has (timer, due, round, request, …). `text` is the author's sentence.
     `text`, `why`, `rule` and a property's `reason` are not part of the digest. Nor is
-    `countdown`: the own deadline and the longest duration of a timer that the page shows.
+    `countdown`: the own deadline and the longest duration of a timer that the page shows. Nor is
+    `withheld`: the receivers and messages that a twin's copy did not send to the other side.
     """
 
     at: int
@@ -67,6 +68,7 @@ class Event(NamedTuple):
     more: tuple[tuple[str, Any], ...] = ()
     text: str = ""
     countdown: tuple[int, int] | None = None
+    withheld: tuple[tuple[str, Message], ...] = ()
 
     @property
     def name(self) -> str | None:
@@ -164,9 +166,8 @@ def _frequent_event(event: Event) -> str:
 
     Nearly all events of a long run are such, and this is much faster than encoding `as_dict`.
     """
-    at, kind, node, message, sender, receiver, body, honest, by, cause, state, _, _, more, _, _ = (
-        event
-    )
+    at, kind, node, message, sender, receiver, body, honest, by, cause, state = event[:11]
+    more = event.more
     if state or honest or by or not (node and cause):
         return ""
     if message and sender and receiver and body and not more:

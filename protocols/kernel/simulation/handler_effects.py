@@ -8,7 +8,7 @@ from typing import Final
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import Received, Requested, Rounded, Started, TimedOut
 from protocols.kernel.authoring.node import Send, SetTimer
-from protocols.kernel.common.twins import identity
+from protocols.kernel.common.twins import identity, receiving_copy
 from protocols.kernel.common.values import new_tuple
 from protocols.kernel.execution.state_machine import Step
 from protocols.kernel.scenario.intervention import Request, kind_of
@@ -62,7 +62,7 @@ def deliver(live: LiveRun, name: str) -> None:
         step = live.step(receiver, new_tuple(Received, (known_as, message))) or NOTHING
     values = (
         world.now, "message-delivered", receiver, name, sender, receiver, message, None, None,
-        f"sent {name}", step.changed, step.why, step.rule, (), step.text, None,
+        f"sent {name}", step.changed, step.why, step.rule, (), step.text, None, (),
     )  # fmt: skip
     live.events.append(new_tuple(Event, values))
     if step.effects:
@@ -152,6 +152,8 @@ def perform(live: LiveRun, node: str, step: Step | None, cause: str) -> None:
 
     A crash after one of the sends ends them.
     """
+    if live.world.twins and step and identity(node) in live.world.twins:
+        _note_withheld(live, node, step)
     for effect in step.effects if step else ():
         if isinstance(effect, Send):
             name = send_message(live, node, effect, cause)
@@ -166,3 +168,14 @@ def perform(live: LiveRun, node: str, step: Step | None, cause: str) -> None:
             set_timer(live, node, effect, cause)
         else:
             cancel_timer(live, node, effect, cause)
+
+
+def _note_withheld(live: LiveRun, copy: str, step: Step) -> None:
+    """A crash during the step changes none of them: a client keeps an event whose bytes stay."""
+    withheld = [
+        (one.to, one.message)
+        for one in step.effects
+        if isinstance(one, Send) and receiving_copy(live.world.twins, copy, one.to) is None
+    ]
+    if withheld:
+        live.events[-1] = live.events[-1]._replace(withheld=tuple(withheld))

@@ -49,7 +49,7 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
     # The fields of Event by position: keywords would slow down every message.
     values = (
         world.now, "message-sent", node, name, node, receiver, message, honest, None, cause,
-        (), why, rule, (), "", None,
+        (), why, rule, (), "", None, (),
     )  # fmt: skip
     live.events.append(new_tuple(Event, values))
     _fly(live, name, pair, ends, message, place)

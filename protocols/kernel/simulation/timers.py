@@ -50,7 +50,7 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
     more = (("timer", name), ("due", due))
     values = (
         world.now, "timer-set", node, None, None, None, None, None, None,
-        cause, (), timer.why, "", more, "", countdown,
+        cause, (), timer.why, "", more, "", countdown, (),
     )  # fmt: skip
     live.events.append(new_tuple(Event, values))
 

@@ -4,7 +4,7 @@ That is the node's status and what it waits for, if they have changed, the look 
 words at the lifeline, a key moment, the situation, the faults, “Try this”, the buttons, the
 requests that a node would ignore, the changes of the state views, the earlier event that a reason
 refers to, where quiet ticks begin and end, and for a violation the events and the cells that
-contradict each other, and who is guilty.
+contradict each other, and who is guilty, and the messages that a twin withholds.
 It is computed on demand and is no part of the event.
 """
 
@@ -164,6 +164,8 @@ class _Reader:
         self._hit = frozenset[object]()  # the channels in the journal, since the latest fault
         self._in_flight: dict[str | None, Shown] = {}  # the arrows, by their messages
         self._moved: Container[str | None] = ()
+        # The latest message of each kind from a twin to a node, until the other copy withholds it.
+        self._from_twins: dict[tuple[str, str, str], Event] = {}
         self._survived = ""
         self._effective: Mapping[str, Onset] = {}
         self._tries = Tries(self._moments) if is_live else None
@@ -198,7 +200,7 @@ class _Reader:
         made._moments = self._moments.copy(made._past)
         made.situation = self.situation.copy(made._moments)
         made._event_moments, made._quiet = copy(self._event_moments), self._quiet.copy()
-        made._in_flight = dict(self._in_flight)
+        made._in_flight, made._from_twins = dict(self._in_flight), dict(self._from_twins)
         made._tries = self._tries and self._tries.copy(made._moments)
         made._guilt = self._guilt and self._guilt.copy(made._past)
         made._button = self._button.copy() if self._button else None
@@ -234,6 +236,8 @@ class _Reader:
             news["arrow"] = self._arrow(event)
         elif kind == "property-violated":
             news["between"] = contradicting(self._past.machine, events, number)
+        if self._past.twins:
+            self._add_withheld(news, event)
         if isinstance(event.why, Reason) and node:
             cause = _last_change(events, number, node, event.why.field)
             news |= {"recalls": cause} if cause else {}
@@ -244,6 +248,20 @@ class _Reader:
         self._add_situation(news, events, number)
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
+
+    def _add_withheld(self, news: Shown, event: Event) -> None:
+        """A message that the twin's other copy has sent is not missing, so it is left out."""
+        twin = identity(event.node or "")
+        if event.kind == "message-sent" and event.body is not None and twin in self._past.twins:
+            self._from_twins[*channel_of(event), event.body.kind] = event
+        for receiver, message in event.withheld:
+            sent = self._from_twins.pop((twin, receiver, message.kind), None)
+            if sent and sent.body == message and sent.node != event.node:
+                continue
+            unsent = event._replace(
+                sender=event.node, receiver=receiver, body=message, cause=event.name
+            )
+            news.setdefault("withheld", []).append({"to": receiver, "arrow": self._arrow(unsent)})
 
     def _add_story(self, news: Shown, event: Event, number: int, held: str | None) -> None:
         """Before the views add their marks: key moments and folds must not depend on views."""

@@ -237,6 +237,9 @@ class QuietTicks:
             for field, value in event.state:
                 shown = value if isinstance(value, bool | str) else value is None
                 yield self._is_new((node, field, shown))
+        for one in news.get("withheld", ()):
+            label = shape_of(self._variable, one["arrow"]["label"])
+            yield one["arrow"]["weight"] != "quiet" and self._is_new_at(event, ("withheld", label))
         if note := news.get("note"):
             yield self._is_new_at(event, shape_of(self._variable, note))
 
