@@ -348,13 +348,23 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
  * `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
  * claims nothing. `way_out` is null where the situation's own is the one to offer.
+ * `text` names the faults in full. `parts` is the short line, in which each number is a fault's.
  *
  * @typedef {object} Causes
  * @property {number} asked
  * @property {"all"|"latest"|"none"} tried
  * @property {string[][]} faults
  * @property {string} text
+ * @property {(string|number)[]} parts
  * @property {WayOut|null} way_out
+ */
+
+/**
+ * The button that ends a lasting fault. It adds `do`, which have no tick, at the playhead.
+ *
+ * @typedef {object} Repair
+ * @property {string} label
+ * @property {string[]} do
  */
 
 /**
@@ -363,6 +373,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
  * a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
  * `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+ * `parts` is a `detail` that names faults, with their numbers as numbers.
+ * `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
  *
  * @typedef {object} AccountLine
  * @property {string} key
@@ -374,6 +386,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} tick
  * @property {number} seq
  * @property {string[]} changes
+ * @property {Repair|null} repair
+ * @property {boolean} find_harm
+ * @property {(string|number)[]} [parts]
  */
 
 /**

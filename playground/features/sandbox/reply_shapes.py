@@ -202,6 +202,7 @@ BOUNDS: Final[dict[tuple[str, str], dict[str, Any]]] = {
     ("WayOut", "do"): INTERVENTIONS,
     ("WayOut", "parameters"): {"pattern": r"^[^\s?#]*$"},
     ("WayOut", "remove"): INTERVENTIONS,
+    ("Repair", "do"): INTERVENTIONS,
     ("AccountLine", "changes"): INTERVENTIONS,
     ("EventMoment", "changes"): INTERVENTIONS,
     # One event may remove all groups of a view and add as many.

@@ -200,13 +200,22 @@ class Causes(TypedDict):
     Each of the `faults` is a list of interventions, or has only a key of the link such as `loss`.
     `tried` says which faults the replays have left out in turn; with "none", `faults` has all and
     claims nothing. `way_out` is null where the situation's own is the one to offer.
+    `text` names the faults in full. `parts` is the short line, in which each number is a fault's.
     """
 
     asked: int
     tried: Literal["all", "latest", "none"]
     faults: list[list[str]]
     text: str
+    parts: list[str | int]
     way_out: WayOut | None
+
+
+class Repair(TypedDict):
+    """The button that ends a lasting fault. It adds `do`, which have no tick, at the playhead."""
+
+    label: str
+    do: list[str]
 
 
 class AccountLine(TypedDict):
@@ -215,6 +224,8 @@ class AccountLine(TypedDict):
     Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
     a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
     `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+    `parts` is a `detail` that names faults, with their numbers as numbers.
+    `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
     """
 
     key: str
@@ -226,6 +237,9 @@ class AccountLine(TypedDict):
     tick: int
     seq: int
     changes: list[str]
+    repair: Repair | None
+    find_harm: bool
+    parts: NotRequired[list[str | int]]
 
 
 class AccountChange(TypedDict):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.strategy import person
@@ -89,6 +90,22 @@ def incidents(known: list[Started], now: int) -> list[Incident]:
 def _lasts(one: do.Intervention) -> bool:
     of_nodes = (do.Crash, do.PowerLoss, do.Traitor, do.Twin, do.Clock)
     return isinstance(one, (*of_nodes, do.Cut, do.Hold, do.Lag))
+
+
+def repair_for(protocol: Protocol, fault: RunFault) -> str:
+    """The intervention that ends it, without a tick; empty if there is none."""
+    match fault.parts if fault.until is None else ():
+        case [do.Crash(node) | do.PowerLoss(node)] if Fault.RECOVER in protocol.faults:
+            return f"recover:{node}"
+        case [do.Cut() | do.Hold()]:
+            return "heal"
+        case [do.Clock(node), *_] if not is_repair(fault.parts[-1]):
+            return f"clock:{node}:{do.REAL_SPEED}"
+        case [do.Traitor(node), *_]:
+            strategy = [one.strategy for one in fault.parts if isinstance(one, do.Traitor)][-1]
+            return "" if strategy == person.__name__ else f"traitor:{node}:{person.__name__}"
+        case _:
+            return ""
 
 
 def is_repair(one: do.Intervention) -> bool:

@@ -26,7 +26,8 @@ from protocols.story.replay.history import Source
 from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
 from protocols.story.report.way_out import way_out
 from protocols.story.words.account import Line, group_lines
-from protocols.story.words.causes import causes_by_name
+from protocols.story.words.causes import cause_line, causes_by_name
+from protocols.story.words.faults import REPAIR_LABELS
 from protocols.story.words.title import title_of
 
 Json = dict[str, Any]
@@ -182,6 +183,7 @@ class RunAccount:
             "tried": finding.tried,
             "faults": [link_parts(finding.faults[one]) for one in named],
             "text": causes_by_name(scenario, finding, word),
+            "parts": list(cause_line(scenario.protocol, finding, word)),
             "way_out": way_out(scenario.protocol, finding, word, shown.way_out),
         }
 
@@ -192,5 +194,12 @@ def _tick(told: Told) -> int:
 
 def _difference(before: Told, told: Told) -> Json:
     keep = sum(takewhile(bool, map(eq, before.lines, told.lines)))
-    lines = [one._asdict() | {"changes": list(one.changes)} for one in told.lines[keep:]]
-    return told._asdict() | {"keep": keep, "lines": lines}
+    return told._asdict() | {"keep": keep, "lines": [*map(_line_json, told.lines[keep:])]}
+
+
+def _line_json(line: Line) -> Json:
+    label = REPAIR_LABELS.get(line.repair.partition(":")[0])
+    repair = label and {"label": label, "do": [line.repair]}
+    made = line._asdict() | {"changes": list(line.changes), "repair": repair}
+    parts = made.pop("parts")
+    return made | {"parts": list(parts)} if parts else made

@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
-from protocols.story.facts.faults import Incident, RunFault, Setting
+from protocols.story.facts.faults import Incident, RunFault, Setting, repair_for
 from protocols.story.facts.guesses import in_plural, is_office
-from protocols.story.words.causes import causes_by_number
+from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
 from protocols.story.words.tolerance import traitor_warning
@@ -33,6 +34,13 @@ class Line(NamedTuple):
     number: int = 0
     key: str = ""
     changes: Sequence[str] = ()
+    parts: Parts = ()
+    repair: str = ""
+    find_harm: bool = False
+
+    def with_causes(self, parts: Parts) -> Line:
+        """With these as its detail."""
+        return self._replace(detail=plain(parts), parts=parts)
 
     @property
     def sentence(self) -> str:
@@ -45,7 +53,7 @@ class Line(NamedTuple):
 def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
     """Its rows, then what has happened in the order of the events, then its verdict."""
     protocol, faults = scenario.protocol, account.faults
-    yield from (_row(scenario, faults, one) for one in group.rows)
+    yield from (_row(scenario, account, one) for one in group.rows)
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
     for step in group.reactions:
         text = f"{step_clause(protocol, step)} (tick {step.at})."
@@ -55,6 +63,9 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     last = max([_place(faults[group.rows[-1].fault]), *((one.seq, one.tick) for one in lines)])
     for word, text, detail in _verdicts(protocol, account, group):
         yield Line("verdict", *last, text, word, detail)
+    if group.blockers:
+        line = Line("verdict", *last, "A new request would have to wait.")
+        yield line.with_causes(causes_by_number(group.blockers))
 
 
 def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
@@ -74,8 +85,6 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
     if group.pending:
         name, reason = group.pending
         yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
-    if group.blockers:
-        yield "", "A new request would have to wait.", causes_by_number(group.blockers)
 
 
 def _title(protocol: Protocol, name: str) -> str:
@@ -128,26 +137,27 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
     causes = causes_by_number(found, one.word)
     if one.broken:
         text = f"“{_title(protocol, one.broken)}” is violated. {one.text}"
-        yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}", causes)
+        yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}").with_causes(
+            causes
+        )
         return
     when = f"since tick {one.at}" if one.end is None else f"at tick {one.at}"
     # The word of a problem may go long before the nodes have what they waited for.
     if one.is_overtaken:
-        causes += f" It was unsolved when the next fault or request came (tick {one.end})."
+        causes += (f" Unsolved at the next fault or request (tick {one.end}).",)
     elif one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
-        causes += f" The obstacle is gone at tick {one.end}."
+        causes += (f" The obstacle is gone at tick {one.end}.",)
     elif one.end is not None and one.word == "Inconsistent" and not one.is_repaired:
         when = f"from tick {one.at} to {one.end}"
-    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}", causes)
+    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}").with_causes(causes)
     if one.has_new_causes and one.end is None:
         at, causes = one.latest.at, causes_by_number(one.latest, one.word)
-        yield Line(
-            "problem", one.latest_seq, at, "", f"Still {one.word.lower()} at tick {at}", causes
-        )
+        word = f"Still {one.word.lower()} at tick {at}"
+        yield Line("problem", one.latest_seq, at, "", word).with_causes(causes)
 
 
-def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
-    protocol, fault = scenario.protocol, faults[row.fault]
+def _row(scenario: Scenario, account: Account, row: Row) -> Line:
+    protocol, faults, fault = scenario.protocol, account.faults, account.faults[row.fault]
     details: list[str] = []
     if isinstance(fault, Setting):
         text = setting_clause(scenario, fault.key)
@@ -164,8 +174,16 @@ def _row(scenario: Scenario, faults: Sequence[RunFault], row: Row) -> Line:
         details.append(f"It misses a request (tick {row.missed_at}).")
     warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
     detail = " ".join(filter(None, [*details, warning * (warning != before)]))
-    changes = [str(one) for one in fault.parts]
-    return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1, "", changes)
+    return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1)._replace(
+        changes=[str(one) for one in fault.parts],
+        repair=repair_for(protocol, fault),
+        find_harm=warning != before and fault.until is None and _may_find_harm(protocol, account),
+    )
+
+
+def _may_find_harm(protocol: Protocol, account: Account) -> bool:
+    is_broken = any(one.broken for group in account.groups for one in group.episodes)
+    return not is_broken and any(one.nature is Nature.SAFETY for one in protocol.properties)
 
 
 def _circumstances(protocol: Protocol, fault: Incident, row: Row) -> Iterator[str]:

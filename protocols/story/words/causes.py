@@ -1,20 +1,22 @@
-"""The causes of a problem: by their numbers in the account, and by name in the situation."""
+"""The causes of a problem: by their numbers in the account, and by name where no account is shown."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from math import comb
 from typing import Final
 
 from protocols.kernel.authoring.fault import Fault, excess_stake, for_faulty
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import FaultSet, Finding, united
-from protocols.story.facts.faults import Incident, Setting
-from protocols.story.words.faults import clauses, setting_clause
+from protocols.story.facts.faults import Incident, RunFault, Setting, kind_of_fault
+from protocols.story.words.faults import clauses, nodes_named, setting_clause
 
 CLAUSES_LISTED_MAX: Final = 4
 HARMS: Final = {
@@ -25,20 +27,61 @@ HARMS: Final = {
     "Broken": "a violation",
 }
 NEEDS_NO_FAULT: Final = "This also happens without any fault."
+CAUSE_LINE_MAX_CHARS: Final = 55
+NUMBER_MARK: Final = "\0"
+"""stands before the number of a fault until a sentence is split into its parts"""
+Parts = tuple[str | int, ...]
+"""a text in which each number is that of a fault"""
 
 
-def causes_by_number(finding: Finding, word: str = "") -> str:
+def plain(parts: Parts) -> str:
+    """With the numbers as digits."""
+    return "".join(map(str, parts))
+
+
+def causes_by_number(finding: Finding, word: str = "") -> Parts:
     """“Cause: 2 and 3 together.”"""
+    return _parts(_main_causes(finding) + _further(finding, word, _numbers))
+
+
+def cause_line(protocol: Protocol, finding: Finding, word: str) -> Parts:
+    """“Cause: 2 the partition and 3 the crash of S4.” It says as much as fits on one line."""
+    if not finding.faults:
+        return ()
+    options = [_main_causes(finding)]
+    if finding.causes and not finding.sets[1:]:
+        named = (f"{_numbers([n])} {_name(protocol, finding.faults[n])}" for n in finding.causes)
+        options.insert(0, f"{_heading(finding)}: {listed(named)}.")
+    if obstacles := finding.in_the_way(word):
+        options[:0] = [f"{one} Also in the way: {_numbers(obstacles)}." for one in options]
+    fitting = (one for one in map(_parts, options) if len(plain(one)) <= CAUSE_LINE_MAX_CHARS)
+    return next(fitting, None) or _parts(f"Involved: {_numbers(finding.causes)}.")
+
+
+def _parts(marked: str) -> Parts:
+    pieces = enumerate(re.split(rf"{NUMBER_MARK}(\d+)", marked))
+    return tuple(int(one) if place % 2 else one for place, one in pieces)
+
+
+def _name(protocol: Protocol, fault: RunFault) -> str:
+    noun = FAULT_WORDS[kind_of_fault(protocol, fault)].noun
+    match fault.parts:
+        case [do.Traitor(node) | do.Twin(node), *_]:
+            return f"{nodes_named(protocol, [node])} as a {noun}"
+        case [do.Crash(node) | do.PowerLoss(node) | do.Pause(node) | do.Clock(node), *_]:
+            return f"the {noun} of {nodes_named(protocol, [node])}"
+        case _:
+            return f"the {noun}"
+
+
+def _main_causes(finding: Finding) -> str:
     if finding.tried == "none":
         return "Parley cannot tell which faults cause this."
     if not finding.causes:
         return NEEDS_NO_FAULT
-    said = (
-        f"{_numbers(finding.causes)}, each for a part of it"
-        if finding.is_shared
-        else _sets(finding.sets)
-    )
-    return f"{_heading(finding)}: {said}.{_further(finding, word, _numbers)}"
+    if finding.is_shared:
+        return f"{_heading(finding)}: {_numbers(finding.causes)}, each in part."
+    return f"{_heading(finding)}: {_sets(finding.sets)}."
 
 
 def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
@@ -101,7 +144,7 @@ def _sets(sets: Sequence[FaultSet]) -> str:
 
 
 def _numbers(faults: Iterable[int], word: str = "and") -> str:
-    return listed((str(one + 1) for one in sorted(faults)), word)
+    return listed((f"{NUMBER_MARK}{one + 1}" for one in sorted(faults)), word)
 
 
 def _too_many(protocol: Protocol, causes: Sequence[do.Intervention]) -> str:

@@ -26,6 +26,13 @@ FATES: Final[dict[type, str]] = {
     kind: FAULT_WORDS[kind.__name__.lower()].past
     for kind in (do.Drop, do.Delay, do.Deliver, do.Copy)
 }
+REPAIR_LABELS: Final = {
+    "recover": "Restart",
+    "heal": "Heal",
+    "clock": "Fix clock",
+    "traitor": "Stop lying",
+}
+"""by the keyword of the intervention"""
 
 
 def clauses(protocol: Protocol, faults: Iterable[Incident]) -> list[str]:

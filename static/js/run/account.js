@@ -13,7 +13,7 @@ import { isComplete } from "./trace.js";
 
 /** @type {Pick<import("./account-changes.js").Account, "title" | "lines">} */
 const NO_ACCOUNT = { title: "", lines: [] };
-const BLANK = { number: 0, word: "", detail: "", changes: [] };
+const BLANK = { number: 0, word: "", detail: "", changes: [], repair: null, find_harm: false };
 
 /** With the lines of the whole tick. @param {Trace} trace @param {number} count */
 export const accountAt = ({ events, accounts }, count) =>

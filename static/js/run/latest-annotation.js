@@ -73,7 +73,8 @@ export function explainedAt({ events, accounts }, count) {
   for (let at = indexAt(accounts, lastToldTick(events, count)); !found && accounts[at]?.tick >= askedTick; at -= 1) {
     found = accounts[at].causes.findLast(({ asked }) => asked === situation?.asked);
   }
-  return situation && { ...situation, causes: found?.text ?? "", way_out: found?.way_out ?? situation.way_out };
+  const causes = { causes: found?.text ?? "", causeParts: found?.parts ?? [] };
+  return situation && { ...situation, ...causes, way_out: found?.way_out ?? situation.way_out };
 }
 
 /** The tick since which the situation after `count` events has been amber or red without a break.
