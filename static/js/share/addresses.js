@@ -9,6 +9,7 @@ import { currentPath, siteOrigin } from "../ui/site.js";
  * @property {string} theme
  * @property {string} part of the run: `events=N`, `ticks=A-B` or empty
  * @property {boolean} [showsAll] quiet ticks are not folded
+ * @property {boolean} [isDecisive] only the ticks around the faults and their effects are drawn
  * @property {string} [panels] the ticks of a storyboard as typed, or empty for the default
  */
 /**
@@ -26,9 +27,10 @@ import { currentPath, siteOrigin } from "../ui/site.js";
 const EMBED_HEIGHT_PX = 600;
 
 /** @param {URL} link of the run @param {string} suffix @param {PictureOptions} options */
-export function fileAddress(link, suffix, { kind, theme, part, panels, showsAll }) {
+export function fileAddress(link, suffix, { kind, theme, part, panels, showsAll, isDecisive }) {
   const challenge = readAim(link.hash).replace(/\blocked$/, "locked=1"); // for the link inside the picture
-  const options = [`theme=${theme}`, part, panels && `panels=${encodeURIComponent(panels)}`, showsAll && "show=all", challenge].filter(Boolean);
+  const shown = isDecisive ? "show=decisive" : showsAll && "show=all";
+  const options = [`theme=${theme}`, part, panels && `panels=${encodeURIComponent(panels)}`, shown, challenge].filter(Boolean);
   return `${currentPath(link)}${kind}.${suffix}${link.search}&${options.join("&")}`;
 }
 

@@ -36,7 +36,7 @@ export function createButtons(notice, closed) {
 
   /** @param {string} name of the file, if the browser refuses @param {Promise<Blob>} picture */
   async function copyPicture(name, picture) {
-    const [copied, file] = await Promise.all([copyWhenLoaded("image/png", picture), picture]);
+    const [copied, file] = await Promise.all([copyWhenLoaded({ "image/png": picture }), picture]);
     if (copied) return "Copied";
     saveAs(name, file, file.type);
     fill(notice, `Your browser does not let this page copy pictures, so it saved ${name}.`);
@@ -46,7 +46,7 @@ export function createButtons(notice, closed) {
   /** @param {Promise<string>} text */
   async function copy(text) {
     const content = text.then((loaded) => new Blob([loaded], { type: "text/plain" }));
-    const [copied] = await Promise.all([copyWhenLoaded("text/plain", content), content]);
+    const [copied] = await Promise.all([copyWhenLoaded({ "text/plain": content }), content]);
     if (copied) return "Copied";
     const field = /** @type {HTMLTextAreaElement} */ (el("textarea", { class: "field link", readonly: true, rows: 3 }, await text));
     fill(notice, el("label", {}, "Your browser does not let this page copy. Press Ctrl+C.", field));

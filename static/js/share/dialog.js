@@ -1,31 +1,18 @@
 // The share dialog: its tabs, and the link with the title and the notes that all of them share.
-import { localSource } from "../connection/local-source.js";
-import { linkWithSource } from "../editor/link-with-source.js";
 import { withNotes } from "../text/link-notes.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
-import { publicLink } from "../ui/public-link.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { createButtons } from "./buttons.js";
 import { embedTab, fileTab } from "./file-and-embed-tabs.js";
-import { filesOf } from "./files.js";
+import { filesOf, linkToShare } from "./files.js";
 import { linkTab } from "./link-tab.js";
 import { pictureTab } from "./picture-tab.js";
 
 /** @typedef {import("./types.js").Shared} Shared */
 /** @typedef {import("./types.js").Tab} Tab */
-
-/** The link for others. A saved web page has no address, so its link has no host, and carries an own protocol.
- * @param {string} address @param {string} slug */
-async function linkToShare(address, slug) {
-  if (!lacks("pages")) return publicLink(address);
-  const path = `/${slug}/${address.slice(address.indexOf("?"))}`;
-  const source = localSource()?.source;
-  const link = source ? await linkWithSource(path, source).catch(() => path) : path;
-  return link.slice(1); // chat programs take a first slash for a command
-}
 
 /** @param {import("./types.js").Stage} stage @param {import("./types.js").ShareOptions} [options] */
 export async function openShareDialog(stage, options = {}) {

@@ -26,14 +26,14 @@ export function sandboxFiles(call, link, loadedScenario) {
   const origin = /^https?:\/\/[^/]+/.exec(link)?.[0] ?? "";
 
   /** @param {string} format @param {PictureOptions} options @param {Watcher} watcher */
-  async function write(format, { theme, part, panels, showsAll }, { signal, onTick }) {
+  async function write(format, { theme, part, panels, showsAll, isDecisive }, { signal, onTick }) {
     const scenario = await loadedScenario();
     const [name, value] = part.split("=");
     const ticks = name === "ticks" ? value.split("-").map(Number) : null;
     const events = name === "events" ? Number(value) : null;
     const words = notesIn(link);
     const optional = { ...(panels && { panels }), ...(showsAll && { show_all: true }), ...(words && { words }) };
-    const args = { scenario, origin, theme, ticks, events, ...optional };
+    const args = { scenario, origin, theme, ticks, events, ...optional, ...(isDecisive && { decisive: true }) };
     const limit = { seconds: DRAWING_SECONDS };
     if (isShort(scenario, ticks, events)) return String(await call(format, args, limit));
     return String(await call(format, { ...args, ...limit }, { ...limit, signal, onLine: onTick }));

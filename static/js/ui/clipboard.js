@@ -10,10 +10,11 @@ export async function copyText(text) {
   }
 }
 
-/** The same for content that is still loading. @param {string} type @param {Promise<Blob>} content */
-export async function copyWhenLoaded(type, content) {
+/** The same for content that is still loading. @param {Record<string, Promise<Blob>>} contents by media type */
+export async function copyWhenLoaded(contents) {
+  void Promise.allSettled(Object.values(contents)); // a browser that refuses never handles their errors
   try {
-    await navigator.clipboard.write([new ClipboardItem({ [type]: content })]);
+    await navigator.clipboard.write([new ClipboardItem(contents)]);
     return true;
   } catch {
     return false;

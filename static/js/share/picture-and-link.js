@@ -1,0 +1,91 @@
+// What “Copy picture and link” puts on the clipboard, and the dialog for a browser that cannot copy both.
+import { joinUntil } from "../text/live-text.js";
+import { copyText } from "../ui/clipboard.js";
+import { button, byId, el, icon, show } from "../ui/dom.js";
+import { reachWarning } from "../ui/link-reach.js";
+import { openModal } from "../ui/modal.js";
+import { saveAs } from "../ui/save-file.js";
+import { lacks } from "../ui/site.js";
+import { loadSheet } from "../ui/style-sheet.js";
+import { escaped } from "./addresses.js";
+import { filesOf, linkToShare } from "./files.js";
+import { imageOrReason, showsAllNodes } from "./pieces.js";
+
+/** About the width of a page's text. The PNG has twice the pixels of its drawing, and would be pasted far too large. */
+const PASTED_WIDTH_PX = 640;
+const NO_ADDRESS = "This page has no address, so the link works only when it is pasted into Parley.";
+
+/** @param {import("../store.js").State} state at the click @param {string} address of the run in that state
+ * @param {typeof filesOf} [files] */
+export async function pictureAndLink(state, address, files = filesOf) {
+  const { description, account } = state;
+  const link = await linkToShare(address, description.slug);
+  const title = state.title || account.title || description.title;
+  // While the future shows, the account on the screen may reach beyond the playhead.
+  const isAhead = account.lines.some(({ seq }) => seq >= state.count);
+  const part = `events=${isAhead ? state.trace.events.length : state.count}`;
+  const picture = files(link, joinUntil(state)).load(
+    "png",
+    { kind: "run", theme: "light", part, isDecisive: true },
+    { signal: new AbortController().signal },
+  );
+  const seen = showsAllNodes("Pictures", state);
+  const hint = `${lacks("pages") ? NO_ADDRESS : reachWarning(link)} ${seen ? seen.textContent : ""}`.trim();
+  return {
+    picture,
+    text: new Blob([link], { type: "text/plain" }),
+    html: async () => new Blob([asHtml(await dataAddressOf(await picture), link, title)], { type: "text/html" }),
+    confirm: (/** @type {import("../ui/toast.js").Toast} */ toast) => toast("Picture and link copied.", { hint }),
+    offer: () => copyLinkAndOffer(picture, link, { title, hint, fileName: `${description.slug}.png` }),
+  };
+}
+
+/** @param {string} source of the image @param {string} link @param {string} title */
+function asHtml(source, link, title) {
+  const below = lacks("pages") ? escaped(link) : `<a href="${escaped(link)}">${escaped(title)} (open in Parley)</a>`;
+  return `<p><img src="${source}" alt="${escaped(title)}" width="${PASTED_WIDTH_PX}"></p><p>${below}</p>`;
+}
+
+/** @param {Blob} file @returns {Promise<string>} */
+function dataAddressOf(file) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.addEventListener("load", () => resolve(String(reader.result)));
+    reader.addEventListener("error", () => reject(reader.error));
+    reader.readAsDataURL(file);
+  });
+}
+
+/** @param {Promise<Blob>} picture @param {string} link @param {{title: string, hint: string, fileName: string}} words */
+async function copyLinkAndOffer(picture, link, { title, hint, fileName }) {
+  const [isCopied] = await Promise.all([copyText(link), loadSheet(byId("share").dataset.sheet ?? "")]);
+  const field = /** @type {HTMLInputElement} */ (
+    el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link" })
+  );
+  const heading = el("h2", { id: "copied-title" });
+  const preview = imageOrReason(title, "Drawing…");
+  const save = button(
+    { class: "button button-main", hidden: true },
+    async () => saveAs(fileName, await picture, "image/png"),
+    "Save picture",
+  );
+  const close = button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"));
+  const dialog = openModal(
+    { class: "dialog share-offer", "aria-labelledby": "copied-title", closedby: "any" },
+    el("div", { class: "share-line" }, heading, close),
+    el("div", { class: "share-line" }, field, save),
+    hint && el("p", { class: "small muted" }, hint),
+    ...preview.nodes,
+  );
+  field.focus();
+  field.select();
+  // On plain HTTP, only this deprecated command reaches the clipboard.
+  const hasLink = isCopied || dialog.ownerDocument.execCommand("copy");
+  heading.textContent = hasLink ? "Link copied, without the picture" : "Nothing was copied. Copy the link here.";
+  void preview.load(
+    picture.then((file) => {
+      show(save, true);
+      return dataAddressOf(file);
+    }),
+  );
+}
