@@ -67,6 +67,10 @@ class PictureOptions:
         return f"{self.origin}/{scenario.text}#{fragment}".removesuffix("#")
 
 
+class DecisiveOptions(PictureOptions):
+    """For “Copy picture and link”: only the decisive ticks, below the title of the account."""
+
+
 def sender_notes(options: PictureOptions) -> Notes:
     """The title and the notes in `options.words`."""
     return read_notes("#" + options.words.removeprefix("#"))

@@ -8,8 +8,9 @@ from typing import NamedTuple
 
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_notes import tick_of_key
-from protocols.pictures.options import PictureOptions, sender_notes
+from protocols.pictures.options import DecisiveOptions, PictureOptions, sender_notes
 from protocols.pictures.selection import selected_events
+from protocols.pictures.story_ticks import decisive_folds
 from protocols.run import Run, account_of, count_after_tick
 from protocols.story.facts.fault_moments import FaultMoment
 from protocols.story.facts.folds import Fold, folds
@@ -84,7 +85,12 @@ def read_story(run: Run, options: PictureOptions) -> Story:
     stops.sort(key=lambda one: one.seq)
     shows_all = options.show_all or options.ticks is not None
     quiet = () if shows_all else folds(run.events, run.beside, selected.stop)
-    return Story(sent.title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
+    title = sent.title
+    if isinstance(options, DecisiveOptions):
+        title = title or told.title
+        ticks = [one.tick for one in (*(moments or stops), *added)]
+        quiet = decisive_folds(run, selected.stop, ticks, quiet)
+    return Story(title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
 
 
 def _at_its_tick(run: Run, line: Line) -> str:

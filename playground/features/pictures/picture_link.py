@@ -9,6 +9,7 @@ from urllib.parse import unquote_plus
 from playground.features.pages.protocol_list import description, first_scenario
 from protocols import Refused, errors, link_text, parse
 from protocols.pictures import PictureOptions, parse_panels, parse_ticks
+from protocols.pictures.options import DecisiveOptions
 from protocols.teaching.homework.rules import RULE_KEYS, read_rules
 
 NUMBER: Final = "([0-9]{1,9})"
@@ -31,7 +32,8 @@ def read_picture_query(
             rest.append(piece)
     scenario = read_scenario(slug, "&".join(rest))
     events = _number("event", given["event"]) + 1 if "event" in given else None
-    options = PictureOptions(
+    shown = given.get("show")
+    options = (DecisiveOptions if shown == "decisive" else PictureOptions)(
         theme=given.get("theme", "light"),
         ticks=_ticks(given["ticks"]) if "ticks" in given else None,
         events=_number("events", given["events"]) if "events" in given else events,
@@ -39,10 +41,10 @@ def read_picture_query(
         view=given.get("view", ""),
         panels=parse_panels(given.get("panels", "")),
         challenge=_challenge(given, scenario),
-        show_all="show" in given,
+        show_all=shown == "all",
     )
-    if given.get("show", "all") != "all":
-        raise _refusal("show", "“all”", given["show"])
+    if shown not in (None, "all", "decisive"):
+        raise _refusal("show", "“all” or “decisive”", given["show"])
     return scenario, options
 
 

@@ -1,4 +1,4 @@
-"""A run as the text of a file. The arguments are `scenario` and the fields of PictureOptions."""
+"""A run as the text of a file. It takes `scenario`, `decisive` and the fields of PictureOptions."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from time import monotonic
 from typing import Any, Final
 
 from protocols import Run, own_slugs, parse, pictures
+from protocols.pictures.options import DecisiveOptions
 from protocols.pictures.preparation import prepare, run_for_export, within
 
 Export = Generator[int, None, str]
@@ -25,7 +26,8 @@ def _export(
     **options: Any,
 ) -> Export:
     """For a long run, the page gives the `seconds` after which it stops a visitor's code."""
-    chosen = pictures.PictureOptions(ticks=(ticks[0], ticks[1]) if ticks else None, **options)
+    kind = DecisiveOptions if options.pop("decisive", False) else pictures.PictureOptions
+    chosen = kind(ticks=(ticks[0], ticks[1]) if ticks else None, **options)
     run = run_for_export(parse(scenario), name)
     if seconds:
         steps = prepare(run, name, chosen)
