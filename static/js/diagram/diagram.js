@@ -15,7 +15,7 @@
  * @typedef {import("../interventions/drag-actions.js").Want} Want
  *
  * @typedef {object} Callbacks
- * @property {(from: number) => void} [onFold] a stretch, or ALL_FOLDS, is to be folded or unfolded
+ * @property {(from: number) => void} [onFold] a stretch is to be folded or unfolded
  * @property {(selection: Selection|null) => void} [onSelect]
  * @property {(selection: Selection, anchor: DOMRect) => void} [onOpen]
  * @property {(change: import("../interventions/intervention.js").Change) => void} [onChange] without it there are no controls
@@ -41,10 +41,9 @@ import { createMessageControls } from "./controls/message-controls.js";
 import { createNodeControls } from "./controls/node-controls.js";
 import { drawView, movingParts } from "./draw/draw.js";
 import { animateEvents } from "./draw/event-animations.js";
-import { foldNotice, listenToFolds } from "./draw/folds.js";
+import { drawQuietNotice, listenToFolds } from "./draw/folds.js";
 import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
-import { drawNotice, hiddenNotice } from "./draw/legend.js";
 import { placeOnHead, roomInHeads } from "./draw/lifeline-heads.js";
 import { listenToFaultNumbers } from "./draw/fault-numbers.js";
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
@@ -98,6 +97,8 @@ export function createDiagram(root, callbacks = {}) {
   const now = () => view.spot?.place ?? nowAt(marks.scale.times, view.count, view.fraction);
   const isBehind = () => root.hasAttribute("data-behind");
   const hidesQuiet = () => view.hideQuiet && !quietShown;
+  /** The jump with which a link opens is none. @param {number} count */
+  const isStep = (count) => view.rate === 0 && view.trace.done && (view.count > 0 || count === 1);
   const present = () => (view.rate > 0 ? motion.present() : now());
   const anchor = (/** @type {Selection} */ selection) => anchorOf(frame, selection);
   /** @param {number} x @param {number} y */
@@ -162,7 +163,8 @@ export function createDiagram(root, callbacks = {}) {
   function revealPlayhead() {
     const part = rangeAt(marks.scale.folds, view.count - 1);
     const place = part?.sort === "round" ? marks.scale.y[part.from] + ROUND_PX : now();
-    eye.reveal(place, view.rate, marks.live, view.spoilers);
+    const fault = view.faultRows.findLast(({ seq }) => seq < view.count);
+    eye.reveal(place, view.rate, marks.live, view.spoilers, fault && marks.scale.y[fault.seq]);
   }
 
   /** A selection that a band hides unfolds it. */
@@ -192,10 +194,10 @@ export function createDiagram(root, callbacks = {}) {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered: view.hovered, now: at,
       focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
       jumping: eye.isJumping(), sight: { ...sight, left: sight.left + marks.lanes.axis },
-    }, nodeControls.legend());
+    });
     if (callbacks.onAim) tools.drawHandles?.(frame, marks, view, range);
     tools.drawCausality?.(frame, marks, view, view.hovered, range);
-    drawNotice(frame.quiet, hiddenNotice(marks.hiddenLabel, view.hideQuiet && quietShown) ?? foldNotice(marks, view));
+    drawQuietNotice(frame.quiet, marks.hiddenLabel, view.hideQuiet && quietShown);
     move(at);
     messageControls.draw();
   }
@@ -249,6 +251,7 @@ export function createDiagram(root, callbacks = {}) {
     const stood = now();
     const { selection, unfolded } = view;
     const moved = next.count !== undefined && next.count !== before && (view.rate === 0 || marks.live);
+    if (moved) view.stepped = isStep(next.count ?? 0);
     Object.assign(view, Object.fromEntries(known), moved ? { fraction: 0 } : {});
     if (!view.trace.header) return; // the page would have to lay itself out for nothing
     const { times } = marks.scale;
@@ -280,6 +283,7 @@ export function createDiagram(root, callbacks = {}) {
     const otherFlag = rate === 0 && flagOf(marks, view) !== flagOf(marks, { count, fraction, spot: spot ?? null });
     const turned = count !== before || (rate !== view.rate && !waits) || spot?.tick !== view.spot?.tick || otherFlag;
     const shifted = spot?.place !== view.spot?.place;
+    if (count !== before || rate > 0) view.stepped = rate === 0 && isStep(count);
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
     if (count !== before) opening.moved();
     const refolds = marks.events.length > 0 && (isBehind() !== marks.settings.behind || opening.isOutdated());
@@ -335,7 +339,6 @@ export function createDiagram(root, callbacks = {}) {
 
   frame.quiet.children[1].addEventListener("click", (event) => {
     event.stopPropagation();
-    if (!marks.hiddenLabel && !quietShown) return callbacks.onFold?.(ALL_FOLDS);
     quietShown = !quietShown;
     update({ trace: view.trace });
   }, { signal: ended.signal });

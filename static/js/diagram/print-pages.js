@@ -17,7 +17,7 @@ const DRAWN = ".dg-sheet:not(.dg-hold) > g:not(.dg-highlights) > *, .dg-ticks > 
 export function printPages(page, redraw, link, now) {
   const root = byId("diagram");
   printWhole(page, redraw, link, [root], () => {
-    fill(byId("print-sheet"), heads(root), ...slices(root), legend(root), ...unlabelled(root));
+    fill(byId("print-sheet"), heads(root), ...slices(root), ...unlabelled(root));
     set(byId("print-sheet"), { "data-spoilers": root.getAttribute("data-spoilers") });
     fill(byId("print-properties"), ...properties(now()));
     fill(byId("print-changes"), ...changes(now()));
@@ -52,10 +52,6 @@ function slices(root) {
   return pagesOf(height, [...rounds, ...breaks], texts)
     .map((part) => el("tbody", {}, ...part.map(piece)));
 }
-
-/** @param {Element} root */
-const legend = (root) =>
-  el("tbody", { class: "dg" }, ...[...root.querySelectorAll(".dg-key")].map((one) => row(one.cloneNode(true))));
 
 /** On the screen, a label without room shows under the pointer; on paper its message is listed.
  * @param {Element} root */

@@ -19,6 +19,7 @@ const SLIGHT = 12;
 const SETTLED_MS = 150;
 /** The flag of the playhead, and the sentence at the end of a run, reach so far below the playhead. */
 const BELOW_PLAYHEAD_PX = 36;
+const ABOVE_FAULT_PX = 20;
 /** Scrolling takes a moving playhead from one share of the height to another, and a resting one to a third.
  * In a hidden future there is nothing to see. */
 const TURN = { usual: { from: 0.82, to: 0.3, rest: 0.8 }, hidden: { from: 0.96, to: 0.86, rest: 0.9 } };
@@ -51,7 +52,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   const resized = new ResizeObserver(() => {
     const before = tall;
     tall = 0;
-    // The legend and the heads can grow after the playhead has been brought into sight.
+    // The heads can grow after the playhead has been brought into sight.
     const hadPlayhead = resting !== null && resting[0] > top() && resting[0] < top() + before;
     const wide = scroller.clientWidth || width;
     if (wide === width && high() === before) look();
@@ -116,7 +117,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     left = scroller.scrollLeft;
     look();
     slide();
-    // The legend and the labels at the edges depend on exactly what is in sight.
+    // The labels at the edges depend on exactly what is in sight.
     clearTimeout(scrolling);
     scrolling = setTimeout(() => {
       scrolling = undefined;
@@ -126,8 +127,9 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   for (const hand of ["wheel", "touchmove", "leaf"]) on(hand, () => { follows = false; });
 
   /** @param {number} now @param {number} rate @param {boolean} live
-   * @param {boolean} spoilers whether the future shows */
-  function reveal(now, rate, live, spoilers) {
+   * @param {boolean} spoilers whether the future shows
+   * @param {number} [fault] the height of the last fault, which stays in sight if the playhead can too */
+  function reveal(now, rate, live, spoilers, fault = now) {
     resting = rate === 0 ? [now, rate, live, spoilers] : null;
     const y = now - top();
     // A live run never pauses by itself, so scrolling back to its playhead follows it again.
@@ -135,10 +137,13 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     if (!follows || led()) return;
     const { from, to, rest } = live || !spoilers ? TURN.hidden : TURN.usual;
     const highest = live && top() > 0 && !scrolling ? high() * LIVE_HIGHEST : 0;
+    const lowest = high() - BELOW_PLAYHEAD_PX;
+    const sinceFault = now - fault + ABOVE_FAULT_PX;
+    const past = Math.max(high() * rest, sinceFault <= lowest ? sinceFault : 0);
     if (rate > FAST) scrollTo(now - high() * (live ? to : 0.6), false);
     else if (rate > 0 && (y < highest || y > high() * from)) scrollTo(now - high() * to, true);
     // At rest the user reads what led to the playhead, so most of the window shows the past.
-    else if (y < 0 || y > high() - BELOW_PLAYHEAD_PX) scrollTo(now - Math.min(high() * rest, high() - BELOW_PLAYHEAD_PX), false);
+    else if (y < 0 || y > lowest) scrollTo(now - Math.min(past, lowest), false);
   }
 
   return {

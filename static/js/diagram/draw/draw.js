@@ -15,15 +15,13 @@ import {
 import { drawAxis } from "./axis.js";
 import { makeBand, shapeBand } from "./rounds-and-faults.js";
 import { drawFolds } from "./folds.js";
-import { drawHighlights, highlightsLegend } from "./highlights.js";
-import { drawLegend } from "./legend.js";
+import { drawHighlights } from "./highlights.js";
 import { drawFaultNumbers } from "./fault-numbers.js";
 import { drawPhases } from "./phases.js";
 import { isDrawn } from "./skip-unchanged.js";
 import { drawStatusBars } from "./status-bars.js";
 import { crossedArrows, drawWalls } from "./walls.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
-import { legendOf } from "../layout/legend.js";
 import { countedAt, visibleLabels } from "../layout/visible-labels.js";
 import { visibleMarks } from "../layout/visible.js";
 import { realNodes } from "../../run/twins.js";
@@ -38,9 +36,8 @@ const BEYOND_PX = 300;
 const MANY_QUIET = 50;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
- * @param {{from: number, to: number}} range @param {Eyes} eyes
- * @param {import("../layout/legend.js").Entry[]} [moreLegend] */
-export function drawView(frame, marks, view, range, eyes, moreLegend = []) {
+ * @param {{from: number, to: number}} range @param {Eyes} eyes */
+export function drawView(frame, marks, view, range, eyes) {
   const hiddenFrom = view.spoilers ? Infinity : eyes.now + SETTLE;
   const to = Math.min(range.to, hiddenFrom);
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
@@ -56,7 +53,6 @@ export function drawView(frame, marks, view, range, eyes, moreLegend = []) {
   const taken = [...names, ...small.flatMap(({ equal, caption }) => (equal && caption ? caption.box : []))];
   const labels = visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause], taken);
   paintLabels(frame, labels.map((label) => countedAt(marks, label, view.count)), view, eyes);
-  drawLegend(frame.legend, [...moreLegend, ...legendOf(marks, view, arrows, eyes.sight, small), ...highlightsLegend(marks, view)]);
   paintMarks(frame, small.map((mark) => withoutCutCaption(mark, sight.from)), view);
   drawStatusBars(frame, marks, view, range.from, to);
   drawHighlights(frame, marks, view);

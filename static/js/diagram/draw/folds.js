@@ -6,7 +6,7 @@
  * @typedef {{key: string, fold: number, y: number, text: string, closed: boolean, stage: string}} Shown
  */
 
-import { ALL_FOLDS, foldText, isWorthFolding, quietWords } from "../../run/folds.js";
+import { ALL_FOLDS, foldText } from "../../run/folds.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 import { BAND_PX } from "../layout/time-scale.js";
 
@@ -69,16 +69,14 @@ function outline(left, right) {
   return `M${left} ${-BAND_PX / 2}${edge(step)}v${BAND_PX}${edge(-step)}z`;
 }
 
-/** What the legend says about the folds so far; null without any.
- * @param {Marks} marks @param {View} view @returns {import("./legend.js").Notice | null} */
-export function foldNotice({ folds, events }, { count, spoilers, unfolded }) {
-  const isKnown = (/** @type {{from: number, to: number}} */ { from, to }) =>
-    spoilers || isWorthFolding(events, { from, to: Math.min(to, count) });
-  if (unfolded.has(ALL_FOLDS)) return folds.all.some(isKnown) ? { text: "", button: "Fold quiet ticks" } : null;
-  const band = folds.parts.find((part) => part.sort === "band" && isKnown(part));
-  if (!band) return null;
-  const what = quietWords(events, spoilers ? band.to : Math.min(band.to, count)).startsWith("heartbeats") ? "Heartbeats" : "Quiet ticks";
-  return { text: `${what} are folded.`, button: "Show all" };
+/** For a step of a tour that leaves out quiet messages. @param {Element} notice
+ * @param {string} label of those that are left out @param {boolean} shown on request */
+export function drawQuietNotice(notice, label, shown) {
+  const [sentence, button] = notice.children;
+  setAttributes(notice, { hidden: !label && !shown });
+  write(sentence, label && `Routine messages (“${label}”) are hidden.`);
+  write(button, shown ? "Hide routine messages" : "Show");
+  setAttributes(button, { "aria-label": shown ? null : "Show routine messages" });
 }
 
 /** @param {Element} layer @param {(from: number) => void} fold @param {AbortSignal} signal */

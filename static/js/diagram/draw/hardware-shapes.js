@@ -1,4 +1,4 @@
-// The symbols for the faults of disks and clocks, in the diagram and in its legend.
+// The symbols for the faults of disks and clocks.
 
 const DISK = "M-7 -5a7 3 0 0 1 14 0V5a7 3 0 0 1 -14 0Z";
 

@@ -16,20 +16,16 @@ const DISC_PX = 10;
 /** The shares of an arrow at which its disc may stand, the best first. */
 const ALONG = [0.3, 0.2, 0.4, 0.6, 0.7, 0.12, 0.8];
 
-/** The event that the user has stepped to; -1 while the run plays, when it is over, and where none is marked.
+/** The event that the user has stepped to; -1 during and after play, when the run is over, and where none is marked.
  * @param {View} view */
-export function currentEvent({ trace: { events }, count, rate, spot, marksCurrent }) {
+export function currentEvent({ trace: { events }, count, rate, spot, stepped, marksCurrent }) {
   const over = events[count]?.kind === "run-ended" && events[count - 1]?.at === events[count].at;
-  return rate > 0 || spot || over || marksCurrent === false ? -1 : count - 1;
+  return rate > 0 || !stepped || spot || over || marksCurrent === false ? -1 : count - 1;
 }
 
 /** A ring around a timer that has no mark would be empty. @param {Marks} marks @param {number} seq */
 const hasRing = ({ events, byKey }, seq) => Boolean(events[seq]?.node)
   && (events[seq].kind !== "timer-fired" || ["note", "cell", "chip"].some((kind) => byKey.has(`${kind} ${seq}`)));
-
-/** @param {Marks} marks @param {View} view @returns {import("../layout/legend.js").Entry[]} */
-export const highlightsLegend = (marks, view) =>
-  (hasRing(marks, currentEvent(view)) ? [{ sign: "current", text: "current event" }] : []);
 
 /** @param {import("./layers.js").Frame} frame @param {Marks} marks @param {View} view */
 export function drawHighlights({ layers }, marks, view) {

@@ -54,11 +54,10 @@ export function createLayers(root) {
   const scroller = html("div", { class: "dg-scroll" }, [heads, paper]);
   root.classList.add("dg");
   const more = html("p", { class: "dg-more" });
-  const legend = html("p", { class: "dg-key", "aria-hidden": "true" });
   const quiet = html("p", { class: "dg-quiet", hidden: true }, [html("span"), html("button", { type: "button" })]);
-  root.replaceChildren(scroller, html("div", { class: "dg-foot" }, [legend, quiet]), more);
+  root.replaceChildren(scroller, quiet, more);
   return { root, scroller, heads, nodes, copies, gaps, paper, sheet, axis, ticks, faultNumbers, earlierFault, layers, folds, more,
-    legend, quiet, ...moving };
+    quiet, ...moving };
 }
 
 /** What moves with the playhead. These are boxes of their own, so that the page moves them without

@@ -1,6 +1,6 @@
 /**
  * Places the bars of lasting statuses on the lifelines. They have no labels: the head of a node names
- * its present status, and the legend names what is held.
+ * its present status, and each bar has a tooltip.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("../../run/lasting-statuses.js").Period} Period

@@ -27,6 +27,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {string[]|null} faults the kinds of fault that have a control; null: all of the protocol's
  * @property {boolean} [hidesTwins] a task or a game does not allow them
  * @property {boolean} countdowns whether timeouts have rings
+ * @property {boolean} [stepped] the playhead came here by a step or a jump, and not by play
  * @property {boolean} [marksCurrent] false: no ring, because it would suggest an answer or accuse a player
  * @property {number|null} [curtain] a room sends only so many events, so labels do not wait for more
  * @property {ReadonlySet<number>} unfolded stretches that are not folded, by their first event

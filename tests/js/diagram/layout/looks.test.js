@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { positionAt } from "../../../../static/js/diagram/draw/playhead-animation.js";
 import { distance } from "../../../../static/js/diagram/layout/arrows.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
-import { legendOf } from "../../../../static/js/diagram/layout/legend.js";
 import { bandsIn, laneEnd } from "../../../../static/js/diagram/layout/rounds-and-faults.js";
 import { visibleLabels } from "../../../../static/js/diagram/layout/visible-labels.js";
 import { visibleMarks } from "../../../../static/js/diagram/layout/visible.js";
@@ -83,43 +82,6 @@ test("a label moves to the visible part of its arrow", () => {
   assert.ok(labels({ from: y + 20 })[0].y > y + 20);
   assert.ok(labels({ right: x - 20 })[0].x < x - 20);
   for (const hiddenFrom of [y0 + 5, y - 20]) assert.ok(labels({ hiddenFrom })[0].y < hiddenFrom);
-});
-
-test("the legend lists only what is in sight and not hidden", () => {
-  const { marks, story, arrows } = lay([
-    ...broadcast(),
-    sent("2~1.Ask", 3, look({ colour: "term 2", hue: 2 })),
-    { kind: "node-crashed", node: "1", at: 3 },
-    dropped("2~1.Ask", 4, "crash"),
-  ]);
-  const texts = (count, from = 0) =>
-    legendOf(marks, { story, count, spoilers: false }, arrows, { ...SIGHT, from }).map(({ text }) => text);
-  assert.deepEqual(texts(4), ["term 1"]);
-  assert.deepEqual(texts(5), ["term 1", "term 2"]);
-  assert.deepEqual(texts(7, arrows[2].y0), ["term 2", "down", "not delivered"]);
-});
-
-test("the legend offers the statuses of one kind of bar as alternatives, once they have begun", () => {
-  const becomes = (name, at) => ({ kind: "timer-fired", node: "1", at, status: { name, lasts: "holding" } });
-  const { marks, story } = lay([becomes("alone", 0), becomes("primary", 5), { kind: "run-ended", at: 9 }]);
-  const texts = (count, from = 0) =>
-    legendOf(marks, { story, count, spoilers: true }, [], { ...SIGHT, from }).map(({ text }) => text);
-  assert.deepEqual(
-    [texts(1), texts(2), texts(2, marks.scale.y[1] - 1)],
-    [["alone"], ["alone or primary"], ["primary"]],
-  );
-});
-
-test("the legend has one word for every bar of waiting", () => {
-  const waits = (name, at) => ({
-    kind: "timer-fired",
-    node: "1",
-    at,
-    status: { name, lasts: "waiting", reason: name },
-  });
-  const { marks, story } = lay([waits("looking", 0), waits("syncing", 5), { kind: "run-ended", at: 9 }]);
-  const texts = (count) => legendOf(marks, { story, count, spoilers: true }, [], SIGHT).map(({ text }) => text);
-  assert.deepEqual([texts(1), texts(2)], [["waits"], ["waits"]]);
 });
 
 test("the lifelines have an end while the last event of a run waits for its layout", () => {
