@@ -15,7 +15,7 @@ from protocols.kernel.common.errors import Malformed
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.event import Event
-from protocols.pictures.options import PictureOptions
+from protocols.pictures.options import DecisiveOptions, PictureOptions
 from protocols.pictures.themes import Theme
 from protocols.run import Run, account_of
 from protocols.story.facts.violations import is_only_pending
@@ -91,7 +91,8 @@ def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> 
     if found is None:
         return Headline(run.scenario.protocol.title)
     causes = ""
-    if with_causes and found["word"]:
+    # Below the decisive ticks, the account names the causes.
+    if with_causes and found["word"] and not isinstance(options, DecisiveOptions):
         causes = account_of(run, count).causes(count - 1, run.events[count - 1].at)["text"]
     return Headline(found["text"], found["word"], causes)
 

@@ -15,6 +15,7 @@ KEY_TICKS_MAX: Final = 10
 CONTEXT_STEPS: Final = (0, 1, -1, 2, -2, 3, 4, -3, 5, -4, 6)
 """from a key tick, the most wanted first; only ticks with events outside the folds count"""
 ALWAYS_STEPS: Final = 3  # of these, however tall the picture gets
+BEFORE_MAX_TICKS: Final = 4  # anything earlier mostly belongs to the previous request
 ROOM_EVENTS: Final = 260
 """about one page of a document"""
 TICK_ROOM_EVENTS: Final = 8  # what a tick takes of that, beside its events
@@ -65,6 +66,7 @@ def _around(keys: Sequence[int], sizes: Counter[int]) -> set[int]:
         for key in reversed(keys):
             used = sum(sizes[tick] + TICK_ROOM_EVENTS for tick in kept)
             place = bisect_left(ticks, key) + step
-            if 0 <= place < len(ticks) and (rank < ALWAYS_STEPS or used < ROOM_EVENTS):
+            is_near = 0 <= place < len(ticks) and ticks[place] >= key - BEFORE_MAX_TICKS
+            if is_near and (rank < ALWAYS_STEPS or used < ROOM_EVENTS):
                 kept.add(ticks[place])
     return kept

@@ -1,5 +1,5 @@
-// Offers Watch on the stage and in an embed: its button, the list that a phone shows first, and the way back to
-// the shared run. Watch itself is loaded when it is first needed.
+// What a received link gets on the stage and in an embed: “Play from the start”, a phone's first screen, and the way
+// back to the shared run. The code in watch/ is loaded when it is first needed.
 import { accountedTrace, toldCount } from "../panels/account/follow.js";
 import { readFragment } from "../player/opening-position.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
@@ -30,7 +30,7 @@ function readSender({ scenario, description, aim }, { isOpened, hasWords }, frag
 export function offerWatchOnStage(stage, fragment) {
   const { store, session, playback, diagram, shared, closePanel } = stage;
   if (stage.inRoom.code || store.get().description.drawn) return;
-  const parts = { store, session, playback, diagram, act: session.act, toggleMap: diagram.turn, closePanel };
+  const parts = { store, session, playback, diagram, closePanel };
   // The address of one's own run has a playhead too.
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isAgain = navigation?.type === "reload" || navigation?.type === "back_forward";
@@ -54,7 +54,7 @@ export function offerWatch(parts, shared, fragment, isPhone) {
       loadSheet(byId("watch-card").dataset.sheet ?? ""),
       accountedTrace(store),
     ]);
-    watch ??= createWatch(parts, { restore: isShared ? shared.restore : null, left: focusControls });
+    watch ??= createWatch(parts, focusControls);
     return watch;
   }
 
@@ -76,10 +76,7 @@ export function offerWatch(parts, shared, fragment, isPhone) {
     const hasStops =
       !hidesSituation && account.lines.length + annotatedBefore(trace.events, "moment", toldCount(state)) > 0;
     const isChanged = trace.header !== null && !shared.isShown();
-    const isFilled = isShared && !isChanged && byId("way-out").hidden && hasStops;
-    show(opener, hasStops && watchEnd === null && !aim);
-    opener.classList.toggle("button-main", isFilled);
-    set(document.body, { "data-watch-filled": isFilled });
+    show(opener, isShared && !isChanged && hasStops && watchEnd === null && !aim);
     for (const one of waysBack) show(one, isShared && isChanged && !aim);
   });
 

@@ -4,10 +4,11 @@ import { byId } from "./dom.js";
 /** Space below the playhead, for its flag and for the question marks of a class. */
 const BELOW_PX = 40;
 
-/** @param {{store: import("../store.js").Store, diagram: {times: () => ArrayLike<number>}}} parts */
-export function scrollToPlayhead({ store, diagram }) {
+/** @param {{store: import("../store.js").Store, diagram: {times: () => ArrayLike<number>}}} parts
+ * @param {number} [count] an earlier place to show instead */
+export function scrollToPlayhead({ store, diagram }, count = store.get().count) {
   const [scroller] = byId("diagram").getElementsByClassName("dg-scroll");
   const [heads] = scroller.getElementsByClassName("dg-heads");
   const height = scroller.clientHeight - heads.clientHeight;
-  scroller.scrollTop = (diagram.times()[store.get().count - 1] ?? 0) + BELOW_PX - height;
+  scroller.scrollTop = (diagram.times()[count - 1] ?? 0) + BELOW_PX - height;
 }

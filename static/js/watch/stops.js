@@ -1,11 +1,13 @@
 // Where Watch stops: at each of its moments, and at its end.
 import { lastCount } from "../run/account.js";
+import { countWhile } from "../run/binary-search.js";
 
 /** @typedef {import("../run/account.js").Line} Line */
 /** @typedef {import("../types.js").WireEvent} Event */
 
 /** What the user did has no effect yet at its own event, so Watch shows so many more ticks. */
 const EFFECT_TICKS = 1;
+const ROUND_TRIP_TICKS = 2;
 const BY_USER = ["fault", "request"];
 
 /** Watch ends at the playhead, unless the reader would miss a moment: then it ends with the run.
@@ -28,6 +30,20 @@ export function stopsOf(moments, events, end) {
     while (stop < limit && events[stop].at <= lastTick) stop += 1;
     return stop;
   });
+}
+
+/** Where the decisive ticks end: just after the newest moment before the playhead, or the first violation.
+ * @param {readonly Line[]} moments @param {Event[]} events @param {number} count */
+export function decisiveCount(moments, events, count) {
+  const past = moments.filter(({ seq, sort }) => seq < count && sort !== "note");
+  const moment = past.find(({ sort }) => sort === "violation") ?? past.at(-1);
+  if (!moment) return count;
+  const isResult = moment.sort === "violation" || moment.sort === "outcome";
+  const lastTick = moment.tick + (isResult ? 0 : ROUND_TRIP_TICKS);
+  return Math.min(
+    countWhile(events, ({ at }) => at <= lastTick),
+    count,
+  );
 }
 
 /** The index of the moment that is current at a playhead. @param {readonly Line[]} moments @param {number} count */

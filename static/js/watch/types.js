@@ -1,16 +1,12 @@
 // The types that the modules of Watch share.
 
-/** @typedef {{label: string, act: () => void}} Offer */
 /**
  * @typedef {object} Parts
  * @property {import("../store.js").Store} store
  * @property {{seek: (count: number) => void}} session
  * @property {ReturnType<typeof import("../player/playback.js").createPlayback>} playback
  * @property {{times: () => number[], showLifeline: (seq: number) => void, update: (view: {controls: boolean}) => void}} diagram
- * @property {(change: import("../interventions/intervention.js").Change) => void} act
- * @property {() => void} [toggleMap] an embed has no map
  * @property {() => void} [closePanel] closes what covers the diagram
- * @property {Offer} [elsewhere] offered at the end of a run that cannot be changed on this page
  */
 /**
  * @typedef {object} Plan

@@ -1,16 +1,17 @@
-// Watch takes a reader through the account of a run. It has three screens: the list that a phone shows first,
-// one moment, and the end. Its card takes the place of the playback controls.
+// Watch takes a reader through the account of a received run. It has two screens: the list that a phone shows first,
+// and one moment of “Play from the start”. Its card takes the place of the playback controls.
+import { frameAfter } from "../player/playback.js";
 import { stopsAt } from "../run/account.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { keyName } from "../ui/keyboard-layouts.js";
-import { endCard, listCard, momentCard } from "./cards.js";
+import { scrollToPlayhead } from "../ui/scroll-to-playhead.js";
+import { listCard, momentCard, titleAndEnding } from "./cards.js";
 import { createMover } from "./move.js";
-import { offersOf } from "./offers.js";
-import { currentIndex, endOf, stopsOf } from "./stops.js";
+import { currentIndex, decisiveCount, endOf, stopsOf } from "./stops.js";
 
 /** @typedef {import("./types.js").Parts} Parts */
 /** @typedef {import("./types.js").Plan} Plan */
-/** @typedef {"list" | "moment" | "end"} Screen */
+/** @typedef {"list" | "moment"} Screen */
 
 const NEXT_KEYS = ["ArrowRight", "PageDown"];
 const BACK_KEYS = ["ArrowLeft", "PageUp"];
@@ -29,9 +30,8 @@ function planOf(state) {
   };
 }
 
-/** @param {Parts} parts
- * @param {{restore: (() => void) | null, left: () => void}} told `restore` returns to the shared run, if there is one */
-export function createWatch(parts, { restore, left }) {
+/** @param {Parts} parts @param {() => void} left the card has closed while it had the focus */
+export function createWatch(parts, left) {
   const { store, diagram } = parts;
   const card = byId("watch-card");
   const page = card.ownerDocument;
@@ -43,6 +43,8 @@ export function createWatch(parts, { restore, left }) {
     role: "group",
     "aria-label": "Story",
   });
+  const head = el("header", { class: "watch-head", hidden: true });
+  byId("diagram").before(head);
   const buttons = el("div", { class: "watch-buttons" });
   const close = {
     class: "button button-icon button-quiet watch-close",
@@ -57,11 +59,11 @@ export function createWatch(parts, { restore, left }) {
   let screen = null;
   let place = { index: 0, arrived: false };
   let usualSpoilers = true;
-  let hasTurnedToMap = false;
 
   store.watch(["trace", "playing"], ({ trace, playing }) => {
     if (plan && screen && (playing || trace.events !== plan.events)) closeCard();
   });
+  store.watch(["selection"], ({ selection }) => selection && screen === "list" && closeCard());
   store.watch(["count"], followPlayhead);
   page.addEventListener("keydown", pressed, true);
   // The tab remembers whether the future shows.
@@ -89,28 +91,32 @@ export function createWatch(parts, { restore, left }) {
       store.set({ watchEnd: plan?.end ?? null, spoilers: false });
     } else if (next !== "moment" && before === "moment") store.set({ watchEnd: null, spoilers: usualSpoilers });
     if (next && next !== before) parts.closePanel?.();
-    if (parts.toggleMap && (next === "list" ? byId("map").hidden : hasTurnedToMap)) {
-      hasTurnedToMap = next === "list";
-      parts.toggleMap();
-    }
-    diagram.update({ controls: next === null || next === "end" });
+    diagram.update({ controls: next === null });
     set(page.body, { "data-watch": next });
     show(card, next !== null);
+    show(head, next === "list");
     draw();
+    // The diagram learns its new height in the next frame.
+    if (next === "list" || before === "list") frameAfter(() => frameAfter(scrollDiagram, 0), 0);
     // The list comes with the page, and a page that opens takes no focus.
     if (next && next !== before && next !== "list") {
       /** @type {HTMLElement} */ (buttons.querySelector(".button-main") ?? text).focus({ preventScroll: true });
     }
   }
 
-  /** Plays to a moment from the one before it. Watch jumps to its end, where the reader may act at once. @param {number} index */
+  /** The playhead stays where the link has it, so that the reader shares the same link. */
+  function scrollDiagram() {
+    const { count } = store.get();
+    scrollToPlayhead(parts, plan && screen === "list" ? decisiveCount(plan.moments, plan.events, count) : count);
+  }
+
+  /** Plays to a moment from the one before it. After the last, the reader gets the stage. @param {number} index */
   function go(index) {
     if (!plan) return;
     const { stops, end } = plan;
     if (index >= stops.length) {
-      place = { index: stops.length, arrived: true };
       mover.jump(end);
-      return turnTo("end");
+      return closeCard();
     }
     place = { index, arrived: false };
     turnTo("moment");
@@ -137,10 +143,9 @@ export function createWatch(parts, { restore, left }) {
   function followPlayhead({ count }) {
     if (!plan || !screen || mover.isSeeking()) return;
     mover.stop();
-    if (screen === "moment") {
-      const index = currentIndex(plan.moments, count);
-      place = { index, arrived: count >= plan.stops[index] };
-    }
+    if (screen === "list") return closeCard();
+    const index = currentIndex(plan.moments, count);
+    place = { index, arrived: count >= plan.stops[index] };
     draw();
   }
 
@@ -148,28 +153,11 @@ export function createWatch(parts, { restore, left }) {
     if (!plan || !screen) return;
     const state = store.get();
     if (screen === "moment") diagram.showLifeline(plan.moments[place.index].seq);
+    else fill(head, ...titleAndEnding(state, plan));
     const contents =
-      screen === "list"
-        ? listCard(state, plan, { go })
-        : screen === "moment"
-          ? momentCard(state, plan, place, { back, next })
-          : drawEnd();
+      screen === "list" ? listCard(state, plan, { go, leave }) : momentCard(state, plan, place, { back, next });
     fill(text, ...contents.text);
     fill(buttons, ...contents.buttons);
-  }
-
-  function drawEnd() {
-    const state = store.get();
-    const mayChange = state.offersActions;
-    const again = { label: "Watch again", act: () => go(0) };
-    const offers = mayChange ? offersOf(parts, closeCard) : [parts.elsewhere ?? again];
-    const last = { label: restore ? "Back to the shared run" : "Back to the run", act: backToRun };
-    return endCard(state, offers, last, mayChange);
-  }
-
-  function backToRun() {
-    leave();
-    restore?.();
   }
 
   function leave() {

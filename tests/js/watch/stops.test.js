@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { positionAfter } from "../../../static/js/watch/move.js";
-import { obviousRepair } from "../../../static/js/watch/offers.js";
-import { currentIndex, endOf, stopsOf } from "../../../static/js/watch/stops.js";
+import { currentIndex, decisiveCount, endOf, stopsOf } from "../../../static/js/watch/stops.js";
 
 /** Two events in each of the ticks 0 to 9. */
 const EVENTS = Array.from({ length: 20 }, (_, seq) => ({ kind: "timer-fired", at: seq >> 1 }));
@@ -40,17 +39,10 @@ test("a long move arrives as early as one that is ten times shorter, and never p
   assert.deepEqual(positionAfter([5, 5, 5], 1, 2, 0), { count: 2, fraction: 0 });
 });
 
-test("the obvious repair heals before it restarts, and only what lasts", () => {
-  const lasting = { fromSeq: 2, toSeq: null };
-  const label = (partitions, menu = ["recover"]) =>
-    obviousRepair({
-      trace: { header: { nodes: [{ id: "s1", title: "S1" }] }, report: null },
-      story: { partitions, spans: [{ ...lasting, type: "down", node: "s1" }] },
-      description: { menu },
-      count: 9,
-      next: 5,
-    });
-  assert.deepEqual(label([lasting]), { label: "Heal the network", add: "heal@5" });
-  assert.deepEqual(label([{ fromSeq: 2, toSeq: 4 }]), { label: "Restart S1", add: "recover:s1@5" });
-  assert.equal(label([], []), null);
+test("the decisive ticks end with the result or soon after the newest fault, but never after the playhead", () => {
+  const fault = moment("fault", 4);
+  assert.equal(decisiveCount([fault, moment("note", 16)], EVENTS, 20), 10);
+  assert.equal(decisiveCount([fault, moment("outcome", 12)], EVENTS, 20), 14);
+  assert.equal(decisiveCount([fault, moment("violation", 6), moment("fault", 14)], EVENTS, 20), 8);
+  assert.equal(decisiveCount([fault, moment("outcome", 12)], EVENTS, 7), 7);
 });
