@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from inspect import isfunction
 from typing import Any, Final
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -20,6 +21,15 @@ FIELDS_MAX: Final = 3
 def shows_raw_fields(protocol: type[Protocol]) -> bool:
     """Whether the lifelines show the `chips` of the roles, because nothing else tells the state."""
     return not protocol.state_views and declared_in(protocol, DeclaredLabels) is None
+
+
+def has_wide_view(protocol: type[Protocol]) -> bool:
+    """Whether the first view is a Tree or a Dag, judged by the names in its method.
+
+    A page reserves the width before there is a run with which the method could be called.
+    """
+    method = protocol.state_views[0].method if protocol.state_views else None
+    return isfunction(method) and not {"Tree", "Dag"}.isdisjoint(method.__code__.co_names)
 
 
 def views_of(protocol: type[Protocol]) -> tuple[StateView, ...]:

@@ -274,6 +274,7 @@ class ViewTracker:
         colour = "" if cell.colour is None else self.declared.colour.format(_words(cell.colour))
         wrote = None if state == MISSING and cell.text == "" else number
         final = number if state == FINAL else None
+        colour = self.past.palette.name_of(colour)
         hue = self.past.palette[colour]
         return ShownCell(_words(cell.text), colour, hue, state, _words(cell.note), wrote, final)
 
