@@ -175,7 +175,8 @@ def test_free_play_stays_small_in_a_long_outage_and_catches_up(fault):
 def test_free_play_folds_epochs_with_progress_only_after_a_fault():
     run = Player("casper-ffg").wait(40).run
     assert folds(run.events, run.beside, len(run.events)) == []
-    assert Player("casper-ffg").do("crash:v0").wait(60).latest("quiet") == "similar epochs"
+    run = Player("casper-ffg").do("crash:v0").wait(60).run
+    assert "nodes finalise a" in folds(run.events, run.beside, len(run.events))[-1].words
 
 
 def outcome_of_attack(seed):

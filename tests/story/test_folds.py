@@ -1,15 +1,18 @@
 """Which ticks are folded: never those that tell the story of a run."""
 
+import re
 from itertools import pairwise
 
 import pytest
 
 import protocols
 from protocols import Run
+from protocols.graphics.text_width import text_width
 from protocols.story.facts.folds import FOLD_MIN_TICKS, Fold, folds
 from tests.support.kernel.campaign import EVERY, scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
+from tests.support.library.random_faults import disturbed
 
 PARTITION = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
@@ -17,10 +20,23 @@ PARTITION = (
 )
 ROUTINE = ("message-", "timer-", "coin-", "round-", "property-satisfied", "property-pending")
 RANDOM_RUNS = 3
+PHONE_TEXT_PX = 325
 
 
 def folds_of(run: Run, count: int | None = None) -> list[Fold]:
     return folds(run.events, annotated(run).beside, count or len(run.events))
+
+
+def assert_decisive_steps_are_named(run: Run, fold: Fold) -> None:
+    """The last clause of each label is in the text. Only values may be left out, by “…”."""
+    said = set(re.findall(r"\w+", fold.words))
+    for seq in range(fold.start, fold.stop):
+        for mark in run.beside(seq).get("marks", ()):
+            if mark["state"] == "final":
+                forms = (mark[key].rpartition(" and ")[2] for key in ("label", "plural"))
+                word = r"\b[a-z]{3,}\b" if "…" in fold.words else r"\w+"
+                needed = (set(re.findall(word, f"{one} {mark['text']}")) for one in forms if one)
+                assert any(one <= said for one in needed), (run.scenario.text, fold.text, mark)
 
 
 def assert_only_routine_is_folded(run: Run) -> None:
@@ -30,6 +46,8 @@ def assert_only_routine_is_folded(run: Run) -> None:
         inside = range(fold.start, fold.stop)
         assert fold.last_tick - fold.first_tick + 1 >= FOLD_MIN_TICKS, where
         assert fold.start == 0 or events[fold.start - 1].at < fold.first_tick, where
+        assert text_width(fold.text, 12) <= PHONE_TEXT_PX, where
+        assert_decisive_steps_are_named(run, fold)
         for seq in inside:
             assert events[seq].kind.startswith(ROUTINE), where
             assert events[seq].by != "you", where
@@ -47,12 +65,19 @@ def test_no_fold_holds_a_fault_a_request_an_outcome_or_a_violation(slug):
         assert_only_routine_is_folded(Run(scenario).finish())
 
 
+@pytest.mark.parametrize("seeds", [[1], pytest.param(range(2, 30), marks=pytest.mark.soak)])
+@pytest.mark.parametrize("slug", ["casper-ffg", "mysticeti", "nakamoto", "swim"])
+def test_folds_name_the_progress_after_random_faults(slug, seeds):
+    for seed in seeds:
+        assert_only_routine_is_folded(disturbed(slug, seed).run)
+
+
 def test_a_band_names_its_heartbeats_and_retries():
     texts = [one.text for one in folds_of(Run(protocols.parse(PARTITION)).finish())]
     assert texts == [
         "ticks 9–13: heartbeats",
         "ticks 17–29: heartbeats",
-        "ticks 50–80: heartbeats and 11 retries of “AppendEntries: 1b at index 2”",
+        "ticks 50–80: 11 retries of “AppendEntries”",
     ]
 
 

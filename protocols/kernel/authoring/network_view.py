@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import typing
 from collections.abc import Iterable, Sequence
-from typing import Any, Generic, NamedTuple, Self, TypeVar
+from typing import Any, Final, Generic, NamedTuple, Self, TypeVar
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Message
@@ -13,8 +13,9 @@ from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import View
 from protocols.kernel.authoring.seat import name_in_sentence
 from protocols.kernel.authoring.situation import Problem, WayOut
-from protocols.kernel.common.wording import capitalised, names_or_count
+from protocols.kernel.common.wording import capitalised, names_or_count, quantity
 
+REPAIR_MAX_CHARS: Final = 24  # of its button
 M = TypeVar("M", bound=Message)
 Named = Node[Any] | str
 """a node or its id"""
@@ -168,6 +169,8 @@ def repair_of(down: Sequence[str], names: str, *, heal: bool) -> WayOut:
     """Restarts these nodes, which a sentence calls `names`, and with `heal` ends the partitions."""
     restart = f"Restart {names}" if down else ""
     label = f"{restart} and heal" if down and heal else restart or "Heal the network"
+    if len(label) > REPAIR_MAX_CHARS:
+        label = "Restart and heal" if heal else f"Restart {quantity(len(down), 'node')}"
     return WayOut(label, (*(f"recover:{one}" for one in down), *(["heal"] if heal else [])))
 
 

@@ -39,7 +39,7 @@ FAULT_WORDS: Final = {
     "clock": FaultName("wrong clock", "wrong clocks"),
     "cut": FaultName("partition", "partitions"),
     "hold": FaultName("partition", "partitions"),
-    "drop": FaultName("dropped message", "dropped messages", past="dropped"),
+    "drop": FaultName("dropped message", "dropped messages", past="dropped", undo="Undo the drop"),
     "copy": FaultName("duplicate", "duplicates", past="duplicated"),
     "delay": FaultName("delay", "delays", past="delayed"),
     "deliver": FaultName("moved message", "moved messages", past="moved to another tick"),

@@ -275,7 +275,7 @@ class _Reader:
                 self._add_survived(news, present_faults(protocol, self._effective, now))
         if event.message:
             self._follow_message(event, number, news.get("arrow"))
-        if quiet := self._quiet.read(event, news):
+        if quiet := self._quiet.read(event, news, step):
             news |= quiet
 
     def _add_survived(self, news: Shown, sentence: str) -> None:

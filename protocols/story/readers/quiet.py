@@ -4,6 +4,7 @@ An event is loud if it is the user's doing, a violation or an outcome, or if it 
 has not been seen since the user's last action: a message, a labelled step, a status. Texts that
 differ only in numbers and in names of nodes count as the same. All other events are quiet.
 During a partition the sides go different ways, so the steps of each side count.
+A stretch names its decisive steps, and one that it cannot name with the others is loud.
 """
 
 from __future__ import annotations
@@ -18,12 +19,21 @@ from protocols.kernel.authoring.epochs import InEpochs, is_paced
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.twins import identity
+from protocols.kernel.common.wording import quantity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.world_state import Pair
+from protocols.story.facts.account import Step, Weight
 from protocols.story.facts.folds import FOLD_MIN_TICKS
-from protocols.story.facts.guesses import NUMBERED, messages_in_plural, names_and_numbers, shape_of
+from protocols.story.facts.guesses import (
+    NUMBERED,
+    kind_of_label,
+    messages_in_plural,
+    names_and_numbers,
+    shape_of,
+)
 from protocols.story.facts.traffic import separated
+from protocols.story.readers.folded_steps import WORDS_MAX_CHARS, FoldedSteps, short_label
 
 Shown = Mapping[str, Any]
 
@@ -53,25 +63,32 @@ class Flight(NamedTuple):
 
 
 class Summary(NamedTuple):
-    """What was sent in a quiet stretch."""
+    """What was sent and decided in a quiet stretch."""
 
     routine: str = ""  # the shortest label of a quiet arrow
     kinds: tuple[str, ...] = ()  # of the other messages; "" for those whose arrows do not name it
     retried: tuple[str | None, str] | None = None  # sender and label, while all requests have them
     retries: int = 0
     retried_at: int = -1
+    decisive: FoldedSteps | None = None
+    held: FoldedSteps | None = None  # cells that are not final, such as a notarised block
 
     @property
     def words(self) -> str:
-        """“heartbeats and 11 retries of “Prepare 3””."""
-        parts = [messages_in_plural(self.routine) or "routine messages"] if self.routine else []
+        """“11 retries of “Prepare 3””, or the most exact of the texts that are short enough."""
+        routine = self.routine and (messages_in_plural(self.routine) or "routine messages")
         if self.retried:
-            noun = "retry" if self.retries == 1 else "retries"
-            parts.append(f"{self.retries} {noun} of “{self.retried[1]}”")
+            retries = quantity(self.retries, "retry", "retries")
+            parts = [f"{retries} of “{name}”" for name in (self.retried[1], self.kinds[0]) if name]
+            parts.append(retries)
         elif self.kinds:
-            names = f"{' and '.join(self.kinds)} " if all(self.kinds) else ""
-            parts.append(f"repeated {names}messages")
-        return " and ".join(parts) or "repeated timeouts"
+            names = " and ".join(self.kinds)
+            parts = [f"repeated {names} messages", f"repeated {names}"] if all(self.kinds) else []
+            parts.append("repeated messages")
+        else:
+            parts, routine = [routine or "repeated timeouts", "routine messages"], ""
+        texts = (text for part in parts for text in (routine and f"{routine} and {part}", part))
+        return next(text for text in texts if 0 < len(text) <= WORDS_MAX_CHARS)
 
 
 class QuietTicks:
@@ -83,6 +100,7 @@ class QuietTicks:
     def __init__(self, machine: StateMachine, delay_max: int, *, is_live: bool) -> None:
         protocol = machine.protocol
         self._variable = names_and_numbers(one.seat.title for one in machine.places.values())
+        self._places = machine.places
         self._delay_max = delay_max
         self._counts_rounds = protocol.rounds() <= COUNTED_ROUNDS_MAX
         self._has_labels = declared_in(type(protocol), DeclaredLabels) is not None
@@ -111,7 +129,7 @@ class QuietTicks:
         made._exchanges = dict(self._exchanges)
         return made
 
-    def read(self, event: Event, news: Shown) -> Shown | None:
+    def read(self, event: Event, news: Shown, step: Step | None) -> Shown | None:
         """`quiet` or `loud`, if they change. `news` has the event's arrow, words and status."""
         kind = event.kind
         if kind in SENDS:
@@ -125,17 +143,34 @@ class QuietTicks:
         if event.at == self._loud_at:
             return None
         before = self._summary
-        summary = before or Summary()
+        summary = self._with_step(before or Summary(), step, news) if step else before or Summary()
+        if summary is None:
+            return self._end_stretch(event.at)
         if kind in SENDS:
             summary = _with_send(summary, event, news["arrow"])
         self._summary = summary
         if summary is before:
             return None
-        words = self._paced_words or summary.words
+        steps = summary.decisive or summary.held
+        words = steps.words if steps else self._paced_words or summary.words
         if words == self._words:
             return None
         self._words = words
         return {"quiet": self._words}
+
+    def _with_step(self, summary: Summary, step: Step, news: Shown) -> Summary | None:
+        """None if no short text names this step together with the earlier ones."""
+        cell = news["marks"][0]["text"] if "marks" in news else ""
+        is_decisive = step.weight >= Weight.DECISIVE
+        if not is_decisive and (summary.decisive or not cell):
+            return summary
+        label, who = short_label(step, cell), self._places[step.nodes[0]].seat.title
+        kind = kind_of_label(shape_of(self._variable, label))
+        earlier = summary.decisive if is_decisive else summary.held
+        steps = (earlier or FoldedSteps(kind, who)).adding(who, label)
+        if steps.kind != kind or not steps.words:
+            return None
+        return summary._replace(decisive=steps) if is_decisive else summary._replace(held=steps)
 
     def _end_stretch(self, now: int) -> Shown | None:
         was_quiet = self._summary is not None
@@ -237,10 +272,9 @@ class QuietTicks:
             for field, value in event.state:
                 shown = value if isinstance(value, bool | str) else value is None
                 yield self._is_new((node, field, shown))
-        for one in news.get("withheld", ()):
-            label = shape_of(self._variable, one["arrow"]["label"])
-            yield one["arrow"]["weight"] != "quiet" and self._is_new_at(event, ("withheld", label))
-        if note := news.get("note"):
+        withheld = (one["arrow"] for one in news.get("withheld", ()))
+        labels = [f"withholds {one['label']}" for one in withheld if one["weight"] != "quiet"]
+        for note in filter(None, (news.get("note"), *labels)):
             yield self._is_new_at(event, shape_of(self._variable, note))
 
     def _is_new_apart(self, node: str | None, label: str) -> bool:

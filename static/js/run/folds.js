@@ -133,6 +133,15 @@ export function foldText(events, { from, to }, words = quietWords(events, to)) {
   return `${first === last ? `tick ${first}` : `ticks ${first}–${last}`}: ${words}`;
 }
 
+/** For the part of a fold after the playhead: the last decisive step that is new in it, if any.
+ * @param {WireEvent[]} events @param {Range} range */
+export function restWords(events, { from, to }) {
+  const { words } = readingOf(events);
+  const seq = words[countUpTo(words, to - 1) - 1]?.from ?? -1;
+  const mark = seq >= from && events[seq].marks?.find(({ state }) => state === "final");
+  return mark ? `“${mark.label}” and more` : "more of the same";
+}
+
 /** The events that are listed: the first one of a range stands for all of it.
  * @param {number} length @param {Range[]} closed @returns {number[] | null} null: all of them */
 export function listedSeqs(length, closed) {

@@ -14,7 +14,7 @@ export const FAULT_WORDS = {
   clock: { noun: "wrong clock", nouns: "wrong clocks" },
   cut: { noun: "partition", nouns: "partitions" },
   hold: { noun: "partition", nouns: "partitions" },
-  drop: { noun: "dropped message", nouns: "dropped messages", past: "dropped" },
+  drop: { noun: "dropped message", nouns: "dropped messages", past: "dropped", undo: "Undo the drop" },
   copy: { noun: "duplicate", nouns: "duplicates", past: "duplicated" },
   delay: { noun: "delay", nouns: "delays", past: "delayed" },
   deliver: { noun: "moved message", nouns: "moved messages", past: "moved to another tick" },

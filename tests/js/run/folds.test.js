@@ -4,7 +4,7 @@ import test from "node:test";
 import { fitOf, UNFITTED } from "../../../static/js/diagram/layout/fit.js";
 import { openingAt } from "../../../static/js/diagram/layout/folds.js";
 import { layout } from "../../../static/js/diagram/layout/layout.js";
-import { ALL_FOLDS, closedFolds, foldsOf, foldText, listedSeqs } from "../../../static/js/run/folds.js";
+import { ALL_FOLDS, closedFolds, foldsOf, foldText, listedSeqs, restWords } from "../../../static/js/run/folds.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { counted, delivered, load, sent, traceOf } from "../runs.js";
 
@@ -40,6 +40,12 @@ test("a fold ends before what has led to a loud event, with the words that it ha
     20: { quiet: "beats" },
   });
   assert.deepEqual(textsOf(trace), ["ticks 3–11: tokens and more", "ticks 20–30: beats"]);
+});
+
+test("the part of a fold after the playhead names a decisive step", () => {
+  const { events } = ring(30, { 9: { quiet: "A commits b", marks: [{ label: "commits b", state: "final" }] } });
+  assert.equal(restWords(events, { from: 11, to: 40 }), "“commits b” and more");
+  assert.equal(restWords(events, { from: 21, to: 40 }), "more of the same");
 });
 
 test("closed folds leave out what is unfolded, and tell nothing of a hidden future", () => {
