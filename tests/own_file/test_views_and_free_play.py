@@ -50,7 +50,7 @@ def with_button(result, choices=""):
 )  # fmt: skip
 def test_the_button_takes_nodes_or_their_ids(result):
     buttons = beside(run_of(with_button(result), "live=1"), "button")
-    assert buttons[-1]["label"] == "Greet at B"
+    assert buttons[-1]["title"] == "Greet at B"
     assert buttons[-1]["do"][0] == "request:b:greet:word=hi"
     assert not any("stopped" in one for one in buttons)
 

@@ -178,11 +178,12 @@ class RequestButton:
 
     def _shown(self, recipients: list[str] | str) -> dict[str, Any]:
         if isinstance(recipients, str):
-            return {"label": self._idle_label(), "do": [], "why_not": recipients}
+            return {"label": self._steady_label(), "do": [], "why_not": recipients}
         nodes = (recipients[click % len(recipients)] for click in range(CLICKS_AHEAD))
         clicks = [(node, self._args(node, self._made + click)) for click, node in enumerate(nodes)]
         do = list(dict.fromkeys(self._request(*click) for click in clicks))
-        return {"label": self._label(*clicks[0]), "do": do, "why_not": ""}
+        title = self._label(*clicks[0])
+        return {"label": self._steady_label(), "do": do, "why_not": "", "title": title}
 
     def _label(self, node: str, args: Args, *, has_suffix: bool = True) -> str:
         label = f"{self._usual.label} {self._usual.suffix if has_suffix else ''}".rstrip()
@@ -191,7 +192,7 @@ class RequestButton:
             label = label.replace(f"{{{name}}}", shown)
         return label
 
-    def _idle_label(self) -> str:
+    def _steady_label(self) -> str:
         """The request's own label instead of one that names an argument."""
         if "{" not in self._usual.label:
             return self._usual.label

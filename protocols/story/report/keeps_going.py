@@ -22,10 +22,10 @@ def keeps_going(protocol: type[Protocol]) -> bool:
     Only a protocol with strategies is simulated to find that out.
     """
     scenario = free_play_scenario(protocol)._replace(until=protocol.horizon)
-    if scenario.protocol.rounds():
-        return False
     if usual_request_of(scenario.protocol):
         return True
+    if scenario.protocol.rounds():
+        return False
     if not protocol.strategies():
         return False  # a trial would show a mistake in a handler as one of loading the file
     try:

@@ -23,6 +23,7 @@
  */
 
 import { actionsFor } from "./actions.js";
+import { faultTick } from "./intervention.js";
 import { whyNoArrival } from "./message-actions.js";
 import { partitionAt } from "./partition-actions.js";
 import { nodesUpTo } from "./partition-names.js";
@@ -51,7 +52,7 @@ function sending(name, want, view) {
 /** @param {string} left @param {Want} want @param {View} view @returns {DragAction} */
 function parting(left, want, view) {
   const side = nodesUpTo(view.trace, left);
-  const from = view.next;
+  const from = faultTick(view);
   const [tick, bound] = within(want.tick ?? 0, from + 1, view);
   const ends = want.tick !== null && want.tick > from;
   const values = { side: side.join(","), kind: "cut", way: "/", until: ends ? String(tick) : "" };

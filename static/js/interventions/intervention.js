@@ -30,7 +30,7 @@
  */
 /** @typedef {{[name: string]: string}} Values */
 /** @typedef {{add: string | null, remove: string[], also?: string[], plays?: boolean}} Change
- * also: what is added together with `add`, in one change; plays: a paused live run goes on afterwards */
+ * also: what is added together with `add`, in one change; plays: the run plays on even in a class or after a step */
 /**
  * @typedef {object} Action
  * @property {string} id
@@ -86,14 +86,27 @@ export function withinLimit(action, view) {
   return isNow ? { ...action, reason: "the run has reached its limit" } : action;
 }
 
-/** Whether a node that becomes a traitor lies from the next tick on. Otherwise the run replays. @param {View} view */
-export const liesStartNow = (view) =>
-  Boolean(view.trace.header?.live) && view.description.traitor_starts === "now" && view.next > 0 && !isPastLimit(view);
+/** Whether a live run comes to rest, and no request can continue it. @param {View} view */
+const decidesOnce = ({ trace: { header, events, report } }) =>
+  Boolean(header?.live) && !events[0]?.button && Boolean(report) && !/^(horizon|limit)/.test(report?.end?.reason);
+
+/** A fault takes effect now. If the run is over and no request can continue it, it is replayed with the fault.
+ * @param {View} view */
+export const faultTick = (view) => (decidesOnce(view) && view.next > (view.trace.events.at(-1)?.at ?? 0) ? 0 : view.next);
+
+/** Whether a node that becomes a traitor lies from the next tick on. The run replays if only past messages are
+ * left to lie in. @param {View} view @param {string} id */
+export function liesStartNow(view, id) {
+  const { trace: { header, events }, next } = view;
+  if (!header?.live || next === 0 || isPastLimit(view)) return false;
+  return !decidesOnce(view) || events.some(({ arrow, node, at }) => arrow && node === id && at >= next);
+}
 
 /** When a change at the playhead takes effect.
  * @param {View} view @param {string | null} [node] whose actions include its lies, which may change the past */
 export function tickOfChange(view, node = null) {
-  const lies = node && view.next > 0 && !whyNoSuchFault(view.description, "traitor") && !liesStartNow(view);
+  if (faultTick(view) < view.next) return "The run is over, so a fault replays it from the start.";
+  const lies = node && view.next > 0 && !whyNoSuchFault(view.description, "traitor") && !liesStartNow(view, node);
   const when = `${lies ? "Lies apply from the start. Other changes take" : "Takes"} effect at tick ${view.next}`;
   return isLate(view) ? `${when}, after the last event. Step back to act earlier.` : `${when}.`;
 }

@@ -1,6 +1,6 @@
 // What can be done to a node.
 import {
-  additionOf, inForce, lateHelp, liesStartNow, undoAction, whyNoSuchFault, withUndo,
+  additionOf, faultTick, inForce, lateHelp, liesStartNow, undoAction, whyNoSuchFault, withUndo,
 } from "./intervention.js";
 import { crash, recover, since } from "./one-click-actions.js";
 import { sideActions } from "./partition-actions.js";
@@ -74,7 +74,8 @@ function clock(id, view) {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 function pause(id, view) {
-  const { next, trace, description } = view;
+  const { trace, description } = view;
+  const from = faultTick(view);
   const asleep = since(id, view, "down") ?? since(id, view, "paused");
   /** @type {Action} */
   const action = {
@@ -82,7 +83,7 @@ function pause(id, view) {
     reason: whyNoSuchFault(description, "pause") ?? asleep,
     help: lateHelp(view),
     fields: [{ name: "ticks", label: "For how many ticks", type: "ticks", value: "10" }],
-    change: ({ ticks }) => mergedPause(trace, id, next, next + Number(ticks)),
+    change: ({ ticks }) => mergedPause(trace, id, from, from + Number(ticks)),
   };
   return withUndo(action, "Undo pause", inForce(trace, `pause:${id}@`));
 }
@@ -106,11 +107,11 @@ function traitor(id, view) {
   const action = {
     id: "traitor", label: held.length ? "Choose another strategy" : "Make it lie",
     key: held.length ? undefined : "T",
-    fields: [strategyField(description), whenField(view)],
+    fields: [strategyField(description), whenField(id, view)],
     change: ({ strategy, when }) => turnTo(id, strategy, Boolean(when), view),
   };
   const stop = isSwitchedOn(id, view) ? stopLying(id, view) : null;
-  const [, ...undo] = withUndo(action, liesStartNow(view) ? "Undo all its lies" : "Make it honest again", held);
+  const [, ...undo] = withUndo(action, liesStartNow(view, id) ? "Undo all its lies" : "Make it honest again", held);
   return [action, ...stop ? [{ id: "stop-lying", label: "Stop lying", change: () => stop }] : [], ...undo];
 }
 

@@ -1,5 +1,14 @@
 // Drop, Crash, Restart and Heal. The diagram has controls for them, so they load with it, before all other actions.
-import { additionOf, inForce, isDuring, lateHelp, undoAction, whyNoSuchFault, withUndo } from "./intervention.js";
+import {
+  additionOf,
+  faultTick,
+  inForce,
+  isDuring,
+  lateHelp,
+  undoAction,
+  whyNoSuchFault,
+  withUndo,
+} from "./intervention.js";
 import { nodeTitle } from "../text/format.js";
 
 /** @typedef {import("../types.js").StoryMessage} StoryMessage */
@@ -40,10 +49,13 @@ export function since(id, { trace, story, count }, type) {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 export function crash(id, view) {
-  const text = `crash:${id}@${view.next}`;
+  const tick = faultTick(view);
+  const replaced = tick < view.next ? ["crash", "recover"] : [];
+  const remove = replaced.flatMap((kind) => inForce(view.trace, `${kind}:${id}@`));
+  const change = () => ({ add: `crash:${id}@${tick}`, remove });
   const reason = whyNoSuchFault(view.description, "crash") ?? since(id, view, "down");
   const key = since(id, view, "down") ? undefined : "X";
-  const action = { id: "crash", label: "Crash", key, reason, help: lateHelp(view), change: additionOf(text) };
+  const action = { id: "crash", label: "Crash", key, reason, help: lateHelp(view), change };
   return withUndo(action, "Undo crash", inForce(view.trace, `crash:${id}@`));
 }
 

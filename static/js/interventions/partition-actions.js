@@ -1,5 +1,5 @@
 // What can be done to the network: partition it, heal it, or change a partition.
-import { inForce, lateHelp, undoAction, whyNoSuchFault, withUndo } from "./intervention.js";
+import { faultTick, inForce, lateHelp, undoAction, whyNoSuchFault, withUndo } from "./intervention.js";
 import { heal } from "./one-click-actions.js";
 import { identity, realNodes } from "../run/twins.js";
 import { nodeTitle } from "../text/format.js";
@@ -12,7 +12,7 @@ import { listed } from "../text/twins.js";
 /** @typedef {import("../types.js").Partition} Partition */
 
 /** The partition that separates some nodes from all others. @param {string[]} side @param {View} view @returns {Action[]} */
-export const sideActions = (side, view) => [partition([...new Set(side.map(identity))], "", view.next, view), ...heal(view)];
+export const sideActions = (side, view) => [partition([...new Set(side.map(identity))], "", faultTick(view), view), ...heal(view)];
 
 /** The partition that cuts the link of a message, so that this message is already lost.
  * @param {import("../types.js").StoryMessage} message @param {View} view @returns {Action[]} */

@@ -8,6 +8,9 @@ import { button, byId, el, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../wire.js").RequestButton} RequestButton */
 
+/** For so long, a disabled button that was pressed says why. */
+const REASON_MS = 4_000;
+
 /** The main button and the further ones at the playhead.
  * @param {import("../interventions/intervention.js").View} view @returns {RequestButton[]} */
 function buttonsAt(view) {
@@ -43,17 +46,26 @@ export function nextRequest(offered, tick, clicked, inLink) {
 export function createRequestButton(store, act) {
   const main = byId("usual-request");
   const further = el("div", { class: "further-requests", hidden: true });
-  const reason = el("span", { class: "request-reason", id: "request-reason", hidden: true });
+  const reason = el("span", { class: "request-reason", id: "request-reason", role: "status", hidden: true });
   /** The requests that the link does not have yet. @type {string[]} */
   let clicked = [];
-  /** The disabled button that was pressed last. The reason is its, or else the main button's. */
-  let asked = 0;
+  /** The disabled button that was just pressed, or -1. */
+  let asked = -1;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+
+  /** @param {number} index */
+  function showReason(index) {
+    asked = index;
+    clearTimeout(timer);
+    if (index >= 0) timer = setTimeout(() => showReason(-1), REASON_MS);
+    draw();
+  }
 
   /** @param {number} index of the button */
   function send(index) {
     const offered = buttonsAt(viewOf(store))[index]?.do ?? [];
-    asked = offered.length > 0 ? 0 : index;
-    draw();
+    showReason(offered.length > 0 ? -1 : index);
     if (offered.length === 0) return;
     const add = nextRequest(offered, viewOf(store).next, clicked, interventionsOf(store.get().scenario));
     clicked.push(add);
@@ -78,7 +90,6 @@ export function createRequestButton(store, act) {
         title: whyNot || `${title}${index ? "" : " (R)"}`,
       });
     }
-    if (!buttons[asked]?.why_not) asked = 0;
     setText(reason, buttons[asked]?.why_not ?? "");
   }
 

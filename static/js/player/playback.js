@@ -7,10 +7,13 @@
  */
 
 import { rangeAt } from "../run/folds.js";
+import { latestAnnotation } from "../run/latest-annotation.js";
 import { fractionAtTick } from "../run/ticks.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 
 export { tickAt } from "../run/ticks.js";
+
+/** @typedef {import("../types.js").WireEvent} WireEvent */
 
 /** Places on the axis passed in one second at speed 1. */
 export const PACE = 64;
@@ -19,7 +22,8 @@ export const FAST = 0.2;
 /** Between two events what moves moves by itself; so often, in milliseconds, we look all the same. */
 const GLANCE = 200;
 const LIVE_GLANCE = 50;
-/** At speed 1 a tick of a live run takes at least so long; a long time without events is cut short. */
+/** At speed 1 a tick of a live run takes at least so long; a long time without events is cut short,
+ * unless a problem waits for the user. */
 const LIVE_SECONDS = { tick: 0.25, gap: 2 };
 const FRAME = 17;
 /** A playhead that must stay within a tick goes through this share of it. */
@@ -69,13 +73,14 @@ export function fractionAt(times, count, place) {
 }
 
 /** The places of a live run, moved apart where its ticks would pass too fast.
- * @param {ArrayLike<number>} places @param {{at: number}[]} events
+ * @param {ArrayLike<number>} places @param {WireEvent[]} events
  * @param {number[]} times the result for a beginning of these places, which is continued */
 function slowedDown(places, events, times) {
   times.pop(); // the end of a run moves the place before it
   for (let seq = times.length; seq < places.length; seq += 1) {
-    const ticks = events[seq].at - (events[seq - 1]?.at ?? 0);
-    const least = PACE * Math.min(ticks * LIVE_SECONDS.tick, LIVE_SECONDS.gap);
+    const seconds = (events[seq].at - (events[seq - 1]?.at ?? 0)) * LIVE_SECONDS.tick;
+    const isCutShort = seconds > LIVE_SECONDS.gap && !latestAnnotation(events, "situation", seq)?.word;
+    const least = PACE * (isCutShort ? LIVE_SECONDS.gap : seconds);
     times.push((times[seq - 1] ?? 0) + Math.max(places[seq] - (places[seq - 1] ?? 0), least));
   }
   return times;
@@ -114,7 +119,7 @@ export function createPlayback({
   /** The places in the diagram; `times` differs from them in a live run. */
   let drawn = times;
   let paced = times;
-  /** Of a live run, its events and their `times`. @type {{events: {at: number}[], times: number[]} | undefined} */
+  /** Of a live run, its events and their `times`. @type {{events: WireEvent[], times: number[]} | undefined} */
   let slowed;
   let glance = GLANCE;
   let open = false;
@@ -125,6 +130,7 @@ export function createPlayback({
   let last = 0;
   let withdraw = () => {};
   let lastTick = () => Infinity;
+  let lastCount = () => Infinity;
   /** @type {() => import("../run/folds.js").Range[]} */
   let closedFolds = () => [];
   let crossesUntil = 0;
@@ -140,7 +146,7 @@ export function createPlayback({
 
   /** How fast the playhead moves in the diagram. It stands while it waits for events. */
   function drawnRate() {
-    if (count >= times.length || place >= lastPlace()) return 0;
+    if (count >= clamp(lastCount()) || place >= lastPlace()) return 0;
     const span = times[count] - start(count);
     return span > 0 ? rate() * ((drawn[count] - (drawn[count - 1] ?? 0)) / span) : rate();
   }
@@ -157,7 +163,7 @@ export function createPlayback({
 
   /** The place moves with the time. @param {number} now */
   function advance(now) {
-    const end = Math.min(times.length > 0 ? times[times.length - 1] : 0, Math.max(lastPlace(), place));
+    const end = Math.max(Math.min(start(clamp(lastCount())), lastPlace()), place);
     place = Math.min(place + Math.max(now - last, 0) * rate(), end);
     last = now;
     count = Math.max(count, countAt(times, place));
@@ -167,7 +173,7 @@ export function createPlayback({
 
   function crossFold() {
     const fold = rangeAt(closedFolds(), count - 1);
-    const next = clamp(Math.min(fold?.to ?? 0, crossesUntil));
+    const next = clamp(Math.min(fold?.to ?? 0, crossesUntil, lastCount()));
     if (next > count) [count, place] = [next, start(next)];
   }
 
@@ -217,12 +223,12 @@ export function createPlayback({
   }
 
   function play() {
-    if (count >= times.length && !open) seek(0);
+    if (count >= times.length && !open && !slowed) seek(0);
     if (times.length > 0) become(true);
   }
 
   /** New places after the trace grew or changed; `open` while more is to come.
-   * @param {ArrayLike<number>} next @param {{open?: boolean, live?: {at: number}[]}} [more] live: the events of a live run */
+   * @param {ArrayLike<number>} next @param {{open?: boolean, live?: WireEvent[]}} [more] live: the events of a live run */
   function setTimes(next, more = {}) {
     const shift = fractionAt(times, count, place);
     const events = more.live;
@@ -265,6 +271,10 @@ export function createPlayback({
     /** A live run does not play beyond the tick that this function returns. @param {() => number} tick */
     holdAt: (tick) => {
       lastTick = tick;
+    },
+    /** No run plays beyond the count that this function returns. @param {() => number} most */
+    waitAt: (most) => {
+      lastCount = most;
     },
     /** Moves on as if so many more milliseconds had passed. */
     skip: (/** @type {number} */ ms) => {

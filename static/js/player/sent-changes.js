@@ -7,6 +7,7 @@ import { withChanges } from "./undo-history.js";
  * @property {string} id of the command
  * @property {string[]} added
  * @property {string[]} removed
+ * @property {boolean} [sameUndo] one Undo takes it back together with the change before
  * @property {number} [tick] at the playhead, when the user acted
  * @property {string} [text] the whole scenario, if the command was `open`
  * @property {number} [revision] of the run that has it, once the server has acknowledged it

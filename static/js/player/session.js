@@ -2,6 +2,7 @@
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { nextTick } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
+import { createConsequence } from "./consequence.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded } from "./live.js";
@@ -41,7 +42,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {() => boolean} isHidden whether the page is in a background tab, where a live run is not extended
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
  * @property {import("./long-run.js").Parts["inParts"]} [inParts]
- * @property {(tick: number) => void} [replayed] told when an action has moved the playhead of a live run back
+ * @property {boolean} [inClass] the teacher decides when a fault shows its consequence
  * @property {() => void} [acted] told when a person has asked for a change
  * @property {() => void} changed told once, when the link's digest is not this run's
  */
@@ -57,6 +58,8 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {string} ignoresUntil the command until whose answer nothing the server says is meant for us
  * @property {SentChange[]} sent
  * @property {boolean} plays playback is to start when the run is drawn
+ * @property {boolean} stepped the last move of the playhead was a step
+ * @property {ReturnType<typeof createConsequence>} consequence
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {ReturnType<typeof createLongRun>} long
  * @property {() => void} draw
@@ -72,6 +75,12 @@ export function createSession(parts, fragment) {
     parts, wanted, untouched: wanted === "best", digest, timer: undefined,
     trace: parts.store.get().trace, cost: 0, soon: undefined,
     sent: [], plays: false, extendsAfter: 0, long: createLongRun(parts, () => session),
+    stepped: false,
+    consequence: createConsequence(parts, {
+      isShown: () => session.sent.length === 0 && session.wanted === null,
+      extend: (until) => extend(session, until),
+      request: (text) => send(session, { added: [text], removed: [], sameUndo: true }),
+    }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
   };
   // If playback went on until the server answers, an action would take effect in the past.
@@ -88,7 +97,7 @@ export function createSession(parts, fragment) {
     hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
     seek: (/** @type {number} */ count) => seek(session, count),
-    step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by),
+    step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by, true),
     stopLoading: () => stopLoading(session),
     toggle: () => toggle(session),
     act: (/** @type {Change} */ change) => act(session, change),
@@ -148,6 +157,7 @@ function takeFrames(session, frame) {
   // “Start a new run” may bring the run that is here already, which `takeFrame` does not draw.
   if (frame.done && session.wanted !== null && isLive(session.trace)) session.draw();
   session.long.heard();
+  session.consequence.follow();
 }
 
 /** The playhead goes to the last event that has come. @param {Session} session */
@@ -223,27 +233,30 @@ function startRun(session, next, { keep }, changes = []) {
   const { trace: old, parts: { store, history } } = session;
   const text = joinUntil(runOf(next));
   session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
-  if (old.header && !sameRun(text, history.current())) {
+  const sameUndo = changes.length > 0 && changes.every((one) => one.sameUndo);
+  if (old.header && !sameUndo && !sameRun(text, history.current())) {
     if (!isLive(old) || !isAction(changes)) writeAddress(session);
     // Free play has so many changes that they would push earlier pages out of the browser's history.
     const entry = { sameEntry: isLive(old) && isLive(next), aim: store.get().aim, sees: store.get().sees };
     const count = session.untouched ? null : store.get().count;
-    for (const one of [...scenariosBetween(text, changes), text]) history.push(one, count, entry);
+    const texts = [...scenariosBetween(text, changes), text];
+    if (changes[0]?.sameUndo && texts.length > 1) history.settle(texts[0]);
+    for (const one of texts) history.push(one, count, entry);
   } else history.settle(text);
   store.set({ ...runOf(next), canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
 
-/** Null if there was no action, or if its result is to be shown: in a task, and when the past of a
+/** Null if nothing was added, or if the result is to be shown: in a task, and when the past of a
  * paused scenario was edited. @param {Session} session @param {Trace} old @param {SentChange[]} changes */
 function positionAfterAction(session, old, changes) {
   const { store, hasTask } = session.parts;
   const { count, tick, playing } = store.get();
   const added = changes.flatMap((one) => one.added);
-  if (!isAction(changes)) return null;
+  if (added.length === 0) return null;
   if (!isLive(old)) {
     const isNow = added.some((one) => tickOf(one) === viewOf(store).next);
     if (hasTask?.() || !(isNow || playing)) return null;
-    session.plays = isAtEnd(store.get());
+    session.plays = !showsConsequence(session) && isAtEnd(store.get());
   }
   session.untouched = false;
   return { events: old.events, count, tick, added };
@@ -254,6 +267,7 @@ function positionInOtherRun(session, old, keep) {
   const { count, tick, description, playing } = session.parts.store.get();
   if (isLive(old)) return { events: old.events, count, tick };
   if (playing) return count;
+  if (session.untouched || count > keep) session.consequence.abandon(); // the result is shown immediately
   if (!session.untouched) return countAfterChange(old.events, keep, count);
   const asked = presetTick(description, old.header?.text);
   session.untouched = asked === 0;
@@ -275,9 +289,7 @@ function placeIn(session, trace, count) {
   const before = typeof wanted === "object" && "events" in wanted ? wanted.tick : undefined;
   if (!isLive(trace) || before === undefined) return { count: shown };
   const fraction = fractionAtTick(trace.events, shown, before + 0.5);
-  const tick = tickNow(trace, shown, fraction);
-  if (action && session.wanted === null && tick < before) session.parts.replayed?.(tick);
-  return { count: shown, fraction, tick };
+  return { count: shown, fraction, tick: tickNow(trace, shown, fraction) };
 }
 
 /** @param {Session} session @param {Trace} trace */
@@ -301,13 +313,17 @@ function playheadMoved(session, count, fraction = 0) {
 
 /** Asks for more of a live run that is being watched. @param {Session} session @param {number} count */
 function extendAhead(session, count) {
-  const { playback, socket, isHidden } = session.parts;
-  const busy = session.sent.length > 0 || performance.now() < session.extendsAfter;
-  if (!playback.playing || session.follows || busy || isHidden()) return;
+  const { playback, isHidden } = session.parts;
+  if (!playback.playing || session.follows || isHidden() || performance.now() < session.extendsAfter) return;
   const until = untilNeeded(session.trace, count, playback.speed);
-  if (until === null) return;
+  if (until !== null) extend(session, until);
+}
+
+/** @param {Session} session @param {number} until */
+function extend(session, until) {
+  if (session.sent.length > 0 || session.extendsAfter === Infinity) return;
   session.extendsAfter = Infinity;
-  socket.extend(until);
+  session.parts.socket.extend(until);
 }
 
 /** Whether nothing but the end of the run follows the playhead.
@@ -322,48 +338,61 @@ export function viewOf(store) {
 
 /** A person moved the playhead.
  * @param {Session} session @param {number} count Infinity: the end of the run, also if it has yet to arrive */
-function seek(session, count) {
+function seek(session, count, stepped = false) {
   const { playback, store } = session.parts;
   const { trace } = store.get();
   const arriving = !session.follows && (!isComplete(trace) || session.sent.length > 0);
   session.wanted = (count === Infinity && arriving) || (trace.partial && count > trace.events.length) ? count : null;
-  session.untouched = false;
-  session.plays = false;
+  Object.assign(session, { untouched: false, plays: false, stepped });
+  session.consequence.abandon();
   playback.pause();
   playback.seek(Math.min(Math.max(count, 0), trace.events.length));
   session.long.sought();
   writeAddressSoon(session);
 }
 
-/** Plays from the playhead; at the end of the run, from its start.
+/** Plays from the playhead. Only a run that is not live begins again at its end.
  * @param {Session} session */
 function toggle(session) {
   const { playback, store } = session.parts;
-  if (!playback.playing && isAtEnd(store.get())) playback.seek(0);
-  session.untouched = false;
-  session.wanted = null;
+  if (!playback.playing && !isLive(session.trace) && isAtEnd(store.get())) playback.seek(0);
+  // An action that is arriving still has to move the playhead to its effect.
+  if (typeof session.wanted !== "object") session.wanted = null;
+  Object.assign(session, { untouched: false, stepped: false });
   playback.toggle();
+  session.consequence.keepPlaying();
   session.long.sought();
 }
 
+/** A task and a drawn diagram show their result immediately. @param {Session} session */
+const showsConsequence = ({ parts: { store, hasTask, inClass } }) =>
+  !(inClass || hasTask?.() || store.get().description.drawn);
+
 /** @param {Session} session @param {Change} change */
 function act(session, { add, remove, also = [], plays = false }) {
-  const { socket, store } = session.parts;
-  session.digest = "";
-  store.set({ fresh: false });
-  if (plays && isLive(session.trace)) session.plays = true;
   const added = add === null ? also : [add, ...also];
+  session.digest = "";
+  session.parts.store.set({ fresh: false });
+  if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
+  else if (plays && isLive(session.trace)) session.plays = true;
+  send(session, { added, removed: remove });
+  session.parts.acted?.();
+}
+
+/** @param {Session} session @param {Pick<SentChange, "added" | "removed" | "sameUndo">} asked */
+function send(session, asked) {
+  const { socket, store } = session.parts;
+  const { added, removed } = asked;
   const until = untilForAction(session, Math.max(...added.map(tickOf)));
-  const change = { added, removed: remove, tick: store.get().tick };
-  if (until === 0 && added.length + remove.length === 1) {
+  const change = { ...asked, tick: store.get().tick };
+  if (until === 0 && added.length + removed.length === 1) {
     const near = session.long.nearIn(joinUntil(store.get()));
-    session.sent.push({ ...change, id: added.length ? socket.add(added[0], near) : socket.remove(remove[0], near) });
+    session.sent.push({ ...change, id: added.length ? socket.add(added[0], near) : socket.remove(removed[0], near) });
   } else {
-    const changed = withChanges(withSent(joinUntil(store.get()), session.sent), [...remove, ...added], added);
+    const changed = withChanges(withSent(joinUntil(store.get()), session.sent), [...removed, ...added], added);
     const text = joinUntil({ scenario: changed, until });
     session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
   }
-  session.parts.acted?.();
 }
 
 /** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */
@@ -381,6 +410,7 @@ function untilForAction({ trace, parts: { store, hasTask } }, tick) {
 
 /** Asks for a run in place of all that was asked for. @param {Session} session @param {string} text */
 function request(session, text) {
+  session.consequence.abandon();
   const id = session.parts.socket.open(opening(session, text));
   session.sent = [{ id, text, added: [], removed: [] }];
   return id;
@@ -392,7 +422,7 @@ function request(session, text) {
 function open(session, text, atResult) {
   const { store, playback } = session.parts;
   playback.pause();
-  if (atResult) Object.assign(session, { wanted: "best", untouched: true });
+  if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
   if (atResult) store.set({ fresh: true, selection: null });
   request(session, text);
 }
@@ -400,11 +430,13 @@ function open(session, text, atResult) {
 /** Plays a changed live run from the end of a tick. @param {Session} session @param {string} text @param {number} tick */
 function replay(session, text, tick) {
   const { store } = session.parts;
+  const pausesAgain = !store.get().playing && showsConsequence(session);
   expect(session, { events: [], count: 0, tick });
-  session.plays = true;
+  session.plays = !pausesAgain;
   store.set({ fresh: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
   request(session, joinUntil({ scenario: text, until }));
+  if (pausesAgain) session.consequence.expect([], true);
 }
 
 /** The protocol's code has changed. A digest does not cover texts, so no event is reused; a new
@@ -412,6 +444,7 @@ function replay(session, text, tick) {
 function rerun(session, text) {
   const { socket, history, memory, playback } = session.parts;
   if (!isLive(session.trace)) playback.pause();
+  session.consequence.abandon();
   memory.clear();
   history.settle(text);
   Object.assign(session, { trace: { ...session.trace, digest: "" }, ignoresUntil: "", sent: [] });
@@ -514,6 +547,7 @@ export function acknowledged(session, { id, revision }) {
   if (change) change.revision = revision;
   // A command that changes nothing brings no frame.
   if (change && !change.text && revision === session.trace.revision) takeArrived(session.sent, revision);
+  session.consequence.follow();
   if (id !== session.ignoresUntil) return;
   session.ignoresUntil = "";
   session.trace = { ...session.trace, revision: revision - 0.5 };
@@ -524,6 +558,7 @@ export function acknowledged(session, { id, revision }) {
 export function refused(session, refusal, command) {
   const { socket, store, playback } = session.parts;
   session.wanted = null;
+  session.consequence.abandon();
   session.sent = session.sent.filter(({ id }) => command && id !== command.id);
   session.extendsAfter = performance.now() + AGAIN_MS;
   session.long.askAgain();

@@ -1,5 +1,4 @@
-// When a node begins and stops to lie. A run that keeps going changes from the playhead on; a run that
-// decides once is replayed.
+// When a node begins and stops to lie.
 import { inForce, liesStartNow } from "../intervention.js";
 import { secondCopy } from "../../run/twins.js";
 
@@ -21,7 +20,7 @@ export const turnsOf = (id, trace) => inForce(trace, `traitor:${id}:`).sort((one
 /** Whether the node is a traitor and has not stopped lying. @param {string} id @param {View} view */
 export function isSwitchedOn(id, view) {
   const turns = turnsOf(id, view.trace);
-  const current = liesStartNow(view) ? turns.filter((one) => tickOf(one) <= view.next) : turns;
+  const current = liesStartNow(view, id) ? turns.filter((one) => tickOf(one) <= view.next) : turns;
   const strategies = current.map(strategyOf);
   return strategies.length > 0 && (strategies.at(-1) !== PERSON || strategies.every((one) => one === PERSON));
 }
@@ -37,7 +36,7 @@ export function turnTo(id, strategy, fromNow, { trace, next }) {
  * @param {string} id @param {View} view @returns {Change | null} */
 export function stopLying(id, view) {
   const hasLied = turnsOf(id, view.trace).some((one) => tickOf(one) < view.next && strategyOf(one) !== PERSON);
-  return hasLied && liesStartNow(view) ? turnTo(id, PERSON, true, view) : null;
+  return hasLied && liesStartNow(view, id) ? turnTo(id, PERSON, true, view) : null;
 }
 
 /** The run in which the node has never lied. @param {string} id @param {View} view @returns {Change} */

@@ -16,12 +16,12 @@ export function twinHelp(id, view) {
 }
 
 /** When a node begins to be a traitor.
- * @param {View} view @returns {import("../intervention.js").Field} */
-export function whenField(view) {
+ * @param {string} id @param {View} view @returns {import("../intervention.js").Field} */
+export function whenField(id, view) {
   const { next } = view;
   const choices = [{ value: "", label: "from the start" }];
   if (next > 0) choices.push({ value: `@${next}`, label: `from now on (tick ${next})` });
-  return { name: "when", label: "When", type: "choice", value: liesStartNow(view) ? `@${next}` : "", choices };
+  return { name: "when", label: "When", type: "choice", value: liesStartNow(view, id) ? `@${next}` : "", choices };
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -47,13 +47,13 @@ export function twinActions(id, view) {
         value: usualSides(id, view)[1].join(","),
         choices: nodesToDivide(id, view).map((one) => ({ value: one.id, label: one.title })),
       },
-      whenField(view),
+      whenField(id, view),
     ],
     change: ({ second, when }) => makeTwin(id, view, sidesWith(id, second.split(","), view), when ? next : 0),
   };
   if (isTwin(id, view)) return [action, ...undo];
   const label = hasStrategies ? "Run it as two copies" : "Make it a traitor";
-  const start = next > 0 && !liesStartNow(view) ? ", from the start" : "";
+  const start = next > 0 && !liesStartNow(view, id) ? ", from the start" : "";
   return [
     { ...action, label, quick: true, help: `${hasStrategies ? "another kind of traitor" : RUNS_TWICE}${start}` },
     ...undo,

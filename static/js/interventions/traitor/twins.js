@@ -1,10 +1,13 @@
 // Turns a node into twins, and back.
 import { inForce, liesStartNow } from "../intervention.js";
-import { realNodes, secondCopy } from "../../run/twins.js";
+import { identity, realNodes, secondCopy } from "../../run/twins.js";
 
 /** @typedef {import("../intervention.js").Change} Change */
 /** @typedef {import("../intervention.js").View} View */
 /** @typedef {[first: string[], second: string[]]} Sides the nodes that each copy talks to */
+
+/** In so many of the latest events, a node's partners are looked for. */
+const PARTNER_EVENTS = 1_000;
 
 /** @param {string} text such as `twin:s2:s1/s3@0` */
 function readTwin(text) {
@@ -38,8 +41,18 @@ export function sidesWith(id, second, view) {
   return [ids.filter((one) => !second.includes(one)), ids.filter((one) => second.includes(one))];
 }
 
+/** The nodes with which it exchanges messages. @param {string} id @param {View} view */
+function partnersOf(id, { trace }) {
+  const links = trace.events.slice(-PARTNER_EVENTS).map(({ from, to }) => [identity(from ?? ""), identity(to ?? "")]);
+  return new Set(links.filter((ends) => ends.includes(id)).flat());
+}
+
+/** @template T @param {T[]} list */
+const secondHalf = (list) => list.slice(Math.floor(list.length / 2));
+
 /** The sides that the node has, or else those of the first twin, so that the two work together. Otherwise
- * the nodes of each role are split in halves; if no role has two, all nodes are.
+ * the nodes of each role are split in halves; if no role has two, all nodes are. If one copy then had all of
+ * the node's partners, nothing would change, so the partners are split instead.
  * @param {string} id @param {View} view @returns {Sides} */
 export function usualSides(id, view) {
   const begun = allTwins(view.trace).filter(({ at }) => at <= view.next);
@@ -50,7 +63,11 @@ export function usualSides(id, view) {
     const peers = nodes.filter(({ role }) => role === node.role);
     return peers.indexOf(node) >= peers.length / 2;
   });
-  const second = byRole.length > 0 ? byRole : nodes.slice(Math.floor(nodes.length / 2));
+  const half = byRole.length > 0 ? byRole : secondHalf(nodes);
+  const partnerIds = partnersOf(id, view);
+  const partners = nodes.filter((one) => partnerIds.has(one.id));
+  const isOneSided = partners.length > 1 && new Set(partners.map((one) => half.includes(one))).size === 1;
+  const second = isOneSided ? secondHalf(partners) : half;
   return sidesWith(
     id,
     second.map((one) => one.id),
@@ -60,7 +77,7 @@ export function usualSides(id, view) {
 
 /** The node has these sides from a tick on.
  * @param {string} id @param {View} view @param {Sides} [sides] @param {number} [from] @returns {Change} */
-export function makeTwin(id, view, sides = usualSides(id, view), from = liesStartNow(view) ? view.next : 0) {
+export function makeTwin(id, view, sides = usualSides(id, view), from = liesStartNow(view, id) ? view.next : 0) {
   const later = twinsOf(id, view.trace).filter(({ at }) => at >= from);
   return { add: `twin:${id}:${sides.join("/")}@${from}`, remove: later.map(({ text }) => text) };
 }

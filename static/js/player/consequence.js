@@ -1,0 +1,126 @@
+// Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
+// If a fault meets an idle system in free play, the main button is pressed once.
+import { countWhile } from "../run/binary-search.js";
+import { situationAt } from "../run/latest-annotation.js";
+import { prefersLessMotion } from "../ui/reduced-motion.js";
+import { tickOf } from "./after-change.js";
+import { goesOn, isLive } from "./live.js";
+
+/** @typedef {import("../types.js").Trace} Trace */
+/** @typedef {import("../types.js").WireEvent} WireEvent */
+/**
+ * @typedef {object} Awaited
+ * @property {string[]} added the action's interventions
+ * @property {boolean} plays
+ * @property {boolean} pauses again at the end
+ * @property {boolean} mayRequest until it is known whether the system is idle
+ * @property {number} [tick] of the action, once its run has come
+ */
+
+/** What happens later than this after an action is not waited for. */
+const CONSEQUENCE_TICKS = 40;
+/** The faults that a later request can meet. The strategy `person` tells no lie by itself. */
+const LASTING_FAULT = /^(crash|powerloss|wipe|pause|clock|cut|hold|twin|traitor(?!:\w+:person)):/;
+
+/** @param {WireEvent[]} events @param {number} tick */
+const countAfter = (events, tick) => countWhile(events, ({ at }) => at <= tick);
+
+/** @param {WireEvent[]} events @param {number} tick */
+const eventsFrom = (events, tick) =>
+  events.slice(countAfter(events, tick - 1), countAfter(events, tick + CONSEQUENCE_TICKS));
+
+/** The main button's request after a fault that leads to nothing but quiet messages. The button is read from the
+ * run with the fault, so it addresses no node that has just crashed.
+ * @param {Trace} trace @param {number} tick of the fault @returns {string | undefined} */
+function requestIfIdle({ events }, tick) {
+  const count = countAfter(events, tick);
+  const isBusy = eventsFrom(events, tick).some(
+    ({ arrow, moment, situation }) => moment || situation?.word || (arrow && arrow.weight !== "quiet"),
+  );
+  if (isBusy || situationAt(events, count)?.word) return undefined;
+  const request = events.findLast(({ button }, seq) => button && seq < count)?.button?.do[0];
+  return request && `${request}@${tick + 1}`;
+}
+
+/** The end of a run that comes to rest. Otherwise the tick after which it is quiet and the account stays as it is.
+ * @param {Trace} trace @param {number} tick of the action */
+function settledTick({ events, accounts, report, done, partial }, tick) {
+  if (done && !partial && report?.end?.reason !== "horizon") return Infinity;
+  const later = eventsFrom(events, tick);
+  const step = later.findLast(({ moment, loud }) => moment || loud !== undefined)?.at ?? tick;
+  const quietFrom = later.find(({ quiet, at }) => quiet !== undefined && at > step)?.at ?? 0;
+  const told = accounts.findLast((one) => one.tick <= tick + CONSEQUENCE_TICKS)?.tick ?? 0;
+  return Math.max(step, quietFrom - 1, told);
+}
+
+/** @param {Pick<import("./session.js").Parts, "store" | "playback">} parts
+ * @param {{isShown: () => boolean, extend: (until: number) => void, request: (text: string) => void}} session
+ *   `isShown`: every change has come, and the playhead is at its place */
+export function createConsequence({ store, playback }, { isShown, extend, request }) {
+  /** @type {Awaited | null} */
+  let awaited = null;
+  /** The playhead waits at this count, so it never has to come back to a request or to the pause. */
+  let stop = Infinity;
+
+  function cancel() {
+    [awaited, stop] = [null, Infinity];
+  }
+
+  /** @param {string[]} added @param {boolean} plays whether a paused run is to play on */
+  function expect(added, plays) {
+    const { trace, tick } = store.get();
+    const isFaultNow = (/** @type {string} */ one) => LASTING_FAULT.test(one) && tickOf(one) >= tick;
+    const pauses = awaited?.pauses ?? !playback.playing;
+    awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(isFaultNow) };
+  }
+
+  function follow() {
+    if (!awaited || !isShown()) return;
+    const { trace, tick: now } = store.get();
+    awaited.tick ??= now;
+    const { tick, added, mayRequest } = awaited;
+    const last = Math.max(tick, ...added.map(tickOf));
+    const isShort = goesOn(trace) && (trace.header?.until ?? 0) < last + CONSEQUENCE_TICKS;
+    const hasEvents = trace.done && !isShort;
+    if (!mayRequest && !(awaited.plays && awaited.pauses)) return cancel();
+    stop = countAfter(trace.events, mayRequest ? tick : settledTick(trace, last));
+    if (trace.done && isShort) extend(last + CONSEQUENCE_TICKS);
+    if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
+    if (!hasEvents) return;
+    awaited.mayRequest = false;
+    const text = requestIfIdle(trace, tick);
+    if (text) request(text);
+    else follow();
+  }
+
+  /** @param {boolean} isFinal nothing that has yet to come can move the stop */
+  function playToStop(isFinal) {
+    const count = Math.max(stop, playback.count);
+    if (count > playback.count && !prefersLessMotion()) playback.play();
+    else if (isFinal) {
+      playback.pause();
+      cancel();
+      if (count > playback.count) playback.seek(count);
+    }
+  }
+
+  playback.waitAt(() => stop);
+  // A drag or a menu also pauses, and the run must then stay paused.
+  store.watch(["playing"], ({ playing }) => playing || cancel());
+  // The playback must finish its move before it is paused.
+  store.watch(["count"], ({ count }) => count >= stop && queueMicrotask(follow));
+  return {
+    expect,
+    follow,
+    /** The user has gone to another moment or run. A run that was paused is paused again. */
+    abandon() {
+      if (awaited?.pauses) playback.pause();
+      cancel();
+    },
+    /** The user has pressed Play. */
+    keepPlaying() {
+      if (awaited) awaited.pauses = false;
+      follow();
+    },
+  };
+}

@@ -1,0 +1,101 @@
+// For tests/playground/test_consequences.py: when an action plays, pauses, goes back and presses the main button.
+import assert from "node:assert/strict";
+
+import { liesStartNow } from "../../../static/js/interventions/intervention.js";
+import { usualSides } from "../../../static/js/interventions/traitor/twins.js";
+import { linesAt } from "../../../static/js/run/account.js";
+import { ask, openStage } from "./stage-without-page.js";
+
+async function pausedAt(tick, slug, options) {
+  const stage = await openStage(slug, options);
+  stage.seek(stage.state().trace.events.filter(({ at }) => at <= tick).length);
+  return stage;
+}
+
+const click = (stage, what) => stage.act({ add: `${what}@${stage.view().next}`, remove: [] });
+const kinds = (stage) => stage.changes().map((one) => one.split(":")[0]);
+const verdict = (stage) => linesAt(stage.state().trace, stage.state().count).at(-1).word;
+
+async function oneUndoTakesBackTheFaultAndItsRequest() {
+  const stage = await pausedAt(9, "paxos");
+  click(stage, "crash:p2"); // whose turn it was
+  await stage.wait();
+  const both = stage.changes();
+  assert.match(both.join(" "), /^crash:p2@5 request:p1:\S+@6$/);
+  stage.undo();
+  await stage.wait();
+  assert.deepEqual([stage.changes(), stage.state().canUndo], [[], false]);
+  stage.redo();
+  await stage.wait();
+  assert.deepEqual(stage.changes(), both);
+}
+
+async function onlyFreePlayGetsARequest() {
+  for (const options of [
+    { hasTask: () => true },
+    { inClass: true },
+    { text: "paxos/?do=request:p1:propose:value=x@0" },
+  ]) {
+    const stage = await pausedAt(99, "paxos", options);
+    click(stage, "crash:a1");
+    await stage.wait();
+    assert.deepEqual(kinds(stage), ["crash"]);
+  }
+}
+
+async function aCrashedLeaderIsReplacedUnlessTheUserSteps() {
+  const ticks = {};
+  for (const how of ["paused", "reduced motion", "stepped", "playing"]) {
+    globalThis.matchMedia = () => ({ matches: how === "reduced motion" });
+    const stage = await pausedAt(15, "raft");
+    if (how === "stepped") stage.step(-1);
+    if (how === "playing") stage.toggle();
+    const { next } = stage.view();
+    click(stage, "crash:s5");
+    assert.equal(await stage.wait(60), false, how);
+    assert.deepEqual([kinds(stage), stage.state().playing], [["crash"], how === "playing"], how);
+    assert.equal(verdict(stage), how === "stepped" ? "" : "Survived", how);
+    ticks[how] = stage.state().tick - next;
+  }
+  assert.deepEqual([ticks.stepped, ticks["reduced motion"]], [0, ticks.paused]);
+}
+
+async function aRequestPlaysUntilItIsDone() {
+  const stage = await pausedAt(15, "raft");
+  click(stage, "request:s5:submit:command=a");
+  await stage.wait();
+  const { trace, count, playing } = stage.state();
+  assert.deepEqual([playing, trace.events.slice(count).filter(({ marks }) => marks?.length)], [false, []]);
+}
+
+async function playNeverGoesBack() {
+  const stage = await pausedAt(9, "paxos");
+  click(stage, "crash:a1");
+  await stage.wait();
+  const { next } = stage.view();
+  click(stage, "recover:a1");
+  stage.toggle();
+  assert.equal(stage.state().tick, next - 1);
+  assert.equal(await stage.wait(), false);
+  assert.deepEqual([stage.state().tick, stage.state().playing], [next, true]);
+}
+
+async function aTraitorStartsNowIfItCanStillLie() {
+  const generals = (await pausedAt(0, "byzantine-generals")).view();
+  assert.deepEqual([liesStartNow(generals, "0"), liesStartNow(generals, "1")], [false, true]);
+  assert.ok(liesStartNow((await pausedAt(20, "gossip")).view(), "1"));
+}
+
+async function eachCopyOfATwinHasAPartner() {
+  assert.deepEqual(usualSides("users", (await pausedAt(9, "event-driven")).view())[1], ["broker"]);
+}
+
+await oneUndoTakesBackTheFaultAndItsRequest();
+await onlyFreePlayGetsARequest();
+await aCrashedLeaderIsReplacedUnlessTheUserSteps();
+await aRequestPlaysUntilItIsDone();
+await playNeverGoesBack();
+await aTraitorStartsNowIfItCanStillLie();
+await eachCopyOfATwinHasAPartner();
+await ask({ result: "passed" });
+process.exit();
