@@ -464,9 +464,9 @@ def test_the_view_marks_both_leaders_of_a_partition():
 # --- Followers check on the leader ---------------------------------------------------------
 
 
-def test_free_play_starts_without_an_election_and_notices_a_crash_without_an_alarm():
+def test_free_play_starts_with_an_election_and_notices_a_crash_without_an_alarm():
     player = Player(SLUG).wait(20)
-    assert set(player.run.report()["counts"]["by_kind"]) == {"AreYouThere", "Here"}
+    assert {"Election", "Coordinator", "Here"} <= set(player.run.report()["counts"]["by_kind"])
     player.do("crash:5").wait(20)
     assert player.situation["text"] == "Node 4 leads, and every other live node follows it."
     player.do("recover:5").wait(20)

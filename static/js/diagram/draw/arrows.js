@@ -10,7 +10,7 @@
 
 import { HARDWARE_SHAPES } from "./hardware-shapes.js";
 import { TAG_PX } from "../layout/arrow-labels.js";
-import { piecesOf } from "../layout/arrows.js";
+import { piecesOf, restOf, showsRest } from "../layout/arrows.js";
 import { CELL_PX } from "../layout/cells.js";
 import { PAD, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { chipHeight } from "../layout/lifeline-marks.js";
@@ -50,12 +50,11 @@ function tip(way) {
   return `M${px(way.x1)} ${px(way.y1)}L${corner(1)}L${corner(-1)}Z`;
 }
 
+/** It ends in a ring, because nothing arrives. @param {Arrow["way"]} line */
+const dotted = ({ x0, y0, x1, y1 }) => `M${px(x0)} ${px(y0)}L${px(x1)} ${px(y1)}${ringAt(x1, y1)}`;
+
 /** From the cross of a dropped message on to its receiver. @param {Arrow["way"]} way */
-export function restPath({ x1, y1, rest: end }) {
-  if (!end) return "";
-  const whole = { x0: x1, y0: y1, x1: end.x, y1: end.y };
-  return `M${px(x1)} ${px(y1)}L${px(end.x)} ${px(end.y)}${tip(whole)}`;
-}
+export const restPath = (way) => restOf(way).map(dotted).join("");
 
 const CROSS = "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5";
 const BAR = "M0 -7V7";
@@ -69,7 +68,7 @@ export function makeArrow(arrow) {
   return svg("g", {
     class: "dg-arrow", role: "button", tabindex: -1, "data-name": message.name,
   }, [
-    svg("path", { class: "dg-hit" }), svg("path", { class: "dg-line" }),
+    svg("path", { class: "dg-hit" }, [svg("title")]), svg("path", { class: "dg-line" }),
     svg("path", { class: "dg-tip" }), ...message.copy ? [svg("path", { class: "dg-twin" })] : [],
   ]);
 }
@@ -82,12 +81,13 @@ export function shapeArrow(group, arrow) {
   setAttributes(group, { ...inkOf(arrow), "data-fate": fate, "data-copy": copy, "data-thin": arrow.thin, "data-in-band": arrow.inBand });
   setAttributes(hit, { d });
   setAttributes(line, { d });
-  setAttributes(head, { class: way.rest ? "dg-rest" : "dg-tip", d: fate === "delivered" ? tip(way) : way.atWall ? "" : restPath(way) });
-  if (twin) setAttributes(twin, { d: origin(way) });
+  setAttributes(head, { class: way.rest ? "dg-rest" : "dg-tip", d: fate === "delivered" ? tip(way) : showsRest(arrow) ? restPath(way) : "" });
+  // A copy starts with a ring, so that it is told from its original.
+  if (twin) setAttributes(twin, { d: ringAt(way.x0, way.y0) });
 }
 
-/** A copy starts with a ring, so that it is told from its original. @param {Arrow["way"]} way */
-const origin = ({ x0, y0 }) => `M${px(x0 - 3)} ${px(y0)}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
+/** @param {number} x @param {number} y */
+const ringAt = (x, y) => `M${px(x - 3)} ${px(y)}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
 
 /** A cross where a message died, a bar where a traitor kept it back. @param {Arrow} arrow */
 export function makeCross({ way, message, weight }) {
@@ -99,15 +99,35 @@ export function makeCross({ way, message, weight }) {
 }
 
 /** @param {import("../layout/visible-labels.js").ShownLabel} shown */
-export function makeLabel({ arrow, label: { text, word, w, replies } }) {
+export function makeLabel({ arrow, label: { text, word, w, replies, margin } }) {
   const { lie, name, fate } = arrow.message;
+  if (margin) {
+    const lines = [margin.text, margin.detail].filter(Boolean);
+    return svg("g", { class: "dg-label dg-exchange", "data-hue": margin.mixed ? null : arrow.hue, "data-weight": "request", "data-message": name },
+      lines.map((line, index) => svg("text", { x: px((PAD - w) / 2), y: (index - (lines.length - 1) / 2) * TEXT_LINE_PX, dy: "0.34em" }, [line])));
+  }
   const end = (w - PAD) / 2 - TAG_PX;
   const names = replies?.messages.map((message) => message.name).join(" ");
   return svg("g", { class: "dg-label", ...inkOf(arrow), "data-message": name, "data-replies": names, "data-withheld": fate === "withheld" }, [
-    svg("text", { x: lie ? px(end) : null, dy: "0.34em" },
-      [text, ...(word ? [svg("tspan", { class: "dg-word" }, [` · ${word}`])] : [])]),
+    labelText(text, word, lie ? px(end) : null),
     ...(lie ? [tag("lie", end + PAD / 2 + TAG_PX / 2, 0, TAG_PX - 2)] : []),
   ]);
+}
+
+/** A delay is known before the message ends. @param {string} text @param {string} word @param {number|null} x */
+const labelText = (text, word, x) => svg("text", { x, dy: "0.34em" },
+  [text, ...(word ? [svg("tspan", { class: "dg-word", "data-known": word === "delayed" }, [` · ${word}`])] : [])]);
+
+/** @param {Mark} mark @param {import("../layout/layout-types.js").Withheld} withheld */
+function makeWithheld({ seq, title }, { look: { hue, weight }, stub: { x0, y0, x1, y1 }, rests, label }) {
+  const group = svg("g", { class: "dg-mark", "data-kind": "withheld", "data-event": seq, "data-hue": weight === "quiet" ? null : hue, "data-weight": weight }, [
+    svg("title", {}, [title]),
+    svg("path", { class: "dg-line", d: `M${x0} ${y0}L${x1} ${y1}` }),
+    svg("path", { class: "dg-rest", d: rests.map(dotted).join("") }),
+    svg("g", { class: "dg-cross", "data-quiet": weight === "quiet", transform: `translate(${x1} ${y1})` }, [svg("path", { d: CROSS })]),
+  ]);
+  if (label) shapeLabel(group.appendChild(svg("g", { class: "dg-label", "data-weight": weight }, [labelText(label.text, label.word, null)])), label);
+  return group;
 }
 
 /** @param {string} text @param {number} x @param {number} y @param {number} width */
@@ -146,6 +166,7 @@ const SHAPES = {
 
 /** @param {Mark} mark */
 export function makeMark(mark) {
+  if (mark.withheld) return makeWithheld(mark, mark.withheld);
   return svg("g", {
     class: "dg-mark", "data-kind": mark.kind, "data-empty": mark.empty, "data-event": mark.seq,
     "data-hue": mark.cell?.hue, "data-state": mark.cell?.state, "data-broken": mark.cell?.broken,

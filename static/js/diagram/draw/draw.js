@@ -22,6 +22,8 @@ import { isDrawn } from "./skip-unchanged.js";
 import { drawStatusBars } from "./status-bars.js";
 import { crossedArrows, drawWalls } from "./walls.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
+import { boxOf } from "../layout/label-placement.js";
+import { platesFor } from "../layout/plates.js";
 import { countedAt, visibleLabels } from "../layout/visible-labels.js";
 import { visibleMarks } from "../layout/visible.js";
 import { realNodes } from "../../run/twins.js";
@@ -42,7 +44,7 @@ export function drawView(frame, marks, view, range, eyes) {
   const to = Math.min(range.to, hiddenFrom);
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
   const names = drawPhases(frame, marks, view, range, eyes.sight.from);
-  paintBands(frame, marks, view, range.from, to);
+  const titles = paintBands(frame, marks, view, range.from, to);
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
   view.ghostCode?.drawGhosts(frame, marks, view, range.from, to);
@@ -51,9 +53,16 @@ export function drawView(frame, marks, view, range, eyes) {
   // While the paper moves, labels at its edge would jump from place to place.
   const sight = view.rate > 0 || eyes.jumping ? { ...eyes.sight, from: range.from - BEYOND_PX, to: range.to + BEYOND_PX } : eyes.sight;
   const taken = [...names, ...small.flatMap(({ equal, caption }) => (equal && caption ? caption.box : []))];
-  const labels = visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause], taken);
-  paintLabels(frame, labels.map((label) => countedAt(marks, label, view.count)), view, eyes);
-  paintMarks(frame, small.map((mark) => withoutCutCaption(mark, sight.from)), view);
+  const labels = visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause], taken)
+    .map((label) => countedAt(marks, label, view.count));
+  paintLabels(frame, labels, view, eyes);
+  const captioned = small.map((mark) => withoutCutCaption(mark, sight.from));
+  paintMarks(frame, captioned, view);
+  const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
+  paintPlates(frame, platesFor([
+    ...[...names, ...titles, ...captions].map((box) => ({ box })),
+    ...labels.map(({ arrow, label }) => ({ box: boxOf(label), own: arrow })),
+  ], arrows));
   drawStatusBars(frame, marks, view, range.from, to);
   drawHighlights(frame, marks, view);
   drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
@@ -75,7 +84,7 @@ const withTitleApart = (band) => (ON_GROUND.has(band.kind)
   ? [{ ...band, words: undefined }, { ...band, kind: `${band.kind}-title` }] : [band]);
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {number} from
- * @param {number} to */
+ * @param {number} to @returns the boxes of their texts */
 function paintBands({ layers }, marks, view, from, to) {
   const page = { left: marks.lanes.axis, right: marks.lanes.width };
   const bands = bandsIn(marks, view.story, from, to)
@@ -91,7 +100,15 @@ function paintBands({ layers }, marks, view, from, to) {
   layer(layers.titles, (kind) => TITLES.has(kind));
   layer(layers.twins, (kind) => kind === "twins");
   layer(layers.spans, (kind) => kind !== "twins" && !ON_GROUND.has(kind) && !SIGNS.has(kind) && !TITLES.has(kind));
+  return bands.flatMap(({ kind, words }) => (words && kind !== "break" ? words : []));
 }
+
+/** @param {Frame} frame @param {import("../layout/boxes.js").Box[]} plates */
+const paintPlates = ({ layers }, plates) =>
+  reconcile(layers.plates, plates, (plate) => Object.values(plate).join(), ({ x, y, w, h, angle }) => svg("rect", {
+    class: "dg-text-plate", x: -w / 2, y: -h / 2, width: w, height: h, rx: 4,
+    transform: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})`,
+  }), () => undefined);
 
 /** @param {Frame} frame @param {Marks} marks */
 function paintLanes({ layers, veil }, marks) {
@@ -127,7 +144,10 @@ function paintArrows({ layers }, arrows, view, eyes) {
     const look = lookOf(arrow, count, eyes);
     if (isDrawn(group, arrow.way, arrow.label, arrow === tabbed, view.spoilers, ...Object.values(look))) return;
     shapeArrow(group, arrow);
-    setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": spokenName(arrow, view) });
+    const name = spokenName(arrow, view);
+    setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name });
+    const colour = arrow.hue !== null && arrow.message.look?.colour;
+    write(group.children[0].children[0], colour ? `${name}\nColour: ${colour}` : name);
   });
   reconcile(layers.crosses, crossedArrows(arrows), keyOf, makeCross, (cross, arrow) =>
     setAttributes(cross, { "data-stage": arrow.end !== null && arrow.end < count ? "done" : "future" }),
@@ -139,12 +159,12 @@ function paintArrows({ layers }, arrows, view, eyes) {
 /** @param {Frame} frame @param {import("../layout/visible-labels.js").ShownLabel[]} labels
  * @param {View} view @param {Eyes} eyes */
 const paintLabels = ({ layers }, labels, { count }, eyes) =>
-  reconcile(layers.labels, labels, ({ arrow }) => arrow.key, makeLabel, (group, { arrow, label, seq }) => {
+  reconcile(layers.labels, labels, ({ arrow, label }) => (label.margin ? `margin ${arrow.key}` : arrow.key), makeLabel, (group, { arrow, label, seq }) => {
     const look = lookOf({ ...arrow, seq }, count, eyes);
     if (isDrawn(group, label, ...Object.values(look))) return;
     shapeLabel(group, label);
     setAttributes(group, look);
-  }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word}`);
+  }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word} ${JSON.stringify(label.margin)}`);
 
 /** A changed run may have other words under the same name. @param {Arrow} arrow */
 const toneOf = ({ hue, weight, message }) => `${hue} ${weight} ${message.lie}`;
@@ -177,8 +197,8 @@ const paintMarks = ({ layers }, small, view) =>
       "data-stage": stageOf(mark, view.count),
       "data-traitor": mark.traitor,
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
-    }), ({ kind, x, y, w, text, title, cell, caption }) =>
-      `${kind} ${x} ${y} ${w} ${text} ${title} ${JSON.stringify([cell, caption])}`);
+    }), ({ kind, x, y, w, text, title, cell, caption, withheld }) =>
+      `${kind} ${x} ${y} ${w} ${text} ${title} ${JSON.stringify([cell, caption, withheld])}`);
 
 /** Everything that moves with the playhead. @param {Frame} frame @param {Marks} marks
  * @param {number} count @returns {import("./playhead-animation.js").Mover[]} */

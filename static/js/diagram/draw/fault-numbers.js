@@ -19,7 +19,8 @@ const signOf = ({ number, text }) => `${number} ${text}`;
 export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view, range, top) {
   const placed = view.faultRows
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
-    .map((row) => ({ row, y: scale.y[row.seq] }));
+    .map((row) => ({ row, y: scale.y[row.seq] }))
+    .sort((a, b) => a.y - b.y);
   for (let at = 1; at < placed.length; at += 1) placed[at].y = Math.max(placed[at].y, placed[at - 1].y + STEP_PX);
   const drawn = placed.filter((one) => one.y >= range.from && one.y <= range.to);
   reconcile(

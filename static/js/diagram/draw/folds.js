@@ -6,7 +6,7 @@
  * @typedef {{key: string, fold: number, y: number, text: string, closed: boolean, stage: string}} Shown
  */
 
-import { ALL_FOLDS, foldText } from "../../run/folds.js";
+import { ALL_FOLDS, foldText, restWords } from "../../run/folds.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 import { BAND_PX } from "../layout/time-scale.js";
 
@@ -53,7 +53,7 @@ function foldsIn({ folds, scale, events }, { count, spoilers, unfolded }, top, f
       key: sort === "rest" ? `rest ${fold}` : String(fold),
       fold,
       y: scale.y[from],
-      text: foldText(events, { from, to: spoilers ? to : Math.min(to, count) }, sort === "rest" ? "more of the same" : undefined),
+      text: foldText(events, { from, to: spoilers ? to : Math.min(to, count) }, sort === "rest" ? restWords(events, { from, to }) : undefined),
       closed: sort !== "open",
       stage: from >= count ? "future" : "done",
     }),

@@ -19,9 +19,21 @@ const pattern = (id, size) => svg("pattern", {
 
 export const defs = () => svg("defs", {}, [pattern(HATCH, 6), pattern(HATCH_LIGHT, 9)]);
 
+/** The tooltips of the bands without words. @type {{[kind: string]: string}} */
+const HINTS = {
+  down: "The node is down",
+  paused: "The node is paused",
+  traitor: "The node is a traitor",
+  twins: "A traitor that runs as two copies, each following the rules",
+  walls: "Partition",
+};
+
 /** @param {Band} band */
-export const makeBand = (band) => svg("g", { class: "dg-band", "data-kind": band.kind },
-  SHAPES[band.kind]?.(band) ?? []);
+export function makeBand(band) {
+  const parts = SHAPES[band.kind]?.(band) ?? [];
+  if (band.kind in HINTS) for (const part of parts) part.append(svg("title", {}, [HINTS[band.kind]]));
+  return svg("g", { class: "dg-band", "data-kind": band.kind }, parts);
+}
 
 /** @type {{[kind: string]: (band: Band) => SVGElement[]}} */
 const SHAPES = {

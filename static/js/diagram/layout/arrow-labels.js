@@ -3,13 +3,15 @@
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./layout-types.js").Arrow} Arrow
- * @typedef {{text: string, word: string, replies?: import("./label-placement.js").Label["replies"]}} Form
+ * @typedef {import("./label-placement.js").Label} Label
+ * @typedef {{text: string, word: string, replies?: Label["replies"]}} Form
  *   what a label says of the message, and of its fate
  */
 
-import { movingPieces, piecesOf, readableWay } from "./arrows.js";
+import { movingPieces, piecesOf, readableWay, restOf, showsRest } from "./arrows.js";
 import { box } from "./boxes.js";
-import { middleOf, occupy, PAD, placeLabel, SMALLER } from "./label-placement.js";
+import { exchangesAmong, labelInMargin, summaryOf } from "./exchanges.js";
+import { isRepeated, middleOf, occupy, PAD, placeAtSender, placeLabel, SMALLER } from "./label-placement.js";
 import { isNamedByBand } from "./phases.js";
 import { groupBy, repliesLabels } from "./shared-labels.js";
 import { fateWord, labelOf } from "../../text/format.js";
@@ -19,7 +21,7 @@ const AHEAD = 40;
 /** The share of its arrow at which a label stands best. */
 const WISH = { inFlight: 0.25, middle: 0.5, fan: 0.6 };
 /** How many arrows may cross a label, in each attempt. */
-const CROSSINGS = [0, 1, 4];
+const CROSSINGS = { usual: [0, 1], needed: [0, 1, 4] };
 /** If so many arrows of a fan have no room for the label, the others are not tried. */
 const TRIED_ARROWS = 4;
 /** The room for the tag “lie” at the end of a label. */
@@ -46,39 +48,78 @@ export function addLabels(marks, done) {
   const ready = marks.unlabelled.filter(isReady);
   marks.unlabelled = marks.unlabelled.filter((arrow) => !isReady(arrow));
   ready.sort((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity) || a.seq - b.seq);
-  for (const arrow of ready) {
-    const form = { text: textOf(marks, arrow), word: wordOf(arrow) };
-    arrow.label = { ...form, ...middleOf(piecesOf(arrow.way)[0]), w: widthOf(marks, arrow, form) + PAD, tight: true };
-    arrow.inBand = !form.word && isNamedByBand(marks, arrow.message);
-  }
   const loud = ready.filter(({ weight }) => weight !== "quiet");
+  const exchanges = marks.settings.printed ? [] : exchangesAmong(loud.filter(({ message }) => message.fate !== "withheld"));
+  for (const arrow of exchanges.flat()) arrow.inExchange = true;
+  for (const arrow of ready) {
+    arrow.inBand = !ownWord(marks, arrow) && isNamedByBand(marks, arrow.message);
+    const form = { text: textOf(marks, arrow), word: wordOf(marks, arrow) };
+    arrow.label = { ...form, ...middleOf(piecesOf(arrow.way)[0]), w: widthOf(marks, arrow, form) + PAD, tight: true };
+  }
   for (const equal of groupBy(loud, (arrow) => `${arrow.message.sentAt} ${contentOf(arrow)}`).values()) {
     const thin = equal.length > MOST_THICK && equal.some(({ message }) => message.from !== equal[0].message.from);
     for (const arrow of equal) arrow.thin = thin;
   }
-  for (const equal of sharingGroups(marks, loud.filter(({ inBand }) => !inBand))) labelOnArrow(marks, equal);
+  const summarised = new Set(exchanges.flatMap((exchange) => labelExchange(marks, exchange, exchanges)));
+  const others = ready.filter((arrow) => !summarised.has(arrow) && needsLabel(marks, arrow));
+  // Where room is short, the faults come first.
+  const rank = (/** @type {Arrow[]} */ [arrow]) => Number(!isFault(marks, arrow));
+  for (const equal of [...sharingGroups(marks, others)].sort((a, b) => rank(a) - rank(b))) labelOnArrow(marks, equal);
+}
+
+/** The first quiet message explains the later ones. @param {Marks} marks @param {Arrow} arrow */
+const needsLabel = ({ firstQuiet, delayed }, { weight, inBand, message: { name, by } }) =>
+  (weight === "quiet" ? name === firstQuiet || by === "you" || delayed.has(name) : !inBand);
+
+/** @param {Marks} marks @param {Arrow[]} exchange @param {Arrow[][]} all
+ * @returns {Arrow[]} those that need no other label */
+function labelExchange(marks, exchange, all) {
+  const summary = summaryOf(marks, exchange);
+  if (!summary) return [];
+  const { arrows, text } = summary;
+  // In the margin, nobody could tell which of two exchanges a label means.
+  const isAlone = all.every((other) => other === exchange || other[0].message.sentAt !== exchange[0].message.sentAt);
+  const label = isAlone && labelInMargin(marks, summary);
+  if (label) share(arrows, arrows[0], label);
+  else if (text === arrows[0].label?.text) labelOnArrow(marks, arrows);
+  else return [];
+  for (const arrow of arrows) arrow.thin = true;
+  return arrows;
 }
 
 /** @param {Arrow} arrow */
 const contentOf = ({ message, hue, label }) => `${hue} ${message.lie} ${label?.word} ${label?.text}`;
 
 /** The arrows that share a label: equal replies that reach one node in one tick, and else a broadcast,
- * or the equal broadcasts of one phase.
+ * or the equal broadcasts of one tick.
  * @param {Marks} marks @param {Arrow[]} arrows */
 function sharingGroups({ settings }, arrows) {
   const arrivalOf = (/** @type {Arrow} */ arrow) =>
     `to ${arrow.message.to} ${arrow.message.endAt} ${arrow.message.fate} ${contentOf(arrow)}`;
-  const replies = groupBy(arrows.filter(({ weight, message }) => weight === "reply" && message.end !== null && message.fate !== "withheld"), arrivalOf);
+  const replies = groupBy(arrows.filter(({ weight, message, inExchange }) =>
+    weight === "reply" && !inExchange && message.end !== null && message.fate !== "withheld"), arrivalOf);
   return groupBy(arrows, (arrow) => {
-    const { from, sentAt, look } = arrow.message;
+    const { from, sentAt } = arrow.message;
     if (arrow.weight === "reply" && (replies.get(arrivalOf(arrow))?.length ?? 0) > 1) return arrivalOf(arrow);
-    return settings.printed ? arrow.key : `from ${arrow.thin && look?.phase ? "" : from} ${sentAt} ${contentOf(arrow)}`;
+    return settings.printed ? arrow.key : `from ${arrow.thin ? "" : from} ${sentAt} ${contentOf(arrow)}`;
   }).values();
 }
 
-/** The cross on the lifeline of a crashed node or on a partition needs no word. @param {Arrow} arrow */
-const wordOf = ({ message }) =>
-  (message.by === "crash" || message.by === "partition" ? "" : fateWord(message));
+/** What has happened to this message alone. @param {Marks} marks @param {Arrow} arrow */
+function ownWord({ delayed }, { message }) {
+  const fate = message.by === "crash" || message.by === "partition" ? "" : fateWord(message);
+  return fate || (delayed.has(message.name) ? "delayed" : "");
+}
+
+/** Among many arrows, the crosses at a wall say enough. So does a cross on the lifeline of a crashed node.
+ * @param {Marks} marks @param {Arrow} arrow */
+function wordOf(marks, arrow) {
+  const { message, way, weight, inExchange, inBand } = arrow;
+  const own = ownWord(marks, arrow);
+  if (own || inExchange || inBand || weight === "quiet") return own;
+  if (message.by === "partition") return "blocked";
+  return way.bends ? "delayed" : "";
+}
 
 /** A lie has a tag instead of a word. @param {Marks} marks @param {Arrow} arrow */
 const textOf = ({ settings }, { message }) => labelOf({ ...message, lie: false }, settings.description);
@@ -88,7 +129,7 @@ const widthOf = ({ settings }, { weight, message }, { text, word }) =>
   settings.measure(word ? `${text} · ${word}` : text) * (weight === "request" ? 1 : SMALLER) + (message.lie ? TAG_PX : 0);
 
 /** Lets one arrow carry the label of all. @param {Arrow[]} equal @param {Arrow} carrier
- * @param {import("./label-placement.js").Label} label @returns {boolean} whether the label has a place */
+ * @param {Label} label @returns {boolean} whether the label has a place */
 function share(equal, carrier, label) {
   if (label.tight) return false;
   for (const arrow of equal) if (arrow.label) arrow.label.shared = carrier.key;
@@ -100,19 +141,44 @@ function share(equal, carrier, label) {
  * because no other arrow of the fan passes outside it. @param {Marks} marks @param {Arrow[]} equal */
 function labelOnArrow(marks, equal) {
   const wish = marks.open.has(equal[0]) ? WISH.inFlight : equal.length > 1 ? WISH.fan : WISH.middle;
-  const span = (/** @type {Arrow} */ { way }) => Math.abs(way.x1 - way.x0);
+  const span = (/** @type {Arrow} */ { way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
   const isLost = (/** @type {Arrow} */ { message }) => Number(message.by === "crash");
   const tried = equal.toSorted((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);
-  for (const form of formsOf(marks, equal)) {
-    for (const crossed of form.word === "withheld" && !marks.settings.printed ? [0] : CROSSINGS) {
-      for (const arrow of tried) {
-        for (const line of arrow.way.bends ? movingPieces(arrow.way) : [readableWay(arrow)]) {
-          const label = placeLabel(line, form.text, widthOf(marks, arrow, form), wish, marks.ground, crossed);
-          if (share(equal, arrow, { ...label, ...form })) return;
-        }
-      }
+  const isFan = (equal.length > 1 || equal[0].message.lie) && equal.every(({ message }) => message.from === equal[0].message.from);
+  const forms = formsOf(marks, equal);
+  for (const { form, crossed } of attemptsOf(marks, equal[0], forms)) {
+    const width = widthOf(marks, equal[0], form);
+    const put = (/** @type {Arrow} */ arrow, /** @type {Label} */ label) => share(equal, arrow, { ...label, ...form });
+    const putAlong = (/** @type {Arrow} */ arrow) =>
+      linesOf(arrow).some((line) => put(arrow, placeLabel(line, form.text, width, wish, marks.ground, crossed)));
+    const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, marks.ground));
+    if (tried.some(putAlong) || (crossed === 0 && isFan && putAtSender())) {
+      marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
+      return;
     }
   }
+}
+
+/** A fault keeps its word even if arrows cross it, and paper keeps every label. Any other label prefers
+ * a shorter form in a free place. A text that already stands nearby is repeated only in a free place.
+ * @param {Marks} marks @param {Arrow} arrow @param {Form[]} forms */
+function attemptsOf(marks, arrow, forms) {
+  const { printed } = marks.settings;
+  if (printed || (isFault(marks, arrow) && arrow.message.fate !== "withheld")) {
+    return forms.flatMap((form) => CROSSINGS.needed.map((crossed) => ({ form, crossed })));
+  }
+  const isOptional = arrow.weight === "quiet" || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
+  return (isOptional ? [0] : CROSSINGS.usual).flatMap((crossed) => forms.map((form) => ({ form, crossed })));
+}
+
+/** @param {Marks} marks @param {Arrow} arrow */
+const isFault = (marks, arrow) => arrow.message.lie || ownWord(marks, arrow) !== "";
+
+/** The lines that may carry a label, the best first. @param {Arrow} arrow */
+function linesOf(arrow) {
+  const { way } = arrow;
+  if (way.atWall && showsRest(arrow)) return [way, ...restOf(way)].sort((a, b) => Math.abs(b.x1 - b.x0) - Math.abs(a.x1 - a.x0));
+  return way.bends ? movingPieces(way) : [readableWay(arrow)];
 }
 
 /** A label from its whole form to its shortest: without the word for its fate, for the cross still
@@ -121,7 +187,7 @@ function labelOnArrow(marks, equal) {
  * @param {Marks} marks @param {Arrow[]} equal @returns {Form[]} */
 function formsOf(marks, equal) {
   const [arrow] = equal;
-  const word = wordOf(arrow);
+  const word = wordOf(marks, arrow);
   const text = textOf(marks, arrow);
   const content = text.replace(`${arrow.message.kind}: `, "");
   const texts = marks.settings.printed ? [text] : [text, content, content.replace(VECTOR, "")];
@@ -131,7 +197,7 @@ function formsOf(marks, equal) {
   const meet = messages.every(({ to, fate }) => fate === "delivered" && to === arrow.message.to);
   const counted = meet ? repliesLabels(marks.nodes, text, messages) : [text];
   if (counted[0] !== text) return [...counted.map((one) => ({ text: one, word, replies: { text, messages } })), ...plain];
-  // Its content alone would read as if the message had been sent.
-  if (word === "withheld") return [{ text, word }, { text: word, word: "" }];
+  // Its content alone would read as if the message had been sent as usual.
+  if (word === "withheld" || word === "delayed") return [{ text, word }, { text: word, word: "" }];
   return word ? [{ text, word }, ...plain] : plain;
 }

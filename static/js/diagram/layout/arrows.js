@@ -6,7 +6,8 @@
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {import("./scale-types.js").Scale} Scale
  * @typedef {{x: number, y: number}} Point
- * @typedef {{x0: number, y0: number, x1: number, y1: number, rest?: Point, atWall?: boolean, bends?: Point[]}} Way
+ * @typedef {{x0: number, y0: number, x1: number, y1: number, rest?: Point, atWall?: boolean, bends?: Point[],
+ *   faint?: boolean}} Way `faint`: pale or dotted;
  *   `rest`: where a dropped or withheld message would have arrived;
  *   `atWall`: it ends at a wall, in one point with the rest of its broadcast;
  *   `bends`: where a message begins to wait at the wall of a partition, and where it goes on
@@ -20,8 +21,8 @@ import { identity } from "../../run/twins.js";
 /** Room between an arrow and the lifelines, enough for a status bar. */
 const GAP = 7;
 const CLEAR_OF_CELL_PX = 4;
-/** A message that a partition delays waits so far before its wall. */
-const HELD_PX = 10;
+/** A message ends or waits so far before the wall of a partition. */
+const BEFORE_WALL_PX = 9;
 /** How far it falls on its way there. */
 const HELD_FALL_PX = 26;
 /** How far a message falls on its way to a wall. That depends only on the distance, so a broadcast has one cross. */
@@ -78,7 +79,7 @@ function heldWay({ from, to, sent, end: ended, fate }, lanes, scale, partitions,
   const link = isPartial(hold.groups, lanes.ids) && linksBetween(hold.groups).find((ends) => [from, to].every((id) => ends.includes(identity(id))));
   const wall = link ? linkWall(lanes, link) : wallBefore(hold, lanes, start.x0, end.x);
   if (wall === undefined) return undefined;
-  const x = wall - Math.sign(end.x - start.x0) * Math.min(HELD_PX, lanes.gap / 8);
+  const x = beforeWall(lanes, start.x0, wall);
   const healed = Math.min(Math.max(scale.y[hold.toSeq ?? -1] ?? end.y, start.y0), end.y);
   const reached = { x, y: Math.min(Math.max(start.y0 + HELD_FALL_PX, (scale.y[hold.fromSeq] ?? 0) + GAP), healed) };
   if (hold.toSeq === null) return { ...start, x1: x, y1: end.y, bends: [reached] };
@@ -91,6 +92,13 @@ export function piecesOf(way) {
   const points = [{ x: way.x0, y: way.y0 }, ...way.bends, { x: way.x1, y: way.y1 }];
   return points.slice(1).map(({ x, y }, index) => ({ x0: points[index].x, y0: points[index].y, x1: x, y1: y }));
 }
+
+/** The dotted line from a cross to the intended receiver, if there is one. @param {Way} way @returns {Way[]} */
+export const restOf = ({ x1, y1, rest }) => (rest ? [{ x0: x1, y0: y1, x1: rest.x, y1: rest.y, faint: true }] : []);
+
+/** Many dotted lines through a wall would look as if it let messages pass.
+ * @param {import("./layout-types.js").Arrow} arrow */
+export const showsRest = ({ way, weight, inExchange, inBand }) => !way.atWall || !(inExchange || inBand || weight === "quiet");
 
 /** The pieces on which a message moves. @param {Way} way */
 export const movingPieces = (way) => piecesOf(way).filter((_, index) => index !== 1);
@@ -112,8 +120,11 @@ function stopOf(message, lanes, partitions, x0, to) {
   const share = to - Math.sign(to - x0) * lanes.gap * (1 - (SHARE[message.by ?? ""] ?? 0.7));
   if (message.by !== "partition") return share;
   const [, facing] = facingLifelines(lanes, [message.from, message.to]);
-  return wallBefore(cutOf(message, partitions), lanes, x0, to) ?? linkStop(lanes, x0, facing);
+  return beforeWall(lanes, x0, wallBefore(cutOf(message, partitions), lanes, x0, to) ?? linkStop(lanes, x0, facing));
 }
+
+/** @param {Lanes} lanes @param {number} from @param {number} wall */
+const beforeWall = ({ gap }, from, wall) => wall - Math.sign(wall - from) * Math.min(BEFORE_WALL_PX, gap / 8);
 
 /** The cut that stood between both ends of a message while it was on its way.
  * @param {StoryMessage} message @param {Partition[]} partitions */

@@ -9,7 +9,7 @@
  */
 
 import { box } from "./boxes.js";
-import { avoiding, cheapest, occupy, SMALLER, TEXT_LINE_PX, without } from "./label-placement.js";
+import { avoiding, cheapest, isRepeated, occupy, SMALLER, TEXT_LINE_PX, without } from "./label-placement.js";
 import { lifelinesBetween } from "./lifelines.js";
 import { groupBy, marksLabels } from "./shared-labels.js";
 import { wrap } from "../../text/format.js";
@@ -24,7 +24,7 @@ const CHARS_PER_LINE = 10;
 const TRIED_MARKS = 2;
 const SHIFTS_PX = [0, -9, 9, -15, 15, -22, 22];
 /** `perPxPastNeighbour`: there the caption of one node seems to belong to the next lifeline. */
-const COST = { otherSide: 1, perLine: 5, perShiftedPx: 0.4, outOfSight: 30, inner: 3, perPxPastNeighbour: 0.6 };
+const COST = { otherSide: 1, perLine: 5, perShiftedPx: 0.4, outOfSight: 200, inner: 3, perPxPastNeighbour: 1.5 };
 
 /** @param {Marks["lanes"]} lanes @param {number} from the x of a lifeline @param {number} to */
 const pxPastNeighbour = (lanes, from, to) =>
@@ -81,11 +81,12 @@ export function placeCaption(marks, mark, texts, mostCrossed) {
 }
 
 /** The best place for the first form of a shared caption that has room.
- * @param {Marks} marks @param {Mark[]} beside @param {Mark[]} equal @param {Ground} ground */
-function sharedPlace(marks, beside, equal, ground) {
+ * @param {Marks} marks @param {Mark[]} beside @param {Mark[]} equal @param {Ground} ground
+ * @param {number} [mostCrossed] */
+function sharedPlace(marks, beside, equal, ground, mostCrossed) {
   const ids = equal.map(({ seq }) => marks.events[seq].node ?? "");
   for (const text of marksLabels(marks.nodes, equal[0].cell ?? { label: "" }, ids)) {
-    const found = bestPlace(marks, beside, text, ground);
+    const found = bestPlace(marks, beside, text, ground, mostCrossed);
     if (found) return found;
   }
   return undefined;
@@ -106,8 +107,12 @@ export function placeCellCaptions(marks, added) {
     // Two cells of one event never show together, so their captions may have the same place.
     const plain = equal.length === 1 && equal[0].cell?.broken ? byKey.get(`cell ${equal[0].seq}`) : undefined;
     const old = plain?.type === "mark" && !plain.equal ? plain.caption : undefined;
-    const found = sharedPlace(marks, ends, equal, old ? without(ground, old.box) : ground);
+    const [{ cell, y }] = equal;
+    const said = `${cell?.hue} ${cell?.label}`;
+    const isOptional = !cell?.broken && !marks.settings.printed && isRepeated(marks.written, said, y);
+    const found = sharedPlace(marks, ends, equal, old ? without(ground, old.box) : ground, isOptional ? 0 : Infinity);
     if (!found) continue;
+    marks.written.set(said, y);
     found.mark.caption = found.caption;
     occupy(ground, found.caption.box);
     if (equal.length > 1) for (const mark of equal) mark.equal = equal;

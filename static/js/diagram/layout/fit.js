@@ -32,7 +32,9 @@ export function fitOf({ events, header }, settings, height) {
     { ...emptyScale(events, null, partsOf(events, unfolded, null).parts), hideQuiet },
     (event) => chipTexts(event, fields).length > 0,
   );
-  const exact = 1 + (height - SPARE_PX - bottom(scale)) / scale.gaps;
+  const spare = height - SPARE_PX - bottom(scale);
+  const gaps = spare > 0 ? scale.gaps.busy : scale.gaps.all;
+  const exact = 1 + spare / gaps;
   const spread = Math.min(Math.floor(exact * SPREAD.steps) / SPREAD.steps, SPREAD.most);
-  return scale.gaps > 0 && spread >= SPREAD.least ? { spread, paces: scale.times } : UNFITTED;
+  return gaps > 0 && spread >= SPREAD.least ? { spread, paces: scale.times } : UNFITTED;
 }

@@ -10,7 +10,8 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{text: string, x: number, y: number, angle: number, w: number, tight: boolean,
- *   word: string, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]}}} Label
+ *   word: string, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]},
+ *   margin?: {text: string, detail: string, mixed: boolean}}} Label `margin`: its two lines there, for arrows of one or `mixed` hues;
  *   `shared`: the key of the equal arrow whose label stands for it; `replies`: those that its text counts
  * @typedef {{box: Box, cost: number}} Place
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
@@ -30,12 +31,33 @@ const OFF = 9;
 const FURTHER = 2.1;
 /** Steeper arrows carry their label upright, on the line. */
 const STEEP = 1;
-const COST = { line: 7, lane: 8, below: 1.2, away: 4, further: 12, upright: 20 };
+const COST = { line: 60, lane: 8, below: 1.2, away: 4, further: 12, upright: 20 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
 /** Among very many lines a label looks at so many, no more. */
 const MOST_LINES = 120;
+/** A line can cross a label whose middle is so far above or below the line's ends. */
+const REACH_PX = 24;
+/** A pale or dotted line counts as this share of an arrow. */
+const FAINT_SHARE = 0.3;
+/** The letters fill so much less than the box of their text. */
+const EMPTY_PX = { w: 2, h: 3 };
+
+/** A reader still sees a text that stands so far away. */
+const NEARBY_PX = 240;
+
+/** @param {Map<string, number>} written the latest height of each text @param {string} text @param {number} y */
+export const isRepeated = (written, text, y) => Math.abs(y - (written.get(text) ?? Infinity)) < NEARBY_PX;
+
+/** @param {Box} b */
+export const lettersOf = ({ x, y, w, h, angle }) => box(x, y, w - EMPTY_PX.w, h - EMPTY_PX.h, angle);
+
+/** Lets later texts avoid a line. @param {import("./height-index.js").Shelves<Way>} ways @param {Way} line */
+export const addLine = (ways, line) => ways.add(line, line.y0 - REACH_PX, line.y1 + REACH_PX);
+
+/** @param {Label} label */
+export const boxOf = ({ x, y, w, angle, margin }) => box(x, y, w, TEXT_LINE_PX * (margin?.detail ? 2 : 1), angle);
 
 /** @param {Way} way */
 const slope = (way) => Math.atan2(way.y1 - way.y0, Math.abs(way.x1 - way.x0))
@@ -114,10 +136,11 @@ function costHere(ground, b, own, mostCrossed = MOST_CROSSED) {
   const inside = b.x - half >= ground.lanes.axis && b.x + half <= ground.lanes.width && top(b) >= 0;
   if (!inside || !isFree(ground, b)) return Infinity;
   let crossed = 0;
+  const letters = lettersOf(b);
   const lines = ground.lines(b.y);
   for (let index = 0; index < Math.min(lines.length, MOST_LINES); index += 1) {
     const line = lines[index];
-    if (line !== own && crosses(line, b)) crossed += 1;
+    if (line !== own && crosses(line, letters)) crossed += line.faint ? FAINT_SHARE : 1;
     if (crossed > mostCrossed) return Infinity;
   }
   return COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
@@ -164,6 +187,16 @@ export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CR
   const all = wish > 1 ? beyond(way, w)
     : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
   return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);
+}
+
+/** Upright at the start of an arrow: above it, or on the other side of the sender's lifeline.
+ * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */
+export function placeAtSender({ x0, y0, x1 }, text, width, ground) {
+  const [w, side] = [width + PAD, Math.sign(x1 - x0) || 1];
+  const behind = x0 - side * (w / 2 + 2 * OFF);
+  const all = [[x0 + (side * w) / 2, y0 - OFF], [behind, y0], [behind, y0 - OFF]]
+    .map(([x, y], cost) => ({ box: box(x, y, w, TEXT_LINE_PX), cost }));
+  return labelAt(cheapest(ground, all, null, 0), text, ground);
 }
 
 /** A label at the given place, which it occupies unless the place is ruled out.

@@ -9,14 +9,16 @@
  * @typedef {import("./label-placement.js").Label} Label
  * @typedef {{type: "arrow", key: string, seq: number, end: number|null, message: StoryMessage,
  *   way: Way, hue: number|null, weight: import("../../wire.js").ArrowLook["weight"],
- *   label: Label|null, y0: number, y1: number, thin?: boolean, inBand?: boolean}} Arrow `thin`: one of many
+ *   label: Label|null, y0: number, y1: number, thin?: boolean, inBand?: boolean, inExchange?: boolean}} Arrow `thin`: one of many
  *   equal ones; `inBand`: the name of its phase replaces its label
  * @typedef {{type: "mark", key: string, seq: number, kind: string, x: number, y: number,
  *   text: string, w: number, title: string, empty: boolean, y0: number,
  *   y1: number, until?: number, tagSide?: number, cell?: import("../../run/marked-cells.js").MarkedCell,
- *   caption?: Caption, equal?: Mark[], traitor?: boolean, twin?: boolean}} Mark `equal`: all that share its caption;
+ *   caption?: Caption, equal?: Mark[], traitor?: boolean, twin?: boolean, withheld?: Withheld}} Mark `equal`: all that share its caption;
  *   `traitor`: it shows the state of one that lies; `twin`: of a copy; `until`: the event
  *   at which a broken cell replaces it; `tagSide`: -1 if the “!” of a broken cell has room only on its left
+ * @typedef {{look: import("../../wire.js").ArrowLook, stub: Way, rests: Way[], label?: Label}} Withheld the equal
+ *   messages of a twin; `stub`: to their cross; `rests`: from there to their receivers
  * @typedef {{lines: string[], box: import("./boxes.js").Box}} Caption the words beside a mark
  * @typedef {{box: import("./boxes.js").Box, lines: {text: string, strong: boolean}[]}} PhaseName
  * @typedef {Arrow|Mark} Thing
@@ -36,6 +38,9 @@
  * @property {Map<number, PhaseName|null>} phaseNames by the first event of each band
  * @property {number} nameRoom the width that the names of the phases ask for
  * @property {string} hiddenLabel the shortest label of the quiet messages that are left out
+ * @property {Set<string>} delayed the names of the messages that the user has delayed
+ * @property {string} [firstQuiet] the name of the one quiet message that has a label
+ * @property {Map<string, number>} written the latest height of each label and caption
  * @property {Arrow[]} unlabelled
  * @property {number} read messages of the story that have an arrow
  * @property {number} marked events that have their mark

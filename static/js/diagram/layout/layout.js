@@ -18,17 +18,18 @@
 
 import { countWhile } from "../../run/binary-search.js";
 import { addLabels, queueLabel } from "./arrow-labels.js";
-import { piecesOf, readableWay, wayOf } from "./arrows.js";
+import { piecesOf, readableWay, restOf, wayOf } from "./arrows.js";
 import { placeCellCaptions } from "./captions.js";
 import { box } from "./boxes.js";
 import { laneEnd, reserveBandTexts } from "./rounds-and-faults.js";
 import { bandOver, firstDifference, NO_FOLDS, partsOf } from "./folds.js";
 import { createHeightIndex } from "./height-index.js";
-import { occupy } from "./label-placement.js";
+import { addLine, occupy } from "./label-placement.js";
 import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { placePhaseNames } from "./phases.js";
 import { BAND_PX, bottom, branchScale, emptyScale, extendScale } from "./time-scale.js";
+import { labelWithheld } from "./withheld.js";
 import { chipTexts, shownChips } from "../../node-state/chips.js";
 import { markedCells } from "../../run/marked-cells.js";
 import { phasesOf } from "../../run/phases.js";
@@ -41,8 +42,6 @@ export { nowAt } from "./time-scale.js";
 /** A run of up to so many events is laid out once more when it is complete, so that its texts do not
  * depend on the frames in which it came. */
 const SHORT_RUN = 2_000;
-/** A line can cross a label whose middle is so far above or below the line's ends. */
-const LABEL_REACH_PX = 24;
 /** The room left of the first lifeline for the names of phases. It has only two sizes, because the
  * lifelines move when it changes. */
 const NAME_ROOM = { shortChars: 8, shortPx: 90, longPx: 168 };
@@ -74,6 +73,7 @@ export function layout(trace, story, view, previous) {
   const fields = shownChips(settings.description, trace.header, settings.rawFields);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
   marks.done = trace.done;
+  marks.delayed = new Set(trace.header?.do?.flatMap(({ text }) => /^delay:([^:]+)/.exec(text)?.[1] ?? []));
   marks.height = bottom(marks.scale);
   reserveBandTexts(marks, story, marks.marked);
   // A room sends no events beyond its curtain, so even messages in flight get their labels now.
@@ -91,7 +91,11 @@ export function layout(trace, story, view, previous) {
   placeCellCaptions(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
   placeNotes(marks, added.filter(({ kind }) => kind !== "timer-fired"));
-  if (stopped) for (const arrow of marks.open) if (!arrow.label) queueLabel(marks, arrow);
+  for (const arrow of marks.open) {
+    // A delayed message may arrive long after all that a live run knows.
+    if (!arrow.label && (stopped || (trace.done && marks.delayed.has(arrow.message.name)))) queueLabel(marks, arrow);
+  }
+  for (const mark of added) labelWithheld(marks, mark);
   addLabels(marks, trace.done || stopped);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
@@ -152,7 +156,7 @@ function blank(trace, settings, folds, previous) {
       hideQuiet: settings.hideQuiet ?? false, spread: settings.spread ?? 1,
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
-    nameRoom, phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "",
+    nameRoom, phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "", delayed: new Set(), written: new Map(),
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, settings,
     marked: tickStart(trace.events, settings.first ?? 0),
     live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
@@ -242,6 +246,7 @@ function addArrow(marks, story, message, done) {
     return;
   }
   const arrow = arrowOf(marks, story, message, done);
+  if (arrow.weight === "quiet") marks.firstQuiet ??= story.messages.find(({ look }) => look?.weight === "quiet")?.name;
   marks.byKey.set(arrow.key, arrow);
   if (isOpen(marks, arrow, done)) marks.open.add(arrow);
   else finish(marks, arrow);
@@ -272,8 +277,9 @@ const isOpen = ({ marked }, { end }, done) => !done && (end ?? Infinity) >= mark
 /** @param {Marks} marks @param {Arrow} arrow */
 function finish(marks, arrow) {
   add(marks, arrow);
-  const lines = arrow.weight === "quiet" ? [] : [readableWay(arrow), ...piecesOf(arrow.way).slice(1)];
-  for (const line of lines) marks.ways.add(line, line.y0 - LABEL_REACH_PX, Math.max(line.y1, line.rest?.y ?? 0) + LABEL_REACH_PX);
+  const { way, weight } = arrow;
+  const lines = weight === "quiet" ? [{ ...piecesOf(way)[0], faint: true }] : [readableWay(arrow), ...piecesOf(way).slice(1), ...restOf(way)];
+  for (const line of lines) addLine(marks.ways, line);
   queueLabel(marks, arrow);
 }
 

@@ -12,10 +12,11 @@ import { FAULT_WORDS } from "../../text/fault-words.js";
 import { box } from "./boxes.js";
 import { placeCaption } from "./captions.js";
 import { BELOW_PX, cellMarks } from "./cells.js";
-import { occupy, SMALLER } from "./label-placement.js";
+import { isRepeated, occupy, SMALLER } from "./label-placement.js";
 import { roomAt } from "./lifelines.js";
 import { hasSymbol } from "./line-per-tick.js";
 import { groupBy } from "./shared-labels.js";
+import { withheldMarks } from "./withheld.js";
 import { chipTexts, chipTitle } from "../../node-state/chips.js";
 import { clockText, exactKind } from "../../run/hardware-faults.js";
 import { isQuietTimer } from "../../run/quiet-messages.js";
@@ -78,7 +79,7 @@ export function lifelineMarks(marks, seq, fields) {
   const made = [...(noted ? [noteMark(marks, seq, x, y)] : []), ...cellMarks(marks, seq, x, y)];
   const chip = chipTexts(event, fields);
   if (chip.length > 0 && made.every((mark) => mark.y === y)) made.push(chipMark(marks, seq, x, y, chip, chipTitle(event, fields)));
-  return made;
+  return [...withheldMarks(marks, seq, x, y), ...made];
 }
 
 /** @param {Marks} marks @param {number} seq @param {number} x @param {number} y
@@ -129,7 +130,10 @@ export function placeNotes(marks, notes) {
     const written = new Set();
     for (const note of equal) {
       if ((once && written.size > 0) || (written.has(note.x) && kind !== "coin-tossed")) continue;
-      if (placeCaption(marks, note, texts, isTimer ? 1 : Infinity)) written.add(note.x);
+      const mostCrossed = isTimer ? Number(!isRepeated(marks.written, text, note.y)) : Infinity;
+      if (!placeCaption(marks, note, texts, mostCrossed)) continue;
+      written.add(note.x);
+      marks.written.set(text, note.y);
     }
   }
 }

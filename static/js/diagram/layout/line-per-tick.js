@@ -68,6 +68,7 @@ export function placeOnTickLine(scale, seq, extras) {
     scale.round = event.round ?? 0;
     placeAcross(scale, { above: ROUND_TITLE_PX, below: 0 });
   }
+  if (event.withheld?.some(({ arrow }) => arrow.weight !== "quiet")) return placeWithheld(scale, event, extras);
   if (event.kind === "message-sent") return placeSend(scale, event);
   if (event.kind === "message-duplicated") return placeSend(scale, event);
   if (extras.chip || extras.cell || ARRIVALS.has(event.kind) || hasSymbol(event)) return placeStep(scale, event, extras);
@@ -96,8 +97,11 @@ function nextLine(scale, seq) {
   const least = Math.max(shared, Math.max(lastSend, line.y) + line.nameHeight, freeForAll(scale) + ARRIVAL_PX / 2);
   const usual = Math.max(least, times[seq - 1] + gap, lastSend + fall);
   const elastic = usual - times[seq - 1];
-  scale.gaps += elastic;
-  return Math.max(least, usual + Math.floor(elastic * (scale.spread - 1)));
+  const isBusy = labelled.length > 0;
+  scale.gaps.all += elastic;
+  if (isBusy) scale.gaps.busy += elastic;
+  const spread = isBusy ? scale.spread : Math.min(scale.spread, 1);
+  return Math.max(least, usual + Math.floor(elastic * (spread - 1)));
 }
 
 /** @param {Scale} scale @param {{above: number, below: number}} room */
@@ -127,6 +131,13 @@ function placeSend(scale, { node, from, to = "", message = "", arrow }) {
   scale.line.sent.set(message, step.y);
   scale.free.set(sender, Math.max(scale.free.get(sender) ?? 0, step.y + (quiet ? 0 : ARRIVAL_PX)));
   return step.y;
+}
+
+/** What a twin withholds needs the room of an arrow. @param {Scale} scale @param {WireEvent} event @param {Extras} extras */
+function placeWithheld(scale, event, extras) {
+  const y = placeStep(scale, event, extras);
+  scale.line.sent.set(`withheld by ${event.node}`, y);
+  return y;
 }
 
 /** @param {Line} line @param {import("../../wire.js").Phase} phase */

@@ -12,7 +12,8 @@
  * @typedef {import("./boxes.js").Box} Box
  */
 
-import { box, meet } from "./boxes.js";
+import { wayOf } from "./arrows.js";
+import { box, crosses, meet } from "./boxes.js";
 import { isFolded } from "./folds.js";
 import { occupy, SMALLER } from "./label-placement.js";
 import { lifelinesOf } from "./lifelines.js";
@@ -143,20 +144,23 @@ const violations = (marks, story) => story.violations.map(({ property, seq }) =>
   const cells = (story.events[seq].marks ?? []).toSorted((a, b) => a.seq - b.seq)
     .flatMap((cell) => marks.lanes.x.get(story.events[cell.seq]?.node ?? "") ?? []);
   const xs = [...new Set(lifelines)].filter((x) => !cells.includes(x)).sort((a, b) => a - b);
-  const words = plateOf(marks, xs.length > 0 ? xs : cells.slice(-1), y, widthOf(marks, text) + 2 * PLATE_PX.padding);
+  const passing = story.messages.filter(({ sent, end }) => sent < seq && end !== null && end > seq)
+    .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
+  const words = plateOf(marks, xs.length > 0 ? xs : cells.slice(-1), y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
   return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y, hasCells: cells.length > 0 };
 });
 
 /** A plate stands in sight and covers none of the nodes concerned: between two of them, else beside
  * them, else above their line. @param {Marks} marks @param {number[]} xs @param {number} y
- * @param {number} w */
-function plateOf(marks, xs, y, w) {
+ * @param {number} w @param {import("./arrows.js").Way[]} passing the arrows that it avoids if it can */
+function plateOf(marks, xs, y, w, passing) {
   const [left, right] = [marks.lanes.axis, rightEdge(marks)];
   const reach = w / 2 + PLATE_PX.clear;
   const away = Math.max(reach + 1, marks.lanes.gap / 2);
   const middle = (left + right) / 2;
-  const x = [...xs.map((one) => one + away), ...xs.map((one) => one - away), middle].find((one) =>
+  const free = [...xs.map((one) => one + away), ...xs.map((one) => one - away), middle].filter((one) =>
     one - w / 2 >= left && one + w / 2 <= right && xs.every((node) => Math.abs(node - one) >= reach));
+  const x = free.find((one) => !passing.some((way) => crosses(way, box(one, y, w, PLATE_PX.height)))) ?? free[0];
   return box(x ?? middle, x === undefined ? y - PLATE_PX.raised : y, w, PLATE_PX.height);
 }
 

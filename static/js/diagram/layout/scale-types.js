@@ -17,7 +17,8 @@
  * @typedef {object} Scale
  * @property {import("./folds.js").Part[]} folds
  * @property {number} spread the factor of the gaps between ticks
- * @property {number} gaps their sum without that factor
+ * @property {{all: number, busy: number}} gaps their sums without that factor. All can shrink, but only
+ *   those grow in which labelled messages leave.
  * @property {Ruler|null} ruler
  * @property {string[]|null} steps the nodes, where the axis goes by causal step
  * @property {WireEvent[]} events

@@ -24,7 +24,7 @@ function areAll(some, others) {
 
 /** “all 3” or “both”; or else “Sites 2 and 3” if that is short, and then “2 sites”.
  * @param {HeaderNode[]} nodes @param {Set<string>} ids @param {string} [receiver] is not expected among them */
-function namesOf(nodes, ids, receiver) {
+export function namesOf(nodes, ids, receiver) {
   const some = nodes.filter(({ id }) => ids.has(id));
   // One copy stands for its twin, so the other copy is not missing.
   const present = new Set([...ids, receiver ?? ""].map(identity));

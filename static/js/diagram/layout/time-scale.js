@@ -38,7 +38,7 @@ export const emptyScale = (events, ruler = null, folds = []) => ({
   events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [], headings: [],
   ticks: ruler?.marks ?? [], line: lineAt(TOP), sends: seqIndex(), hideQuiet: false, free: new Map(), everyone: 0,
   fan: { node: null, at: -1, y: -1, to: new Set(), spoke: -1 }, round: 0, busy: 0, checkpoints: [],
-  spread: 1, gaps: 0,
+  spread: 1, gaps: { all: 0, busy: 0 },
 });
 
 /**

@@ -15,6 +15,7 @@ import { lengthOf, movingPieces, piecesOf } from "./arrows.js";
 import { box, height } from "./boxes.js";
 import {
   avoiding,
+  boxOf,
   cheapest,
   labelAt,
   middleOf,
@@ -49,7 +50,7 @@ export function clip({ x0, y0, x1, y1 }, { from, to, left, right }) {
 }
 
 /** @param {Label} label */
-const halfHeight = ({ x, y, w, angle }) => height(box(x, y, w, TEXT_LINE_PX, angle)) / 2;
+const halfHeight = (label) => height(boxOf(label)) / 2;
 
 /** @param {Label} label @param {Sight} sight */
 function isInSight(label, { from, to, left, right }) {
@@ -77,7 +78,9 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     const { label } = carrier;
     const { seq } = equal[0];
     const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom;
-    const longest = allowed && isInSight(label, sight) ? undefined : longestPart(equal, sight);
+    // One arrow cannot stand for others with different texts.
+    const stays = (label.margin && label.margin.text !== label.text) || (allowed && isInSight(label, sight));
+    const longest = stays ? undefined : longestPart(equal, sight);
     if (longest && moves < MOST_MOVED) {
       moves += 1;
       ground ??= groundInSight(marks, sight, [...headsAt(arrows, hiddenFrom), ...taken]);
@@ -93,14 +96,16 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     const isCutByHeads = Math.abs(label.y - sight.from) < halfHeight(label);
     if (allowed && !isCutByHeads) shown.set(carrier, { arrow: carrier, label, seq });
   }
+  const inMargin = [...shown.values()].filter(({ label }) => label.margin);
+  for (const { arrow } of inMargin) shown.delete(arrow);
   for (const arrow of arrows) {
     if (!arrow.label || shown.has(arrow) || !pointedAt.includes(arrow.message.name)) continue;
     const part = piecesOf(arrow.way)
       .map((piece) => clip(piece, sight))
       .find(Boolean);
-    if (part) shown.set(arrow, { arrow, label: { ...arrow.label, ...middleOf(part), tight: true }, seq: arrow.seq });
+    if (part) shown.set(arrow, { arrow, label: { ...arrow.label, ...middleOf(part), margin: undefined, tight: true }, seq: arrow.seq });
   }
-  return [...shown.values()];
+  return [...inMargin, ...shown.values()];
 }
 
 /** @param {Marks} marks @param {Label} label @returns {Label} */
