@@ -31,6 +31,16 @@ def block_of(checkpoint: str) -> str:
     return checkpoint.partition(".")[0]
 
 
+def named(checkpoint: str) -> str:
+    """For readers, who would take “a3.5” for a decimal: “a3 (epoch 5)”."""
+    block, _, epoch = checkpoint.partition(".")
+    return f"{block} (epoch {epoch})" if epoch else block
+
+
+def link(source: str, target: str) -> str:
+    return f"{named(source)}→{named(target)}"
+
+
 def checkpoint_of(block: str, epoch: int) -> str:
     return block if height(block) == epoch else f"{block}.{epoch}"
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -35,8 +36,11 @@ from .checkpoints import (
     are_conflicting,
     block_of,
     by_height,
+    checkpoint_of,
     height,
     leads_to,
+    link,
+    named,
 )
 from .narration import who_can_be_slashed
 from .rules import Block, Chain, Validator, Vote, two_thirds_of
@@ -51,18 +55,29 @@ GRID_EPOCHS = 4
 Rows = dict[str, tuple[str | None, Cell]]
 
 
-def _colour(checkpoint: str) -> str:
-    return f"block {block_of(checkpoint)}"
+def _colour(checkpoint: str, parent: str = "") -> str:
+    """That of its branch. `parent` is the parent of a new block."""
+    block = parent if checkpoint == block_of(checkpoint) else block_of(checkpoint)
+    before = block and checkpoint_of(block, height(checkpoint) - 1)
+    return f"{named(before)} ← {named(checkpoint)}"
 
 
 @display_of(Block).drawn_as
 def block_drawn_as(message: Block, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=_colour(message.block))
+    return Message.drawn_as(message, sending)._replace(
+        colour=_colour(message.block, message.parent)
+    )
 
 
 @display_of(Vote).drawn_as
 def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=_colour(message.target))
+    label = f"Vote {link(message.source, message.target)}"
+    return Arrow(label, _colour(message.target), reply=True)
+
+
+@display_of(Vote).in_words
+def vote_in_words(message: Vote, name_of: Callable[[str], str]) -> str:
+    return f"I vote for the link from {named(message.source)} to {named(message.target)}"
 
 
 @message_phase
@@ -78,11 +93,11 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     new = max(me.justified.keys() - was.justified.keys(), key=by_height, default="")
     if me.final and (final := me.final[-1]) != last_final(was):
-        said = f"justifies {new} and finalises {final}" if new else f"finalises {final}"
-        said = f"catches up to {final}" if isinstance(step.message, Chain) else said
-        return Cell(final, _colour(final), FINAL, said)
+        said = f"justifies {named(new)} and " * bool(new) + f"finalises {named(final)}"
+        said = f"catches up to {named(final)}" if isinstance(step.message, Chain) else said
+        return Cell(block_of(final), _colour(final), FINAL, said)
     if new:
-        return Cell(new, _colour(new), HELD, f"justifies {new}")
+        return Cell(block_of(new), _colour(new), HELD, f"justifies {named(new)}")
     if me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
@@ -92,7 +107,7 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
 def validator_shown_as(me: Validator) -> Status:
     proposes = me.protocol.proposer(me.epoch) == me.id and not me.protocol.is_over(me.epoch)
     stake = f"stake {me.protocol.deposits[me.id]}"
-    return Status(stake, f"final: {last_final(me)}", filled=proposes and me.epoch > 0)
+    return Status(stake, f"final: {block_of(last_final(me))}", filled=proposes and me.epoch > 0)
 
 
 def result_of(protocol: CasperFfg, view: View) -> str:
@@ -117,13 +132,19 @@ def witnesses(view: View) -> list[Validator]:
     )
 
 
+def _share(source: str, target: str, stake: int, total: int) -> str:
+    """The source is named only if the link skips an epoch."""
+    skips = height(target) > height(source) + 1
+    return f"{stake}/{total}" + f"; from {named(source)}" * skips
+
+
 def _support(validators: list[Validator], parents: Parents, target: str) -> str:
     """The link to the target, or else the valid votes with most stake that a validator has."""
     if me := next((one for one in validators if target in one.justified), None):
         source, stake, total = me.justified[target]
         if not me.leaked:  # so later votes can be added to those that made the link
             stake = max(stake, me.stake_of(me.votes.get((source, target), ())))
-        return f"from {source}: {stake}/{total}"
+        return _share(source, target, stake, total)
     counts = [
         (source, one.stake_of(voters), one.total_stake)
         for one in validators
@@ -133,7 +154,7 @@ def _support(validators: list[Validator], parents: Parents, target: str) -> str:
     if not counts:
         return ""
     source, stake, total = max(counts, key=lambda count: count[1] / count[2])
-    return f"from {source}: {stake}/{total}"
+    return _share(source, target, stake, total)
 
 
 def _recent_checkpoints(
@@ -178,7 +199,13 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         elif all(are_conflicting(parents, one, end) for end in ends):
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
-        rows[one] = (parent, Cell(one, _colour(one), state, note, derived=True))
+        name = one
+        if one != block_of(one):
+            name, note = f"{block_of(one)} again", f"epoch {height(one)}; {note}".rstrip("; ")
+        rows[one] = (
+            parent,
+            Cell(name, _colour(one, parents.get(one, "")), state, note, derived=True),
+        )
     # After a conflict, the panel needs the room for the guilty validators.
     caption = "" if len(ends) > 1 else _tree_caption(validators[0], rows)
     return Tree(_with_gaps(rows, parents), caption=caption)
@@ -198,10 +225,8 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
 
 def _tree_caption(me: Validator, rows: Rows) -> str:
     said = f"Justifying needs a stake of {two_thirds_of(me.total_stake)} of {me.total_stake}."
-    if reused := [one for one in rows if one != block_of(one)]:
-        said += (
-            f" {reused[-1]} is block {block_of(reused[-1])} again, in epoch {height(reused[-1])}."
-        )
+    if any(one != block_of(one) for one in rows):
+        said += " “Again”: an epoch without a new block."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
         said += " Some epochs are not shown."
     return said
@@ -210,7 +235,7 @@ def _tree_caption(me: Validator, rows: Rows) -> str:
 def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:
     """A validator's votes for one epoch."""
     if proof and (guilty := [one for one in votes if one in (proof.one, proof.other)]):
-        text = ", ".join("→".join(one) for one in guilty)
+        text = ", ".join("→".join(map(block_of, one)) for one in guilty)
         return Cell(text, state=FINAL, derived=True)
     source, target = votes[0]
     text = f"{height(source)}→{height(target)}" if len(votes) == 1 else f"{len(votes)} votes"

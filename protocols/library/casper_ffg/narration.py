@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
 
-from .checkpoints import ancestor, block_of, height, leads_to
+from .checkpoints import ancestor, block_of, height, leads_to, link, named
 from .slashing import DOUBLE, Proof
 
 if TYPE_CHECKING:
@@ -21,7 +21,7 @@ LEAK = f"{SOURCE}, section 4.2"
 
 
 def why_propose(me: Validator, block: Block) -> Explanation:
-    chain = f"the longest chain from its highest justified checkpoint, {me.source}"
+    chain = f"the longest chain from its highest justified checkpoint, {named(me.source)}"
     if me.mutated("longest-chain"):
         chain = "the longest chain; the bug ignores what is justified"
     why = f"it is the turn of {me.title} in epoch {me.epoch}, and {block.parent} ends {chain}"
@@ -37,23 +37,24 @@ def why_vote(me: Validator, vote: Vote) -> Explanation:
     block = block_of(vote.target)
     head = block if block == vote.target else f"the older block {block}"
     why = (
-        f"the highest justified checkpoint of {me.title} is {vote.source}, "
+        f"the highest justified checkpoint of {me.title} is {named(vote.source)}, "
         f"and its head in epoch {me.epoch} is {head}"
     )
-    return Explanation(why, RULES, f"{me.title} votes {vote.source}→{vote.target}.")
+    return Explanation(why, RULES, f"{me.title} votes {link(vote.source, vote.target)}.")
 
 
 def why_count(me: Validator, vote: Vote) -> Explanation:
     source, target = vote.source, vote.target
     why = _support(me, source, target)
     if height(source) < height(target) and not ancestor(me.parents, target, height(source)):
-        why = f"the vote cannot count while {me.title} lacks a block of the chain to {target}"
+        why = f"the vote cannot count while {me.title} lacks a block of the chain to "
+        why += named(target)
     elif not leads_to(me.parents, source, target):
-        why = f"the vote is invalid: {source} is no ancestor of {target}"
+        why = f"the vote is invalid: {named(source)} is no ancestor of {named(target)}"
     elif target in me.justified:
-        why += f", and {target} is justified already"
+        why += f", and {named(target)} is justified already"
     elif source not in me.justified:
-        why += f", but {me.title} does not know {source} as justified"
+        why += f", but {me.title} does not know {named(source)} as justified"
     else:
         why += ", which is less than two thirds"
     return Explanation(why, RULES)
@@ -61,18 +62,18 @@ def why_count(me: Validator, vote: Vote) -> Explanation:
 
 def _support(me: Validator, source: str, target: str) -> str:
     stake = me.stake_of(me.votes[source, target])
-    return f"the votes for {source}→{target} have a stake of {stake} of {me.total_stake}"
+    return f"the votes for {link(source, target)} have a stake of {stake} of {me.total_stake}"
 
 
 def why_justify(me: Validator, source: str, target: str) -> Explanation:
-    why = f"{_support(me, source, target)}, at least two thirds, and {source} is justified"
-    return Explanation(why, RULES, f"{me.title} justifies checkpoint {target}.")
+    why = f"{_support(me, source, target)}, at least two thirds, and {named(source)} is justified"
+    return Explanation(why, RULES, f"{me.title} justifies checkpoint {named(target)}.")
 
 
 def why_finalise(me: Validator, source: str, target: str) -> Explanation:
     skips = height(target) > height(source) + 1
     rule = "the bug ignores the gap between them" if skips else "the link skips no epoch"
-    said = f"{me.title} justifies checkpoint {target} and finalises {source}."
+    said = f"{me.title} justifies checkpoint {named(target)} and finalises {named(source)}."
     return Explanation(f"{_support(me, source, target)}, and {rule}", RULES, said)
 
 
@@ -85,13 +86,13 @@ def why_leak(me: Validator, absent: list[str]) -> Explanation:
 
 def why_fetch(me: Validator, vote: Vote) -> str:
     if vote.source in me.justified:
-        return f"{me.title} lacks a block of the chain to {vote.target}"
-    return f"{me.title} has not seen {vote.source} become justified"
+        return f"{me.title} lacks a block of the chain to {named(vote.target)}"
+    return f"{me.title} has not seen {named(vote.source)} become justified"
 
 
 def offence(proof: Proof) -> str:
     """“a double vote: g0→a1 and g0→b1 in epoch 1”"""
-    one, other = "→".join(proof.one), "→".join(proof.other)
+    one, other = link(*proof.one), link(*proof.other)
     if proof.offence == DOUBLE:
         return f"a double vote: {one} and {other}, both for epoch {height(proof.one[1])}"
     return f"a surround vote: {other} surrounds {one}"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, Any
@@ -35,7 +35,7 @@ from protocols.services import byzantine_replication
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
-from .pacemaker import Blocks, Command, EndlessReplica, commands_in
+from .pacemaker import Blocks, EndlessReplica, commands_in
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote, below
 
 if TYPE_CHECKING:
@@ -66,13 +66,11 @@ def proposal_drawn_as(message: Proposal, sending: Sending) -> Arrow:
 
 @display_of(Vote).drawn_as
 def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour="vote for the block")
+    return Message.drawn_as(message, sending)._replace(colour=_arrow_colour(message))
 
 
-def _arrow_colour(message: Proposal) -> str:
-    """An empty block has the colour of the command that it takes through its phases."""
-    waiting = _waiting_block(below(message) or ()) if message.command == EMPTY else ""
-    return _colour(waiting[-1:] or message.command)
+def _arrow_colour(message: Proposal | Vote) -> str:
+    return _colour((*(below(message) or ())[-1:], f"{message.view}{message.command}"))
 
 
 def _waiting_block(certified: Chain) -> str:
@@ -82,19 +80,15 @@ def _waiting_block(certified: Chain) -> str:
     return next((one for one in certified[max(committed, default=0) :] if one[-1] != EMPTY), "")
 
 
-def _colour(command: str) -> str:
-    return "" if command == EMPTY else f"command {command}"
+def _colour(chain: Sequence[str]) -> str:
+    """That of the branch of its last block."""
+    return f"{''.join(chain[-2:-1])} ← {chain[-1]}"
 
 
 @display_of(NewView).in_words
 def new_view_in_words(message: NewView, name_of: Callable[[str], str]) -> str:
     last = f"my newest certified block is {message.certified[-1]}" if message.certified else ""
     return f"I am in view {message.view}, and {last or 'I know no certified block'}"
-
-
-@display_of(Command).drawn_as
-def command_drawn_as(message: Command, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=_colour(message.command))
 
 
 @message_phase
@@ -135,7 +129,7 @@ def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
         what = f"{len(commands)} commands" if commands[1:] else commands
         first = "catches up" if isinstance(step.message, Blocks) else leads
         note = f"{first} and executes {what}" if first else f"executes {what}"
-        return Cell(commands[-1], _colour(commands[-1]), FINAL, note)
+        return Cell(commands[-1], _colour(me.executed), FINAL, note)
     voters = me.votes.get(me.high, ()) if me.high != was.high else ()
     if len(voters) >= protocol.quorum:
         note = f"has a quorum and {leads}" if leads else "has a quorum"
@@ -190,7 +184,7 @@ def _with_ancestors(chains: Iterable[Chain]) -> set[Chain]:
 
 
 def _block_cell(chain: Chain, state: CellState) -> Cell:
-    return Cell(chain[-1], _colour(chain[-1][-1]), state)
+    return Cell(chain[-1], _colour(chain), state)
 
 
 def _newest_blocks(one: Replica) -> dict[str, Cell]:
@@ -257,7 +251,7 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     for length in range(first, len(newest) + 1):
         key = newest[max(0, length - KEY_BLOCKS) : length]
         cell = Cell(_last_block(key), state=FINAL if length <= final else HELD)
-        rows[key] = (parent, cell if parent is None else _block_cell(key, cell.state), ())
+        rows[key] = (parent, _block_cell(key, cell.state) if key else cell, ())
         parent = key
     for leader in view.each(EndlessReplica):
         for proposal in _last_proposals(protocol, view, leader):

@@ -70,7 +70,7 @@ def block_drawn_as(message: Block, sending: Sending) -> Arrow:
     if missed := _missed_in(message):
         label = f"missing blocks up to {missed}"
     is_answer = sending.cause is not None and sending.sender != ATTACKER
-    return Arrow(label, _side(message.block), reply=is_answer)
+    return Arrow(label, _colour(message.block, message.parent), reply=is_answer)
 
 
 def _missed_in(message: Block) -> str:
@@ -84,8 +84,13 @@ def get_blocks_drawn_as(message: GetBlocks, sending: Sending) -> Arrow:
     return Arrow(f"request for {wanted}", reply=True)
 
 
-def _side(block: str) -> str:
-    return "attacker" if block[0] == ATTACKER else "honest miners"
+def _colour(block: str, parent: str | None) -> str:
+    """That of its branch, unless the attacker has mined it."""
+    return "attacker" if block[0] == ATTACKER else f"{named(parent or GENESIS)} ← {named(block)}"
+
+
+def _tip_colour(chain: list[str]) -> str:
+    return _colour(chain[-1], chain[-2] if chain[1:] else None)
 
 
 @step_label
@@ -95,10 +100,11 @@ def labels(protocol: Nakamoto, step: Step) -> str | Cell | None:
         return f"receives payment {me.payments}"
     if step.timer:
         is_secret = isinstance(me, Attacker) and not was.over
-        block = (me.own if is_secret and me.own else me.chain)[-1]
+        chain = me.own if is_secret and me.own else me.chain
+        block = chain[-1]
         payment = f" with payment {block.partition(PAYS)[2]}" if PAYS in block else ""
         note = "finds a secret block" if is_secret else f"finds a block{payment}"
-        return Cell(named(block), _side(block), FINAL, note)
+        return Cell(named(block), _tip_colour(chain), FINAL, note)
     old, new = was.whole_chain(), me.whole_chain()
     if old and old[-1:] != new[len(old) - 1 : len(old)]:
         discarded = old[common_prefix(old, new) :]
@@ -139,17 +145,17 @@ def miner_shown_as(me: Miner) -> Status:
         return Status("idle")
     if not me.chain:
         return Status("mining", f"on {GENESIS}")
-    return Status("mining", f"on {named(me.chain[-1])}", colour=_side(me.chain[-1]))
+    return Status("mining", f"on {named(me.chain[-1])}", colour=_tip_colour(me.chain))
 
 
 @display_of(Attacker).shown_as
 def attacker_shown_as(me: Attacker) -> Status:
     """How many blocks are secret. During an attack, the attacker extends its own chain."""
     if hidden := len(me.own) - me.shown:
-        blocks, colour = quantity(hidden, "block"), _side(me.own[-1])
+        blocks, colour = quantity(hidden, "block"), _tip_colour(me.own)
         return Status("hiding", blocks, Lasting.HOLDING, "keeps a secret chain", colour)
     if me.own and not me.over and me.protocol.odds(me.id):
-        return Status("mining", f"on {named(me.own[-1])}", colour=_side(me.own[-1]))
+        return Status("mining", f"on {named(me.own[-1])}", colour=_tip_colour(me.own))
     return miner_shown_as(me)
 
 
@@ -201,7 +207,7 @@ def block_tree(protocol: Nakamoto, view: Scene) -> Tree | None:
             firsts = [block for block, parent in shop.parents.items() if parent == GENESIS]
         for first in firsts:
             rows.setdefault(
-                first, (GENESIS, Cell(named(first), _side(first), GONE, "payment lost"), ())
+                first, (GENESIS, Cell(named(first), _colour(first, None), GONE, "payment lost"), ())
             )
     return Tree(rows, caption=_caption(chains))
 
@@ -227,7 +233,11 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
             for parent, block in pairwise([None, *miner.known_chain(tip)[first:]]):
                 if block and block not in rows:
                     note = _payment_in(protocol, block, parent)
-                    rows[block] = (parent, Cell(named(block), _side(block), GONE, note), ())
+                    rows[block] = (
+                        parent,
+                        Cell(named(block), _colour(block, parent), GONE, note),
+                        (),
+                    )
     if len({one[shared] for one in whole.values() if one[shared:]}) > 1:
         rows = _with_branches(rows, [one[shared:] for one in whole.values() if one[shared:]])
         return Tree(rows, caption=_caption(chains))
@@ -235,27 +245,25 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
 
 
 def _with_branches(rows: Rows, branches: list[list[str]]) -> Rows:
-    """Colours each branch and folds its older blocks, so that the common block stays in view.
+    """Folds the older blocks of each branch, so that the common block stays in view.
 
     `branches` has each node's blocks after the last common one.
     """
-    firsts = {block: branch[0] for branch in branches for block in branch}
     children = Counter(parent for parent, _, _ in rows.values())
     older = {block for branch in branches if branch[3:] for block in branch[:-2]}
     older -= {branch[-1] for branch in branches}
     folds: dict[str | None, list[str]] = {}  # of each folded block, all blocks of its cell
     shown: Rows = {}
     for block, (parent, cell, _) in rows.items():
-        colour = f"branch of {named(firsts[block])}" if block in firsts else cell.colour
         if block in older and children[block] == 1:
             fold = folds[block] = folds.get(parent, [])
             fold.append(block)
             if fold[1:]:
-                folded = Cell("…", colour, HELD, f"{len(fold)} blocks")
+                folded = Cell("…", cell.colour, HELD, f"{len(fold)} blocks")
                 shown[fold[0]] = (shown[fold[0]][0], folded, ())
                 continue
         above = folds[parent][0] if parent in folds else parent
-        shown[block] = (above, cell._replace(colour=colour), ())
+        shown[block] = (above, cell, ())
     return shown
 
 
@@ -284,7 +292,7 @@ def _followed_blocks(protocol: Nakamoto, view: Scene, chains: dict[str, list[str
         if block in secret:
             notes = ["secret"]
         note = "; ".join(filter(None, [_payment_in(protocol, block, parent), *notes]))
-        cell = Cell(named(block), _side(block), FINAL if block in agreed else HELD, note)
+        cell = Cell(named(block), _colour(block, parent), FINAL if block in agreed else HELD, note)
         rows[block] = (parent, cell, ())
     return rows
 

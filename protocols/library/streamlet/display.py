@@ -37,12 +37,15 @@ GRID_EPOCHS = 7
 FAILED_BLOCKS = 2  # the newest ones without a quorum, which the tree shows
 
 
-def _colour(block: str) -> str:
-    return "" if block == GENESIS else f"block {block}"
+def _colour(block: str, parent: str = "") -> str:
+    """That of its branch."""
+    return "" if block == GENESIS else f"{parent} ← {block}"
 
 
 def _arrow(message: Propose | Vote, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=_colour(message.block))
+    return Message.drawn_as(message, sending)._replace(
+        colour=_colour(message.block, message.parent)
+    )
 
 
 display_of(Propose).drawn_as(_arrow)
@@ -69,7 +72,7 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
         return Cell(block, _colour(block), FINAL, f"{first} and finalises {block}")
     if new := me.notarised.keys() - was.notarised.keys():
         block = max(sorted(new), key=epoch_of)
-        return Cell(block, _colour(block), HELD, f"notarises {block}")
+        return Cell(block, _colour(block, me.notarised[block][0]), HELD, f"notarises {block}")
     if isinstance(message, Propose) and epoch_of(message.block) < me.epoch:
         return f"gets {message.block} too late"
     if me.answered > was.answered and isinstance(message, Propose):
@@ -146,7 +149,7 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
             state, notes = MISSING, [f"{votes[block, parent]} arrived"]
         state = FINAL if block in final else state if block in extensible else GONE
         notes += [("first", "second", "third")[three.index(block)]] if block in three else []
-        cell = Cell(block, _colour(block), state, "; ".join(notes), derived=True)
+        cell = Cell(block, _colour(block, parent), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
     if three and is_consistent:
@@ -164,9 +167,9 @@ def _last_three(me: Validator) -> list[str]:
 def _knowledge(me: Validator) -> dict[int, Cell]:
     cells = {
         epoch_of(block): Cell(
-            f"{len(voters)}/{me.protocol.quorum}", _colour(block), MISSING, "", True
+            f"{len(voters)}/{me.protocol.quorum}", _colour(block, parent), MISSING, "", True
         )
-        for (block, _), voters in sorted(me.votes.items(), key=lambda item: len(item[1]))
+        for (block, parent), voters in sorted(me.votes.items(), key=lambda item: len(item[1]))
     }
     for block in me.notarised:
         state = FINAL if block in me.final else HELD

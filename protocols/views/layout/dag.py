@@ -8,7 +8,7 @@ from itertools import accumulate
 from math import ceil
 from typing import Any, Final, NamedTuple, TypeVar
 
-from protocols.graphics.shapes import Symbol, Text
+from protocols.graphics.shapes import Symbol
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.values import text
 from protocols.views.dag_blocks import Keys, Links
@@ -20,7 +20,6 @@ from protocols.views.layout.parts import (
     LINE_PX,
     RIGHT_PX,
     SMALL_PX,
-    SMALLEST_PX,
     Body,
     Group,
     Groups,
@@ -30,7 +29,7 @@ from protocols.views.layout.parts import (
 from protocols.views.view_state import ShownCell, ShownRow, ViewState
 
 HEADINGS_PX: Final = 22
-ROW_NOTES_PX: Final = 36  # so that blocks do not move when a node becomes a “traitor”
+ROW_NOTES_PX: Final = 38  # so that blocks do not move when a node becomes a “traitor”
 PITCH_MAX_PX: Final = 45  # more would make the edges too steep to follow
 BLOCK_MIN_PX: Final = 24
 BLOCK_PX: Final = 30
@@ -38,10 +37,9 @@ BLOCK_MAX_PX: Final = 70
 GAP_MIN_PX: Final = 13
 GAP_MAX_PX: Final = 32
 FOLDED_PX: Final = 10
-NOTE_PX: Final = 10
 RELATED_LINE_PX: Final = parts.WIDTH_PX - 24  # the page puts a sample before it
 COLUMNS_MIN: Final = 5  # empty slots fill up to so many columns
-COLUMNS_MAX: Final = 7
+COLUMNS_MAX: Final = 6
 NAMED_BLOCKS_MAX: Final = 16  # of one related group
 V = TypeVar("V")
 
@@ -55,7 +53,6 @@ class Columns(NamedTuple):
     folds: list[int]
     width: int
     gap: int
-    text_size: int
 
 
 def lay_out(state: ViewState, whole: bool, room: int) -> Body:
@@ -64,15 +61,15 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     rows = [state.rows[key] for key in keys if key is not FOLD]
     used = sorted(set[int]().union(*map(_by_column, rows)))
     pitch = parts.row_pitch(len(keys), whole, room - HEADINGS_PX)
-    titles = parts.titles_of(state, keys, pitch, ROW_NOTES_PX, ROW_NOTES_PX)
-    left = max(titles.width, min(parts.TITLES_MAX_PX, ceil(widest([state.declared.columns])) + 6))
+    titles = parts.titles_width(state, keys, pitch, ROW_NOTES_PX)
+    left = max(titles, min(parts.TITLES_MAX_PX, ceil(widest([state.declared.columns])) + 6))
     columns = _columns(state, rows, used, left, whole, bool(room))
     lines = [1 if key is FOLD else _lines(state.rows[key], columns) for key in keys]
     lines = lines or [1] * parts.EMPTY_ROWS * bool(room)
     pitch = PITCH_MAX_PX if whole else parts.row_pitch(sum(lines), whole, room - HEADINGS_PX)
     pitch = min(pitch, PITCH_MAX_PX)
-    has_notes = pitch > 2 * LINE_PX
-    height = pitch * 5 // 9 if has_notes else pitch * 2 // 3
+    has_notes = pitch > LINE_PX + SMALL_PX + 2
+    height = min(BLOCK_MIN_PX, pitch - LINE_PX - 1) if has_notes else pitch * 5 // 6
     *tops, bottom = accumulate((count * pitch for count in lines), initial=HEADINGS_PX)
     right = max(columns.xs.values(), default=left) + columns.width
     groups, places = _headings(state.declared.columns, columns, left), {}
@@ -81,7 +78,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
             groups[f"fold row {place}"] = parts.fold_group(0, top)
             continue
         row, tall = state.rows[key], (count - 1) * pitch + height
-        if place % ceil(SMALLEST_PX / pitch) == 0:
+        if place % ceil(SMALL_PX / pitch) == 0:
             groups |= parts.title_group(row, top + tall / 2, titles, pitch)
         if count > 1:
             bracket = Symbol(0, 0, f"M2 0h-2v{tall}h2", "muted", width=1)
@@ -93,8 +90,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
         slots = tuple(parts.slot(0, y, columns.width, height) for y in tops)
         groups |= {f"slots {at}": Group(x, 0, slots) for at, x in enumerate(reversed(to_come))}
     spacing = Spacing(columns.width, height, columns.gap)
-    groups |= _blocks(state, places, spacing, columns.text_size, has_notes)
-    groups["related"] = Group(0, bottom, ())  # where the page names the related blocks
+    groups |= _blocks(state, places, spacing, has_notes)
     return Body(groups, right, bottom)
 
 
@@ -117,9 +113,9 @@ def _columns(
     pinned = {state.rows[row].detail[key].column for row, key in state.marks}
     measured = used if whole else [*pinned, *used[-COLUMNS_MAX:]]
     cells = [r.cells[key] for r in rows for one in measured for key in _by_column(r).get(one, ())]
-    inside = widest({cell.text for cell in cells}, SMALL_PX, True) / SMALL_PX  # per px of type
-    around = widest({cell.note for cell in cells}, SMALLEST_PX), widest(map(str, measured))
-    needed = max(BLOCK_MIN_PX, inside * NOTE_PX + 4, max(around) - GAP_MIN_PX + 2)
+    inside = widest({cell.text for cell in cells}, SMALL_PX, True)
+    around = widest({cell.note for cell in cells}, SMALL_PX), widest(map(str, measured))
+    needed = max(BLOCK_MIN_PX, inside + 4, max(around) - GAP_MIN_PX + 2)
     width, room = min(BLOCK_MAX_PX, ceil(needed)), RIGHT_PX - left
     fitting = min(COLUMNS_MAX, (room + GAP_MIN_PX) // (width + GAP_MIN_PX))
     shown: list[Any] = list(used)
@@ -142,7 +138,6 @@ def _columns(
         [min(x - gap // 2 * (x > left), RIGHT_PX - FOLDED_PX) for one, x in placed if one is FOLD],
         width,
         gap,
-        max(NOTE_PX, int(min(LINE_PX, (width - 6) / (inside or 1)))),
     )
 
 
@@ -159,7 +154,6 @@ def _blocks(
     state: ViewState,
     places: Mapping[Any, tuple[ShownRow, Point]],
     spacing: Spacing,
-    text_size: int,
     has_notes: bool,
 ) -> Groups:
     """The visible blocks, each with the edges to its parents."""
@@ -168,7 +162,7 @@ def _blocks(
         names |= _names(row)
     points = {key: point for key, (_, point) in places.items()}
     ids = {key: _block_id((row.key, key)) for key, (row, _) in places.items()}
-    taken, look, groups = frozenset(points.values()), (spacing, text_size, has_notes), {}
+    taken, look, groups = frozenset(points.values()), (spacing, has_notes), {}
     for key, (row, at) in places.items():
         links: Links = row.detail[key]
         related = tuple([
@@ -204,20 +198,14 @@ def _block(
     where: tuple[str, int],
     related: tuple[tuple[str, tuple[str, ...]], ...],
     at: Point,
-    look: tuple[Spacing, int, bool],
+    look: tuple[Spacing, bool],
 ) -> Group:
-    (title, column), ((width, height, gap), size, has_notes) = where, look
+    (title, column), ((width, height, gap), has_notes) = where, look
     name = parts.spoken(declared, cell, title, f"{declared.columns or 'column'} {column}")
     name = "; ".join([name, *(line for line, _ in related)])
-    group = parts.cell_group(
-        cell, name, (*at, width, height), min(size, max(SMALLEST_PX, height - 5))
-    )
-    is_roomy = height >= BLOCK_MIN_PX and widest([cell.note], NOTE_PX) <= width
-    size = NOTE_PX if is_roomy else SMALLEST_PX
-    words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, size) if has_notes else ""
-    note = parts.stacked(
-        [words], Text(width / 2, height + (8 if is_roomy else 6), "", "muted", size=size)
-    )
+    group = parts.cell_group(cell, name, (*at, width, height))
+    words = parts.cut(cell.note, width + min(gap, GAP_MIN_PX) - 2, SMALL_PX) if has_notes else ""
+    note = parts.stacked([words], small(width / 2, height + 7, ""))
     lines = tuple((parts.shorten(line, RELATED_LINE_PX, SMALL_PX), ids) for line, ids in related)
     return group._replace(shapes=(*group.shapes, *note), related=lines)
 

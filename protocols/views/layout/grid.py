@@ -33,17 +33,16 @@ from protocols.views.view_state import ShownCell, ShownRow, ViewState, short_tit
 
 
 class Density(NamedTuple):
-    """The size of text, the least width of a cell, and the space around text and between cells."""
+    """The least width of a cell, and the space around text and between cells."""
 
-    size: int
     least: int
     padding: int
     gap: int
 
 
-ROOMY: Final = Density(13, 33, 10, 4)
-NARROW: Final = Density(11, 25, 8, 3)
-TIGHT: Final = Density(10, 16, 3, 2)
+ROOMY: Final = Density(33, 10, 4)
+NARROW: Final = Density(25, 6, 3)
+TIGHT: Final = Density(16, 3, 2)
 CELL_MAX_PX: Final = 150
 TILES_PER_LINE: Final = 8
 LOG_SLOTS: Final = 6
@@ -65,7 +64,7 @@ class Column(NamedTuple):
 class Frame(NamedTuple):
     """The measures of a grid. `size` is that of the cells' text; notes stand `beside` or under."""
 
-    titles: parts.Titles
+    left: int
     columns: tuple[Column, ...]
     pitch: int
     size: int
@@ -81,6 +80,8 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
     many_nodes = len(keys) > parts.ROWS_MAX and state.rows.keys() <= state.nodes.keys()
     if many_nodes and len(order) == 1 and fixed:
         return _tiles(state, order[0], room)
+    if room and len(keys) * parts.PITCH_MIN_PX > room - HEADINGS_PX:
+        keys = [k for k in keys if k in (FOLD, grid.result) or state.rows[k].cells] or keys
     rows = {key: state.rows[key] for key in keys if key is not FOLD}
     if (
         room
@@ -92,14 +93,14 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
     to_come = parts.EMPTY_ROWS - len(keys) if room and keys in ([], [grid.result]) else 0
     frame = _frame(state, grid, rows, order, (len(keys) + to_come, room), whole)
     columns, pitch = frame.columns, frame.pitch
-    headings, y = _headings(state.declared.columns, columns, frame.titles.width)
-    right = columns[-1].x + columns[-1].width if columns else frame.titles.width
+    headings, y = _headings(state.declared.columns, columns, frame.left)
+    right = columns[-1].x + columns[-1].width if columns else frame.left
     # Where an author draws the missing cells, the other places are never filled.
     has_slots = room > 0 and len(keys) * len(columns) <= SLOTS_MAX
     has_slots = has_slots and not (fixed and any(map(_is_blank, _cells(rows))))
-    groups, middles = dict(headings), {}
+    groups = dict(headings)
     for place in range(to_come):
-        groups[f"empty row {place}"] = Group(0, y, _slots(columns, _cell_height(pitch), FOLD))
+        groups[f"empty row {place}"] = Group(0, y, _slots(columns, parts.cell_height(pitch), FOLD))
         y += pitch
     for place, key in enumerate(keys):
         if key is FOLD:
@@ -109,17 +110,19 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
         if key == grid.result:
             groups["rule"] = Group(0, y + 1, (Line(0, 0, right, 0, "muted", 1),))
             y += RULE_PX
-        row, middles[key] = rows[key], y + _cell_height(pitch) / 2
-        if place % ceil((parts.SMALLEST_PX + 1) / pitch) == 0:
-            groups |= parts.title_group(row, middles[key], frame.titles, pitch)
+        row, middle = rows[key], y + parts.cell_height(pitch) / 2
+        if place % ceil(SMALL_PX / pitch) == 0:
+            groups |= parts.title_group(row, middle, frame.left, pitch)
         if has_slots and not (fixed and key == grid.result and row.cells):
             own = key if key in state.nodes else FOLD
-            groups[f"slots {text(key)}"] = Group(0, y, _slots(columns, _cell_height(pitch), own))
+            groups[f"slots {text(key)}"] = Group(
+                0, y, _slots(columns, parts.cell_height(pitch), own)
+            )
         cells, height = _row(state.declared, row, frame, y)
         groups |= cells
         y += height
     width = RIGHT_PX if frame.beside else right
-    return Body(groups, width, y, middles if pitch > 2 * LINE_PX else None)
+    return Body(groups, width, y)
 
 
 def _cells(rows: Mapping[Any, ShownRow]) -> Iterator[ShownCell]:
@@ -141,25 +144,36 @@ def _frame(
     """`lines` has the number of rows and folds, and the height that they may fill."""
     (count, room), rows, corner = lines, list(by_key.values()), state.declared.columns
     fixed = bool(order) and _is_fixed(state, grid, order)
-    pitch = parts.row_pitch(count, whole, room - HEADINGS_PX)
-    large = parts.TITLES_MAX_PX if fixed and len(order) <= 2 else parts.LARGE_TITLES_PX
-    titles = parts.titles_of(state, by_key, pitch, large if room else 0)
-    left = max(titles.width, round(widest(two_lines(corner))) + 6)
-    titles = titles._replace(width=left)
-    if not room:
-        columns, size = _columns(state, grid, rows, order, left, whole)
-        return Frame(titles, columns, pitch, size)
-    numbered = order if fixed else _with_next_numbers(rows, order, RIGHT_PX - left)
-    columns, size = _columns(state, grid, rows, numbered, left, whole)
-    if not (order or corner):  # the columns to come may not be numbers
-        columns = tuple(one._replace(heading="") for one in columns)
-    beside = len(columns) == 1 and _fit_beside(columns[0], rows, pitch)
-    columns = _widened(columns, beside=beside)
-    noted = sum(any(c.note for o in columns if (c := row.cells.get(o.key))) for row in rows)
-    taken = _headings(corner, columns, left)[1] + RULE_PX * (grid.result in by_key)
-    pitch = parts.row_pitch(count, whole, room - taken - (0 if beside else LINE_PX * noted))
-    size = max(size, _largest_size(rows, columns, _cell_height(pitch)))
-    return Frame(titles, columns, pitch, size, beside)
+    taken = HEADINGS_PX + RULE_PX * (grid.result in by_key)
+    pitch = parts.row_pitch(count, whole, room - taken)
+    for tall in (pitch > 2 * LINE_PX, False):  # headings and notes may leave the rows one line
+        left = max(parts.titles_width(state, by_key, pitch), round(widest(two_lines(corner))) + 6)
+        keys = order if fixed or not room else _with_next_numbers(rows, order, RIGHT_PX - left)
+        columns = _columns(state, grid, rows, keys, (left, tall), whole)
+        if not room:
+            return Frame(left, columns, pitch, SMALL_PX)
+        if not (order or corner):  # the columns to come may not be numbers
+            columns = tuple(one._replace(heading="") for one in columns)
+        beside = len(columns) == 1 and _fit_beside(columns[0], rows, pitch)
+        columns = _widened(columns, beside=beside)
+        notes = 0 if beside else LINE_PX * sum(_lines_under(row, columns) for row in rows)
+        free = room - taken - notes + HEADINGS_PX - _headings(corner, columns, left)[1]
+        pitch = parts.row_pitch(count, whole, max(1, free))
+        if not tall or pitch > 2 * LINE_PX:
+            break
+    size = _largest_size(rows, columns, parts.cell_height(pitch))
+    return Frame(left, columns, pitch, size, beside)
+
+
+def _lines_under(row: ShownRow, columns: tuple[Column, ...]) -> int:
+    noted = ((c.note, one.width) for one in columns if (c := row.cells.get(one.key)) and c.note)
+    return max((len(_note_lines(*one)) for one in noted), default=0)
+
+
+def _note_lines(note: str, width: float) -> Sequence[str]:
+    """Nothing if the note does not fit; the cell's name has it too."""
+    lines = (note,) if widest([note]) <= width + 1 else two_lines(note)
+    return lines if widest(lines) <= width + 1 else ()
 
 
 def _with_next_numbers(rows: list[ShownRow], order: list[Any], width: int) -> list[Any]:
@@ -205,15 +219,17 @@ def _widened(columns: tuple[Column, ...], *, beside: bool) -> tuple[Column, ...]
 def _largest_size(rows: list[ShownRow], columns: tuple[Column, ...], height: int) -> int:
     """The largest type that suits all cells."""
     if height < 2 * LINE_PX or len(columns) > parts.ROWS_MAX:
-        return 0
+        return SMALL_PX
     texts = {(c.text, one.width) for one in columns for r in rows if (c := r.cells.get(one.key))}
-    return min((parts.largest_size(words, width, height) for words, width in texts), default=0)
+    return min(
+        (parts.largest_size(words, width, height) for words, width in texts), default=SMALL_PX
+    )
 
 
 @lru_cache(64)
 def _slots(columns: tuple[Column, ...], height: int, own: Any) -> tuple[Box, ...]:
     """The slots of a row. A node has none in its `own` column."""
-    wide = [one for one in columns if one.key not in (FOLD, own) and one.width >= parts.SMALLEST_PX]
+    wide = [one for one in columns if one.key not in (FOLD, own) and one.width >= SMALL_PX]
     radius = min(4, height / 4)
     return tuple(parts.slot(one.x, 0, one.width, height, radius) for one in wide)
 
@@ -234,9 +250,15 @@ def _is_fixed(state: ViewState, grid: Grid, order: Sequence[Any]) -> bool:
 
 
 def _columns(
-    state: ViewState, grid: Grid, rows: list[ShownRow], order: list[Any], left: int, whole: bool
-) -> tuple[tuple[Column, ...], int]:
-    """The visible columns, and the size of their text."""
+    state: ViewState,
+    grid: Grid,
+    rows: list[ShownRow],
+    order: list[Any],
+    space: tuple[int, bool],
+    whole: bool,
+) -> tuple[Column, ...]:
+    """The visible columns. `space` has their left edge, and whether cells hold two lines."""
+    left, tall = space
     room, given = RIGHT_PX - left, grid.columns or {}
     headings: dict[Any, str] = {FOLD: ""}
     widths: dict[Any, float] = {FOLD: FOLD_PX - 4}
@@ -246,7 +268,7 @@ def _columns(
         cells = [row.cells[key] for row in rows if key in row.cells]
         short = key in state.nodes and density is TIGHT
         heading = short_title(headings[key]) if short else headings[key]
-        widths[key] = _width(heading, frozenset([(c.text, c.note) for c in cells]), density)
+        widths[key] = _width(heading, frozenset([(c.text, c.note) for c in cells]), density, tall)
         return widths[key] + density.gap
 
     for density in (ROOMY, NARROW, TIGHT):
@@ -256,11 +278,11 @@ def _columns(
             if (even + density.gap) * len(order) <= room + density.gap:
                 widths = dict.fromkeys(order, even)
             if whole or total <= room + density.gap:
-                return _placed(order, headings, widths, left, density.gap), density.size
+                return _placed(order, headings, widths, left, density.gap)
     if not _is_fixed(state, grid, order):
         pinned = {column for _, column in state.marks}
         shown = parts.folded(order, pinned, room - FOLD_PX * min(3, 1 + len(pinned)), measure)
-        return _placed(shown, headings, widths, left, NARROW.gap), NARROW.size
+        return _placed(shown, headings, widths, left, NARROW.gap)
     many = len(order) > parts.ROWS_MAX
     if many:
         rows = []  # all get the same width, so their cells need not be measured
@@ -268,14 +290,20 @@ def _columns(
     gap = 1 if many else TIGHT.gap
     shares = {key: 1 / len(order) if many else (widths[key] + gap) / total for key in order}
     widths = {key: max(1, int(room * share) - gap) for key, share in shares.items()}
-    return _placed(order, headings, widths, left, gap), TIGHT.size
+    return _placed(order, headings, widths, left, gap)
 
 
 @lru_cache(1024)
-def _width(heading: str, cells: frozenset[tuple[str, str]], density: Density) -> int:
-    lines = [line for one, _ in cells for line in ((one,) if density is ROOMY else two_lines(one))]
+def _width(
+    heading: str, cells: frozenset[tuple[str, str]], density: Density, tall: bool = False
+) -> int:
+    lines = [
+        line
+        for one, _ in cells
+        for line in ((one,) if density is ROOMY or not tall else two_lines(one))
+    ]
     around = [line for one in (heading, *(note for _, note in cells)) for line in two_lines(one)]
-    inside = widest(lines, density.size, True) + density.padding
+    inside = widest(lines, bold=density is not TIGHT) + density.padding
     return ceil(min(CELL_MAX_PX, max(density.least, inside, widest(around))))
 
 
@@ -293,9 +321,7 @@ def _placed(
 def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Groups, int]:
     """The headings, and their height. Of very narrow columns only some have one."""
     blocks = [(small(0, 0, "", "start"), parts.wrap(corner, left, SMALL_PX, False, 2))]
-    sizes = (_heading_blocks(columns, size) for size in range(SMALL_PX, parts.SMALLEST_PX - 1, -1))
-    complete = next((one for one in sizes if len(one) == len(columns)), None)
-    blocks += complete or _heading_blocks(columns, SMALL_PX)
+    blocks += _heading_blocks(columns)
     height = LINE_PX * max(len(lines) for _, lines in blocks)
     texts = [
         one
@@ -309,15 +335,15 @@ def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Grou
     return groups, height + 7
 
 
-def _heading_blocks(columns: Sequence[Column], size: int) -> list[tuple[Text, list[str]]]:
-    """The style and the lines of each heading for which there is room at this size."""
+def _heading_blocks(columns: Sequence[Column]) -> list[tuple[Text, list[str]]]:
+    """The style and the lines of each heading for which there is room."""
     blocks, free = [], 0.0
     for column in columns:
         lines, middle = _heading_lines(column), column.x + column.width / 2
-        half = widest(lines, size) / 2
+        half = widest(lines) / 2
         if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
-            blocks.append((small(middle, 0, "")._replace(size=size), list(lines)))
-            free = middle + half + (1 if 2 * half <= column.width else 5)
+            blocks.append((small(middle, 0, ""), list(lines)))
+            free = middle + half + (1 if 2 * half <= column.width + 1 else 4)
     return blocks
 
 
@@ -330,12 +356,8 @@ def _heading_lines(column: Column) -> Sequence[str]:
     forms = [(heading,), two_lines(heading), *([(short_title(heading),)] if numbered else [])]
     fitting = (lines for lines in forms if widest(lines) <= column.width + 1)
     cut = [parts.cut(line, column.width + 1, SMALL_PX) for line in two_lines(heading)]
-    # A heading that cannot be cut stays whole: it gets smaller type, or its neighbours give way.
+    # A heading that cannot be cut stays whole: its neighbours give way.
     return next(fitting, (last,) if numbered else cut if all(cut) else two_lines(heading))
-
-
-def _cell_height(pitch: int) -> int:
-    return pitch - max(1, min(5, pitch // 7))
 
 
 @lru_cache(256)
@@ -343,9 +365,9 @@ def _row(declared: StateView, row: ShownRow, frame: Frame, y: int) -> tuple[Grou
     """The cells of a row with their notes, and its height."""
     _, columns, pitch, size, beside = frame
     groups: Groups = {}
-    height, note_lines = _cell_height(pitch), 0
+    height, note_lines = parts.cell_height(pitch), 0
     # Dotted outlines of tiny cells would hide the filled ones: one band stands for all of them.
-    tiny = bool(columns) and columns[-1].width < parts.SMALLEST_PX
+    tiny = bool(columns) and columns[-1].width < SMALL_PX
     if tiny:
         width = columns[-1].x + columns[-1].width - columns[0].x
         band = Box(width / 2, height / 2, width, height, "hover", radius=1)
@@ -382,11 +404,9 @@ def _cell(
         like = small(column.width + 10, height / 2, "", "start")
         note = parts.centred(parts.wrap(cell.note, _beside_width(column), SMALL_PX), like)
         group = group._replace(shapes=(*group.shapes, *note))
-    elif cell.note and column.width >= NARROW.least and height > LINE_PX:
-        lines = parts.wrap(cell.note, column.width + 2, SMALL_PX, False, 2)
-        if lines and lines[-1].endswith("…") and len(lines[-1]) <= parts.CUT_MIN_CHARS:
-            lines = ()
-        note = parts.stacked(lines, small(column.width / 2, height + 9, ""))
+    elif cell.note and height > LINE_PX:
+        lines = _note_lines(cell.note, column.width)
+        note = parts.stacked(lines, small(column.width / 2, height + 8, ""))
         group = group._replace(shapes=(*group.shapes, *note))
     return parts.cell_id((row, column.key)), group, len(lines)
 
@@ -415,4 +435,4 @@ def _tile(declared: StateView, row: ShownRow, column: Any, place: int, per_line:
     name = parts.spoken(declared, cell, row.title, row.note)
     shown = cell._replace(text=f"{short_title(row.title)}{' down' * (row.note == 'down')}")
     box = (4 + across * at, 7 + down * line, across - 3, down - 4)
-    return parts.cell_group(shown, name, box, min(parts.LARGE_PX, across // 3))
+    return parts.cell_group(shown, name, box, SMALL_PX)

@@ -28,11 +28,10 @@ from protocols.views.view_state import Instant, ShownCell, ShownRow, ViewState
 NOW: Final[Instant] = (ticks_max + 1, 0)
 STEP_MIN_PX: Final = 5
 LAST_STEP_MIN_PX: Final = 32  # so that an interval that has ended does not seem to last
-BAR_MAX_PX: Final = 110
+BAR_MAX_PX: Final = 130
 BARS_MAX: Final = 16  # of one row; more do not fit with their texts
 BARS_FEW: Final = 3  # of one row; with several busy rows, these fill the axis
 TOP_PX: Final = 22
-TEXT_PX: Final = 10
 
 
 class Bar(NamedTuple):
@@ -52,14 +51,14 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     """
     keys = parts.visible_rows(state, whole)
     pitch = parts.row_pitch(len(keys), whole, room - TOP_PX - parts.LINE_PX)
-    titles = parts.titles_of(state, keys, pitch, parts.LARGE_TITLES_PX if room else 0)
-    left = max(titles.width, 40)
+    titles = parts.titles_width(state, keys, pitch)
+    left = max(titles, 40)
     rows = [state.rows[key] for key in keys if key is not FOLD]
     tall = pitch > 2 * parts.LINE_PX
     few = None if whole or state.marks else _few_bars(rows, left, tall)
     bars, xs = few or _all_bars(state, rows, left, whole, tall)
     tops = {key: TOP_PX + place * pitch for place, key in enumerate(keys)}
-    bottom, height = TOP_PX + len(keys) * pitch, pitch - max(1, min(5, pitch // 7))
+    bottom, height = TOP_PX + len(keys) * pitch, parts.cell_height(pitch)
     cut = sum(bar.start in xs for bar in bars) < sum(len(row.detail) for row in rows)
     groups = {"axis": _axis_group(xs, bottom, left + 12 if cut else 0)}
     if room and tall:
@@ -70,15 +69,17 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     for place, key in enumerate(keys):
         if key is FOLD:
             groups[f"fold row {place}"] = parts.fold_group(0, TOP_PX + place * pitch)
-        elif place % ceil(parts.SMALLEST_PX / pitch) == 0:
+        elif place % ceil(SMALL_PX / pitch) == 0:
             groups |= parts.title_group(state.rows[key], tops[key] + height / 2, titles, pitch)
     for row, column, cell, start, end in bars:
         if end in xs:
             key, name = _names(state.declared, row, column, cell)
             x = xs.get(start, left)
             box = (x + 1, tops[row.key], max(2, xs[end] - x - 2), height)
-            size = max(TEXT_PX, min(parts.LINE_PX, parts.largest_size(cell.text, *box[2:])))
-            groups[key] = parts.cell_group(cell, name, box, size)
+            # A bar may be too short for its text, of which a part would mislead.
+            lines = two_lines(cell.text) if tall else (cell.text,)
+            shown = cell if widest(lines) <= box[2] - 3 else cell._replace(text="")
+            groups[key] = parts.cell_group(shown, name, box)._replace(cell=cell)
     return Body(groups, xs[NOW], bottom + parts.LINE_PX)
 
 
@@ -181,7 +182,7 @@ def _distances(bars: list[Bar], labelled: list[Bar], room: float, tall: bool) ->
 @lru_cache(1_024)
 def _least_width(words: str, tall: bool) -> int:
     lines = two_lines(words) if tall else (words,)
-    return min(BAR_MAX_PX, ceil(widest(lines, TEXT_PX, True)) + 9)
+    return min(BAR_MAX_PX, ceil(widest(lines, SMALL_PX, True)) + 9)
 
 
 def _axis_group(xs: dict[Instant, int], bottom: int, first: int) -> Group:

@@ -22,29 +22,33 @@ from protocols.views.layout.parts import (
 )
 from protocols.views.view_state import MAIN, ShownRow, ViewState
 
-CELL_MAX_PX: Final = 120
+CELL_MAX_PX: Final = 130
 LINES_MAX: Final = 10
 LINES_MIN: Final = 4  # empty slots fill up to so many lines
-LARGE_PITCH_PX: Final = 32
-PITCH_PX: Final = 23
+LARGE_PITCH_PX: Final = 28
+PITCH_PX: Final = 20
 
 
 def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
-    """The body of the view. Few lines are larger if they fit the height `room`."""
+    """The body of the view. To fit the height `room`, lines get lower, and then old ones fold."""
+    count = len(state.rows) - len(ledger.totals)
     if room and len(state.rows) * LARGE_PITCH_PX <= room:
-        large = _body(state, ledger, whole, LARGE_PITCH_PX)
-        if large.height <= room + LARGE_PITCH_PX:
+        large = _body(state, ledger, count, LARGE_PITCH_PX, room)
+        if large.height <= room:
             return large
-    return _body(state, ledger, whole, PITCH_PX)
+    count = count if whole else min(count, max(LINES_MIN, LINES_MAX - len(ledger.totals)))
+    while (body := _body(state, ledger, count, PITCH_PX, 0)).height > room > 0 and count > 2:
+        count -= 1
+    return body
 
 
-def _body(state: ViewState, ledger: Ledger, whole: bool, pitch: int) -> Body:
+def _body(state: ViewState, ledger: Ledger, count: int, pitch: int, room: int) -> Body:
     keys = [key for key in state.rows if key not in ledger.totals]
     numbered = bool(keys) and all(type(key) is int for key in keys)
     first = "no." if numbered else "tick" if state.declared.keep else ""
-    if not whole:
+    if count < len(keys):
         pinned = {key for key, _ in state.marks} | set(ledger.cursor[:1] if ledger.cursor else ())
-        keys = parts.folded(keys, pinned, max(LINES_MIN, LINES_MAX - len(ledger.totals)))
+        keys = parts.folded(keys, pinned, count)
     numbers = {
         k: str(k if numbered else state.rows[k].since) for k in keys if first and k is not FOLD
     }
@@ -70,12 +74,13 @@ def _body(state: ViewState, ledger: Ledger, whole: bool, pitch: int) -> Body:
         groups |= line
         y += height
         if ledger.cursor and ledger.cursor[0] == key:
-            groups["cursor"] = _cursor(ledger.cursor[1], y + 9)
-            y += 19
+            groups["cursor"] = _cursor(ledger.cursor[1], y + 8)
+            y += 16
     # Totals alone are a complete view.
     has_lines = keys or any(ledger.headings) or not ledger.totals
-    if pitch == LARGE_PITCH_PX and has_lines:
-        for place in range(len(keys), min(LINES_MIN, LINES_MIN + 2 - len(ledger.totals))):
+    if has_lines:
+        free = (room - y) // pitch - len(ledger.totals) - 1
+        for place in range(len(keys), min(LINES_MIN, len(keys) + free)):
             groups[f"slot {place}"] = Group(0, y + 2, (parts.slot(0, 0, RIGHT_PX, pitch - 4),))
             y += pitch
     if ledger.totals and has_lines:
@@ -98,17 +103,17 @@ def _line(
 ) -> tuple[Groups, int]:
     """The groups of a line, and its height. Its cell is `even` px wide if the text allows it."""
     (left, y, pitch, even), cell = measures, row.cells.get(MAIN)
-    size, width = _text_size(pitch), _cell_width(row, pitch)
+    size, width = SMALL_PX, _cell_width(row, pitch)
     if (
         cell
         and max(widest([row.detail], size, total), widest([cell.note])) < RIGHT_PX - left - even - 6
     ):
         width = even
-    room, step = RIGHT_PX - left - width - 6, size + 2
-    lines = parts.wrap(row.detail, room, size, total, 2)
+    room, step = RIGHT_PX - left - width - 6, parts.LINE_PX
+    lines = parts.wrap(row.detail, room, size, total, 3)
     notes = parts.wrap(cell.note if cell else "", room, SMALL_PX, False, 2)
     count = len(lines) + len(notes)
-    height = max(pitch, 7 + step * count)
+    height = max(pitch, 4 + step * count)
     top = (height - step * (count - 1)) // 2 if count else pitch // 2
     texts = (
         *parts.stacked([number], small(0, top, "", "start")),
@@ -119,19 +124,15 @@ def _line(
     if cell:
         name, box = (
             parts.spoken(declared, cell, row.detail),
-            (RIGHT_PX - width, y + 2, width, pitch - 4),
+            (RIGHT_PX - width, y + 1, width, pitch - 2),
         )
         groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(cell, name, box, size)
     return groups, height
 
 
-def _text_size(pitch: int) -> int:
-    return SMALL_PX if pitch == PITCH_PX else SMALL_PX + 1
-
-
 def _cell_width(row: ShownRow, pitch: int) -> int:
     cell = row.cells.get(MAIN)
-    inside = ceil(widest([cell.text], _text_size(pitch), True)) + 12 if cell else 0
+    inside = ceil(widest([cell.text], SMALL_PX, True)) + 12 if cell else 0
     return min(CELL_MAX_PX, max(pitch + 9, inside)) if cell else 0
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from functools import lru_cache
+from itertools import product
 from typing import Any, Final, NamedTuple
 
 from protocols.graphics import text_width
@@ -18,16 +19,16 @@ from protocols.views.view_state import CellKey, ShownCell, ShownRow, ViewState
 
 WIDTH_PX: Final = 290
 RIGHT_PX: Final = WIDTH_PX - 6  # leaves room for the mark of a violation
-BODY_PX: Final = 226  # the height that a view without its legend grows to
-PITCH_MAX_PX: Final = 54
-LARGE_PX: Final = 16
-SMALL_PX: Final = 11
-SMALLEST_PX: Final = 9
+PITCH_MAX_PX: Final = 42
+PITCH_MIN_PX: Final = 16  # of rows with text
+COMPACT_PITCH_PX: Final = 33
+MANY_ROWS: Final = 20  # more rows show a pattern, without text
+LARGE_PX: Final = 14
+SMALL_PX: Final = 12
 LINE_PX: Final = 13
 FOLD_PX: Final = 18
-TITLES_MAX_PX: Final = 96
-LARGE_TITLES_PX: Final = 62  # titles get larger type as long as they fit this width
-NOTES_MIN_PX: Final = 54  # so that cells do not move when a node becomes a “candidate”
+TITLES_MAX_PX: Final = 104
+NOTES_MIN_PX: Final = 59  # so that cells do not move when a node becomes a “candidate”
 ROWS_MAX: Final = 8
 EMPTY_ROWS: Final = 3
 CUT_MIN_CHARS: Final = 5  # a shorter beginning of a text says nothing
@@ -63,19 +64,11 @@ Groups = dict[str, Group]
 
 
 class Body(NamedTuple):
-    """A view without its legend. `rows` has the middles of rows beside which a mark may stand."""
+    """A view without its legend."""
 
     groups: Groups
     width: float
     height: float
-    rows: dict[Any, float] | None = None
-
-
-class Titles(NamedTuple):
-    """The column with the titles of the rows: its width with the space after it, and its type."""
-
-    width: int
-    size: int
 
 
 def cell_id(at: CellKey) -> str:
@@ -131,19 +124,18 @@ def cell_shapes(
         stroke, dashes = "traitor", "4 2"
     radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
     boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if is_traitors else 1, dashes)]
-    bold = look.state != MISSING
-    words, size = _fitted(look.text, width - 3, height, size, bold)
-    texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)
+    words, size, bold = _fitted(look.text, width - 3, height, size, look.state != MISSING)
+    texts = centred(words, Text(x, y, "", ink, bold, size=size), size)
     free = (widest(words, size, bold) + 4, len(words) * (size + 1) + 2) if words else (0, 0)
     lines = _strike(width, height, *free) if look.state == GONE else []
     if look.broken:
         boxes.append(Box(x, y, width + 5, height + 5, "none", "bad", 0, radius + 2, 2))
     if look.broken and height > LINE_PX:
-        boxes.append(Box(width - 1, -1, 12, 12, "bad", "panel", 0, 6))
-        texts.append(Text(width - 1, -1, "!", "panel", True, size=SMALLEST_PX))
+        boxes.append(Box(width - 1, -1, 14, 14, "bad", "panel", 0, 7))
+        texts.append(Text(width - 1, -1, "!", "panel", True))
     if look.lie and width > 3 * LINE_PX and height > 2 * LINE_PX and len(words) == 1:
-        boxes.append(Box(width - 12, height - 2, 20, 11, "traitor", "", 0, 5))
-        texts.append(Text(width - 12, height - 2, "lie", "panel", True, size=SMALLEST_PX))
+        boxes.append(Box(width - 12, height - 2, 22, 13, "traitor", "", 0, 5))
+        texts.append(Text(width - 12, height - 2, "lie", "panel", True))
     return (*boxes, *lines, *texts)
 
 
@@ -165,10 +157,9 @@ def slot(x: float, y: float, width: float, height: float, radius: float = 4) -> 
 
 @lru_cache(2048)
 def largest_size(words: str, width: float, height: float) -> int:
-    """The largest type in which a cell's text has space around it."""
-    most = int(min(LARGE_PX, height / 2))
-    _, size = _fitted(words, width - 9, height - 6, most, True)
-    return int(size)
+    """Large type if the text then has space around it."""
+    fits = height >= 2 * LARGE_PX and width_of(words, LARGE_PX, True) <= width - 8
+    return LARGE_PX if fits else SMALL_PX
 
 
 def cut(words: str, width: float, size: float, bold: bool = False) -> str:
@@ -179,21 +170,22 @@ def cut(words: str, width: float, size: float, bold: bool = False) -> str:
 
 def _fitted(
     words: str, width: float, height: float, size: float, bold: bool
-) -> tuple[Sequence[str], float]:
-    """The lines and the size at which a text fits a box; no lines if the box is tiny."""
-    if not words or height < SMALLEST_PX:
-        return (), size
-    for smaller in range(int(min(size, height)), SMALLEST_PX - 1, -1):
-        if width_of(words, smaller, bold) <= width:
-            return (words,), smaller
-        lines = two_lines(words)
-        if 2 * smaller + 4 <= height and widest(lines, smaller, bold) <= width:
-            return lines, smaller
-    if short := cut(words, width, SMALLEST_PX, bold):
-        return (short,), SMALLEST_PX
+) -> tuple[Sequence[str], float, bool]:
+    """The lines, the size and the weight at which a text fits a box; no lines if it is tiny."""
+    least = min(size, SMALL_PX)
+    if not words or height < least:
+        return (), size, bold
+    forms = [(words,), two_lines(words)] if height > 2 * least else [(words,)]
+    if size <= height and width_of(words, size, bold) <= width:
+        return forms[0], size, bold
+    for weight, lines in product((bold, False), forms):
+        if widest(lines, least, weight) <= width:
+            return lines, least, weight
+    if short := cut(words, width, least):
+        return (short,), least, False
     letter = words if len(words) == 1 else sign_in(words)
-    fits = letter and width_of(letter, SMALLEST_PX, bold) <= width + 2  # it may use the padding
-    return ((letter,) if fits else ()), SMALLEST_PX
+    fits = letter and width_of(letter, least, False) <= width + 2  # it may use the padding
+    return ((letter,) if fits else ()), least, False
 
 
 def sign_in(words: str) -> str:
@@ -267,58 +259,45 @@ def visible_rows(state: ViewState, whole: bool) -> list[Any]:
 
 
 def row_pitch(count: int, whole: bool, room: float = 0) -> int:
-    """The distance between rows: the more rows, the lower each. Few rows grow into the room."""
-    if whole or count <= ROWS_MAX:
-        least = 35 if whole or count < ROWS_MAX - 2 else 30
-        return max(least, min(PITCH_MAX_PX, int(room / max(1, count))))
-    return max(5, min(28, 330 // count))
+    """The distance between rows that share the height `room`, if one is given."""
+    if whole or (room <= 0 and count <= ROWS_MAX):
+        return COMPACT_PITCH_PX
+    share = int(room if room > 0 else ROWS_MAX * COMPACT_PITCH_PX) // max(1, count)
+    return max(5 if count > MANY_ROWS else PITCH_MIN_PX, min(PITCH_MAX_PX, share))
 
 
-def titles_of(
-    state: ViewState,
-    keys: Iterable[Any],
-    pitch: float,
-    large_within: float = 0,
-    notes_min: int = NOTES_MIN_PX,
-) -> Titles:
-    """The column for these rows, with larger type if that fits the width `large_within`."""
+def cell_height(pitch: int) -> int:
+    """The pitch without the space between rows."""
+    return pitch - max(1, pitch // 10)
+
+
+def titles_width(
+    state: ViewState, keys: Iterable[Any], pitch: float, notes_min: int = NOTES_MIN_PX
+) -> int:
+    """The width of the column with the titles of these rows, and of the space after it."""
     rows = [state.rows[key] for key in keys if key is not FOLD]
-    texts, bold = [row.title for row in rows], pitch > LINE_PX
-    size = SMALL_PX
-    if pitch > 2 * LINE_PX and (width := widest(texts, SMALL_PX, bold)):
-        size = max(size, int(min(LARGE_PX - 2, pitch / 2.6, size * (large_within - 1) / width)))
-    notes = widest([row.note for row in rows], _note_size(size)) if pitch > 2 * LINE_PX else 0
+    notes = widest([row.note for row in rows]) if pitch > 2 * LINE_PX else 0
     least = notes_min if rows and rows[0].key in state.nodes else 0
-    return Titles(
-        round(min(TITLES_MAX_PX, max(widest(texts, size, bold) + size - SMALL_PX, notes, least)))
-        + 6,
-        size,
-    )
+    needed = max(widest([row.title for row in rows], bold=True), notes, least)
+    return round(min(TITLES_MAX_PX, needed)) + 5
 
 
-def _note_size(title_size: float) -> float:
-    return min(SMALL_PX, title_size - 1)
-
-
-def title_group(row: ShownRow, middle: float, titles: Titles, pitch: float) -> Groups:
-    """The title of a row with its note."""
-    shapes = _title_shapes(row.title, row.note, titles, pitch)
+def title_group(row: ShownRow, middle: float, width: int, pitch: float) -> Groups:
+    """The title of a row, with its note if there is room for it."""
+    shapes = _title_shapes(row.title, row.note, width - 3, pitch > 2 * LINE_PX)
     return {f"title {text(row.key)}": Group(0, round(middle), shapes)}
 
 
 @lru_cache(512)
-def _title_shapes(title: str, note: str, titles: Titles, pitch: float) -> tuple[Shape, ...]:
+def _title_shapes(title: str, note: str, width: int, is_tall: bool) -> tuple[Shape, ...]:
     fault = {"down": "muted", "paused": "muted", "traitor": "traitor"}.get(note)
-    width, bold = titles.width - 4, pitch > LINE_PX
-    size = min(titles.size, max(SMALLEST_PX, pitch - 1))
-    like = Text(0, 0, "", fault or "text", bold, "start", size)
-    if pitch <= 2 * LINE_PX:
-        words = f"{title.rpartition(' ')[2]} {note}" if fault else title
-        return (like._replace(text=shorten(words, width, size), bold=False),)
-    if not note:
-        return tuple(centred(wrap(title, width, size, bold, 2), like))
-    lower = _note_size(size)
-    under = Text(
-        0, size // 2 + 2, shorten(note, width, lower), fault or "muted", False, "start", lower
-    )
-    return (like._replace(y=-6, text=shorten(title, width, size, bold)), under)
+    if fault and not is_tall and widest([f"{title} {note}"]) <= width:
+        title = f"{title} {note}"
+    lines_max = 2 if is_tall and not note else 1
+    bold = len(wrap(title, width, SMALL_PX, True)) <= lines_max
+    like = Text(0, 0, "", fault or "text", bold, "start")
+    lines = wrap(title, width, SMALL_PX, bold, lines_max)
+    if not (is_tall and note):
+        return tuple(centred(lines, like))
+    under = small(0, 7, shorten(note, width, SMALL_PX), "start", fault or "muted")
+    return (*stacked(lines, like._replace(y=-6)), under)

@@ -26,8 +26,8 @@ from protocols.views.view_state import MAIN, ShownRow, ViewState
 
 SLOT_MAX_PX: Final = 46
 COMPACT_SLOT_MAX_PX: Final = 26
-NAMED_SLOT_MIN_PX: Final = 19  # smaller slots have their count under them instead of names
-SURPLUS_PX: Final = 15  # after a phase, for “+1”
+NAMED_SLOT_MIN_PX: Final = 21  # smaller slots have their count under them instead of names
+SURPLUS_PX: Final = 19  # after a phase, for “+1”
 SUBJECT_MAX_PX: Final = 64
 HEADINGS_PX: Final = 2 * LINE_PX + 6
 
@@ -45,21 +45,20 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     """The body of the view. It grows to the height `room`; with 0 it is compact."""
     keys = parts.visible_rows(state, whole)
     rows = [state.rows[key] for key in keys if key is not FOLD]
-    pitch = max(27, parts.row_pitch(len(keys), whole, room - HEADINGS_PX))
-    pitch = min(pitch, max(31, (room - HEADINGS_PX) // max(1, len(keys))))
+    pitch = max(NAMED_SLOT_MIN_PX + 3, parts.row_pitch(len(keys), whole, room - HEADINGS_PX))
     needed: dict[str, frozenset[int]] = {}
     for row in rows:
         for phase, count in row.detail.items():
             needed[phase] = needed.get(phase, frozenset()) | {count}
     subjects = [row.cells[MAIN].text for row in rows if MAIN in row.cells]
     subject = min(SUBJECT_MAX_PX, max(24, ceil(widest(subjects, SMALL_PX, True)) + 8))
-    titles = parts.titles_of(state, keys, pitch, parts.LARGE_TITLES_PX if room else 0)
+    titles = parts.titles_width(state, keys, pitch)
     slot_max = min(SLOT_MAX_PX, pitch - 3) if room else COMPACT_SLOT_MAX_PX
     columns, headings, right = _columns(
-        titles.width, subject if subjects else 0, tuple(needed.items()), slot_max, bool(room)
+        titles, subject if subjects else 0, tuple(needed.items()), slot_max, bool(room)
     )
     groups, y = {"headings": headings}, HEADINGS_PX
-    height = max(24, slot_max - 2)
+    height = max(22, slot_max - 2)
     for place, key in enumerate(keys):
         if key is FOLD:
             groups[f"fold row {place}"] = parts.fold_group(0, y - 3)
@@ -92,15 +91,12 @@ def _columns(
     wider = min(spare, SUBJECT_MAX_PX - subject) if subject else 0
     subject, x = subject + wider, x + wider
     widths = {phase: width + (spare - wider) // len(widths) for phase, width in widths.items()}
-    larger = fills and all(widest([p], LINE_PX, True) <= width - 6 for p, width in widths.items())
     texts, phases = [small(left + subject / 2, 20, "for")] if subject else [], []
     for phase, width in widths.items():
-        sizes = range(LINE_PX if larger else SMALL_PX, parts.SMALLEST_PX, -1)
-        size = next((one for one in sizes if widest([phase], one, True) <= width - 3), sizes.stop)
-        texts.append(
-            Text(x, 7, parts.cut(phase, width - 3, size, True), "text", True, "start", size)
-        )
-        texts.append(small(x, 21, parts.cut(under[phase], width, SMALL_PX), "start"))
+        bold = widest([phase], bold=True) <= width - 3
+        texts.append(Text(x, 7, parts.cut(phase, width - 3, SMALL_PX, bold), "text", bold, "start"))
+        if widest([under[phase]]) <= width - 2:
+            texts.append(small(x, 21, under[phase], "start"))
         phases.append((phase, x))
         x += width
     return Columns(left, subject, tuple(phases), slot), Group(0, 0, tuple(texts)), min(x, RIGHT_PX)
@@ -110,19 +106,18 @@ def _columns(
 def _row(declared: StateView, row: ShownRow, columns: Columns, y: int, height: int) -> Groups:
     groups: Groups = {}
     named = columns.slot >= NAMED_SLOT_MIN_PX
-    side = columns.slot - 1 - columns.slot // 30 if named else min(columns.slot - 1, 11)
+    side = columns.slot - 1 - columns.slot // 30 if named else min(columns.slot - 1, 10)
     top = y + (height - (side if named else 24)) // 2
     tall = max(22, min(side, height - 2))
     box = (columns.left, y + (height - tall) // 2, columns.subject_width, tall)
     if subject := row.cells.get(MAIN):
         name = f"{row.title}, for {subject.text}{', a lie' * subject.lie}"
         name += ", breaks a property" * subject.broken
-        size = max(SMALL_PX, parts.largest_size(subject.text, *box[2:]))
+        size = parts.largest_size(subject.text, *box[2:])
         groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(subject, name, box, size)
     elif columns.subject_width:
         groups[f"subject {text(row.key)}"] = Group(0, 0, (parts.slot(*box),))
     empty = parts.cell_shapes(parts.Look("", None, MISSING), side, side, radius=side / 2)
-    size = max(10, round(0.4 * side))
     for phase, x in columns.phases:
         if phase not in row.detail:
             continue
@@ -132,15 +127,15 @@ def _row(declared: StateView, row: ShownRow, columns: Columns, y: int, height: i
             name = parts.spoken(declared, cell, row.title, f"{phase} {at + 1} of {needed}")
             box = (x + at * columns.slot, top, side, side)
             groups[parts.cell_id((row.key, key))] = parts.cell_group(
-                cell, name, box, size, side / 2
+                cell, name, box, SMALL_PX, side / 2
             )
         for at in range(len(votes), min(needed, nodes_max)):
             groups[f"slot {where}/{at}"] = Group(x + at * columns.slot, top, empty)
         if not named:
             words = f"{len(votes)} votes" if len(votes) > needed else f"{len(votes)} of {needed}"
             count = small(0, side + 7, words, "start")
-            groups[f"count {where}"] = Group(x, top, (count._replace(size=10),))
+            groups[f"count {where}"] = Group(x, top, (count,))
         elif len(votes) > needed:
             count = small(needed * columns.slot, side / 2, f"+{len(votes) - needed}", "start")
-            groups[f"count {where}"] = Group(x, top, (count._replace(size=parts.SMALLEST_PX),))
+            groups[f"count {where}"] = Group(x, top, (count,))
     return groups

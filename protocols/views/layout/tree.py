@@ -9,7 +9,7 @@ from itertools import accumulate
 from math import ceil
 from typing import Any, Final
 
-from protocols.graphics.shapes import Line
+from protocols.graphics.shapes import Line, Symbol
 from protocols.kernel.authoring.state_view import StateView, Tree
 from protocols.kernel.common.values import text
 from protocols.views.layout import parts
@@ -28,10 +28,10 @@ from protocols.views.layout.parts import (
 from protocols.views.view_state import MAIN, ShownRow, ViewState
 
 CELL_PX: Final = 22
-LARGE_CELLS_PX: Final = (40, 30)
+LARGE_CELLS_PX: Final = (36, 28)
 CELL_MAX_PX: Final = 90
-EDGE_PX: Final = 10
-NOTE_PX: Final = 62
+EDGE_PX: Final = 12
+NOTE_PX: Final = 66
 NOTE_LINES_MAX: Final = 4
 CHAIN_SLOTS: Final = 5
 
@@ -59,22 +59,24 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
 
     def width_of(level: Any) -> int:
         if level is FOLD:
-            return FOLD_PX
+            return FOLD_PX - 4
         heading = ceil(widest(tree.headings[level : level + 1]))
         return max(heading, *(_width(row, height) for row in levels[level])) + EDGE_PX
 
     shown: list[Any] = list(range(len(levels)))
-    if not whole and FOLD in parts.folded(shown, (), RIGHT_PX, width_of):
+    if not whole and FOLD in parts.folded(shown, (), RIGHT_PX + EDGE_PX - 4, width_of):
         pinned = {depths[key] for key, _ in state.marks}
-        shown = parts.folded(shown, pinned, RIGHT_PX - FOLD_PX * (1 + len(pinned)), width_of)
+        shown = parts.folded(
+            shown, pinned, RIGHT_PX + EDGE_PX - FOLD_PX * (1 + len(pinned)), width_of
+        )
     starts = list(accumulate(map(width_of, shown), initial=4))
     xs, end = dict(zip(shown, starts, strict=False)), starts[-1]
     parents, lines = _lines(state, depths, xs)
-    heights = [height + 6] * (max(lines.values(), default=0) + 1)
+    heights = [height + 4] * (max(lines.values(), default=0) + 1)
     branching = {parent for key, parent in parents.items() if lines[key] != lines[parent]}
     for key, line in lines.items():
         below = LINE_PX * len(_note_lines(rows[key])) - height * (key in branching)
-        heights[line] = max(heights[line], height + 10 + below if below else 0)
+        heights[line] = max(heights[line], height + 6 + below if below else 0)
     ys = list(accumulate(heights, initial=22 if tree.headings else 8))
 
     places = {**xs, len(levels): end}
@@ -96,7 +98,7 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
         if depth:
             x = xs[depths[parent]] + widths[depths[parent]] if key in parents else 4
             rise = ys[lines.get(parent, line)] - ys[line]
-            edge = _edge(x - xs[depth], rise, "" if depth - 1 in xs else "2 2")
+            edge = _edge(x - xs[depth], rise, rows[key].cells[MAIN].hue, depth - 1 in xs)
             groups[f"edge {text(key)}"] = Group(xs[depth], ys[line] + height // 2, edge)
     if height > CELL_PX and len(heights) == 1 and not with_inputs and not tree.headings:
         groups["slots"] = Group(0, ys[0], _slots(end, height, CHAIN_SLOTS - len(levels)))
@@ -156,23 +158,22 @@ def _side_note(row: ShownRow) -> int:
 
 @lru_cache(256)
 def _width(row: ShownRow, height: int) -> int:
-    inside = widest([row.cells[MAIN].text], _text_size(height), True) + 10
-    return ceil(min(CELL_MAX_PX, max(_least_width(height), inside, widest(_note_lines(row)) - 6)))
+    words = row.cells[MAIN].text
+    inside = widest(parts.two_lines(words) if height > CELL_PX else [words], bold=True) + 6
+    return ceil(min(CELL_MAX_PX, max(_least_width(height), inside, widest(_note_lines(row)) - 8)))
 
 
 def _least_width(height: int) -> int:
     return max(26, height)
 
 
-def _text_size(height: int) -> int:
-    return SMALL_PX + (height - CELL_PX) // 6
-
-
-def _edge(x: float, y: float, dashes: str) -> tuple[Line, ...]:
-    """From the parent at (x, y) to the origin."""
-    bend = x + EDGE_PX // 2
+def _edge(x: float, y: float, hue: int | None, is_direct: bool) -> tuple[parts.Shape, ...]:
+    """From the nearest visible ancestor at (x, y) to the origin, in the colour of the child."""
+    colour, bend = "edge" if hue is None else f"hue-{hue}", x + EDGE_PX // 2
+    if y and is_direct:
+        return (Symbol(0, 0, f"M{x} {y}q6 0 6 6V-6q0 6 6 6H0", colour, width=1.5),)
     corners = [(x, y, bend, y), (bend, y, bend, 0), (bend, 0, 0, 0)] if y else [(x, 0, 0, 0)]
-    return tuple(Line(x1, y1, x2, y2, "edge", 1.2, dashes) for x1, y1, x2, y2 in corners)
+    return tuple(Line(*one, colour, dashes="" if is_direct else "2 2") for one in corners)
 
 
 @lru_cache(256)
@@ -181,8 +182,8 @@ def _node(
 ) -> Groups:
     x, y, width, height = box
     cell = row.cells[MAIN]
-    group = parts.cell_group(cell, parts.spoken(declared, cell, place), box, _text_size(height))
-    around: list[parts.Shape] = [*parts.stacked(_note_lines(row), small(width / 2, height + 9, ""))]
+    group = parts.cell_group(cell, parts.spoken(declared, cell, place), box, SMALL_PX)
+    around: list[parts.Shape] = [*parts.stacked(_note_lines(row), small(width / 2, height + 8, ""))]
     if len(row.cells) > 1:
         around.append(Line(width, height // 2, width + EDGE_PX, height // 2, "edge", 1.2))
         around.append(small(parts.WIDTH_PX - x - 1, height / 2, cell.note, "end"))
@@ -192,7 +193,5 @@ def _node(
             name = parts.spoken(declared, one, cell.note, f"input {at + 1}")
             tall = min(height - 4, max(CELL_PX - 4, pitch))
             leaf = (x + width + EDGE_PX + at * pitch, y + (height - tall) // 2, pitch - 2, tall)
-            groups[parts.cell_id((row.key, at))] = parts.cell_group(
-                one, name, leaf, _text_size(height), 3
-            )
+            groups[parts.cell_id((row.key, at))] = parts.cell_group(one, name, leaf, SMALL_PX, 3)
     return groups

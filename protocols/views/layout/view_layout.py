@@ -11,6 +11,8 @@ from protocols.graphics.shapes import Box, Text
 from protocols.kernel.authoring.state_view import (
     FINAL,
     HELD,
+    MISSING,
+    CellState,
     Dag,
     Grid,
     Intervals,
@@ -30,13 +32,14 @@ from protocols.views.layout.parts import (
     Look,
     small,
 )
-from protocols.views.palette import HUES
+from protocols.views.palette import BRANCH, HUES
 from protocols.views.view_state import ShownCell, ViewState
 
 MARKS_MAX: Final = 4
-SAMPLES_MAX: Final = 4
-MARK_BESIDE_MIN_PX: Final = 90
-FOOTER_MIN_PX: Final = 38  # so that a view keeps its size when its legend appears
+SAMPLES_MAX: Final = 2
+HEIGHT_PX: Final = 264  # with its question, a view then fits the head of the side panel
+FOOTER_MIN_PX: Final = 60  # so that rows keep their height when a caption gets longer
+CAPTION_LINES_MAX: Final = 5
 EARLIER: Final = "broke a property earlier"
 TWINS_VOTE: Final = "vote of a traitor"
 LegendItem = tuple[str, Look]
@@ -51,23 +54,53 @@ class ViewLayout(NamedTuple):
 
 
 def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
-    """The view without its question. With `whole`, nothing is folded and it may be wider."""
-    body = lay_out_body(state, whole=whole, room=0 if whole else parts.BODY_PX)
-    marks, top = _marks(state, body) if state.marks else ({}, body.height)
+    """The view without its question. With `whole`, nothing is folded and it may be wider.
+
+    The empty group “footer” stands between the body and the words under it.
+    """
+    content = state.content
+    meanings = tuple((words, ()) for words in _meanings(state).values())
+    _, least = _footer(meanings, (), str(content.caption), isinstance(content, Tally), 0)
+    # Many rows need all the height that they can get.
+    reserve = FOOTER_MIN_PX if len(state.rows) < parts.ROWS_MAX - 1 else 0
+    room = 0 if whole else HEIGHT_PX - ceil(max(reserve, least))
+    layout = _with_footer(state, body := lay_out_body(state, whole=whole, room=room))
+    left = HEIGHT_PX - ceil(layout.height - body.height)
+    if layout.height > HEIGHT_PX and left < room:
+        return _with_footer(state, lay_out_body(state, room=max(left, HEIGHT_PX // 3)))
+    return layout
+
+
+def _meanings(state: ViewState, cells: Iterable[ShownCell] = ()) -> dict[CellState, str]:
+    """The usual states are explained also while no cell has them, so that the legend is steady."""
+    wanted = {FINAL, HELD, MISSING, *(cell.state for cell in cells)}
+    return {one: said for one, said in state.declared.meanings.items() if said and one in wanted}
+
+
+def _samples(state: CellState, cells: list[ShownCell]) -> tuple[Look, ...]:
+    """In several colours of the cells, so that none of them seems to stand for the state."""
+    alike = [cell for cell in cells if cell.state == state]
+    if state not in (HELD, FINAL):
+        return (Look("", alike[-1].hue if alike else None, state),)
+    hues = sorted({cell.hue for cell in alike or cells} or {None}, key=str)
+    return tuple(Look("", hue, state) for hue in hues[:SAMPLES_MAX])
+
+
+def _with_footer(state: ViewState, body: Body) -> ViewLayout:
+    marks, top = _marks(state, body.height)
     cells = [group.cell for group in body.groups.values() if group.cell]
+    states = [(words, _samples(one, cells)) for one, words in _meanings(state, cells).items()]
     items = [one for one in legend_items(state.declared, cells) if not _is_named(one, state)]
-    states = [(name, _like_its_cells(look, cells)) for name, look in items if look.hue is None]
+    states += [(name, (look,)) for name, look in items if look.lie]
     if isinstance(state.content, Tally) and any(cell.of_twin for cell in cells):
         states.append((TWINS_VOTE, (Look("", None, HELD, of_twin=True),)))
     if state.over and not marks and any(cell.broken for cell in cells):
         states.append((EARLIER, (Look("", None, HELD, broken=True),)))
     colours = tuple((name, look.hue) for name, look in items if look.hue is not None)
     caption, round_cells = str(state.content.caption), isinstance(state.content, Tally)
-    footer, y = _footer(tuple(states), colours, caption, round_cells, top)
-    height = y if whole else max(y, body.height + FOOTER_MIN_PX)
-    return ViewLayout(
-        body.groups | marks | footer, max(WIDTH_PX, ceil(body.width) + 6), ceil(height)
-    )
+    footer, height = _footer(tuple(states), colours, caption, round_cells, top)
+    groups = body.groups | {"footer": Group(0, body.height, ())} | marks | footer
+    return ViewLayout(groups, max(WIDTH_PX, ceil(body.width) + 6), ceil(height))
 
 
 def lay_out_body(state: ViewState, *, whole: bool = False, room: int = 0) -> Body:
@@ -84,14 +117,6 @@ def lay_out_body(state: ViewState, *, whole: bool = False, room: int = 0) -> Bod
         case Intervals():
             return intervals.lay_out(state, whole, room)
     return tally.lay_out(state, whole, room)
-
-
-def _like_its_cells(look: Look, cells: list[ShownCell]) -> tuple[Look, ...]:
-    """The samples of a state or of a lie, in the colours of the latest such cells."""
-    alike = [cell for cell in cells if (cell.lie if look.lie else cell.state == look.state)]
-    hues = dict.fromkeys(cell.hue for cell in sorted(alike, key=lambda cell: cell.wrote or 0))
-    count = SAMPLES_MAX if look.state in (HELD, FINAL) and not look.lie else 1
-    return tuple(look._replace(hue=hue) for hue in list(hues)[-count:])
 
 
 def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[LegendItem, ...]:
@@ -119,42 +144,43 @@ def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[Legen
 
 
 def _is_named(item: LegendItem, state: ViewState) -> bool:
-    """Whether the item is the colour of a node or a row, which the view names anyway."""
+    """Whether the item is the colour of a node, a row or a branch, which explains itself."""
     name, look = item
     titles = (
         row.detail if isinstance(state.content, Ledger) else row.title
         for row in state.rows.values()
     )
     return look.hue is not None and (
-        name.endswith(tuple(state.nodes.values()))
+        name.startswith(BRANCH)
+        or (
+            isinstance(state.content, Grid)
+            and any(name in one.cells for one in state.rows.values())
+        )
+        or name.endswith(tuple(state.nodes.values()))
         or any(name.lower() in one.lower() for one in titles)
     )
 
 
-def _marks(state: ViewState, body: Body) -> tuple[Groups, float]:
-    """The words of the violations: beside their rows if there is room, else under the body."""
+def _marks(state: ViewState, top: float) -> tuple[Groups, float]:
+    """The words of the violations, and the height at which they end."""
     texts: list[Text] = []
-    y, room, free = body.height, WIDTH_PX - body.width - 12, dict(body.rows or {})
+    y = 0
     like = Text(0, 0, "", "bad", True, "start", SMALL_PX)
     current = {at: words for at, words in state.marks.items() if at not in state.over}
     if not current:
-        return {}, y
+        return {}, top
     worded = [(at, words) for at, words in current.items() if words]
     for (key, column), words in worded[:MARKS_MAX]:
-        lines = parts.wrap(words, room, SMALL_PX, True) if room >= MARK_BESIDE_MIN_PX else []
-        if key in free and len(lines) in (1, 2):
-            texts += parts.centred(lines, like._replace(x=body.width + 12, y=free.pop(key)))
-            continue
         row = state.rows[key]
         own = row.cells[column].text
         subject = {Tree: own, Dag: own or row.title, Ledger: row.detail}.get(
             type(state.content), row.title
         )
         sentence = words if words[0].isupper() else f"{subject}: {words}"
-        lines = parts.wrap(sentence, WIDTH_PX, SMALL_PX, True, 2)
+        lines = parts.wrap(sentence, WIDTH_PX, SMALL_PX, True, 3)
         texts += parts.stacked(lines, like._replace(y=y + 8))
-        y += LINE_PX * len(lines) + 3
-    return {"marks": Group(0, 0, tuple(texts))}, y
+        y += LINE_PX * len(lines) + 1
+    return {"marks": Group(0, top, tuple(texts))}, top + y
 
 
 @lru_cache(128)
@@ -166,33 +192,27 @@ def _footer(
     y: float,
 ) -> tuple[Groups, float]:
     groups: Groups = {}
-    x, side = 3, 12 if round_cells else 16
-    samples = [(name, *_sample(looks, side, 6 if round_cells else 3)) for name, looks in states]
+    x, side, radius = 2, 12, 6 if round_cells else 3
+    samples = [(name, _sample(looks, side, radius)) for name, looks in states]
     # These are flat, unlike the samples of states.
-    samples += [
-        (name, (Box(side / 2, 6, side, 6, f"hue-{hue}", radius=3),), side) for name, hue in colours
-    ]
-    for name, sample, end in samples:
-        words = parts.shorten(name, WIDTH_PX - end - 8, SMALL_PX)
-        width = end + 5 + ceil(parts.widest([words]))
-        if x > 3 and x + width > WIDTH_PX:
-            x, y = 3, y + 17
-        groups[f"legend {name}"] = Group(x, y + 4, (*sample, small(end + 5, 6, words, "start")))
-        x += width + 12
-    y += 20 if samples else 0
-    if lines := parts.wrap(caption, WIDTH_PX, SMALL_PX, False, 3):
+    samples += [(name, (Box(6, 6, side, 6, f"hue-{hue}", radius=3),)) for name, hue in colours]
+    for name, sample in samples:
+        words = parts.shorten(name, WIDTH_PX - side - 6, SMALL_PX)
+        width = side + 4 + ceil(parts.widest([words]))
+        if groups and x + width > WIDTH_PX:
+            x, y = 2, y + 15
+        groups[f"legend {name}"] = Group(x, y + 3, (*sample, small(side + 4, 6, words, "start")))
+        x += width + 9
+    y += 16 if samples else 0
+    if lines := parts.wrap(caption, WIDTH_PX, SMALL_PX, False, CAPTION_LINES_MAX):
         groups["caption"] = Group(0, y, tuple(parts.stacked(lines, small(0, 8, "", "start"), 14)))
-    return groups, y + 14 * len(lines) + 2
+    return groups, y + 14 * len(lines) + 1
 
 
-def _sample(looks: tuple[Look, ...], side: int, radius: int) -> tuple[tuple[parts.Shape, ...], int]:
-    """Small cells side by side, and their width."""
-    if len(looks) == 1:
-        return parts.cell_shapes(looks[0], side, 12, radius=radius), side
-    side = 12 if radius > 3 else 9
-    shapes = (
-        shape._replace(x=shape.x + at * (side + 2))
+def _sample(looks: tuple[Look, ...], side: int, radius: int) -> tuple[parts.Shape, ...]:
+    """Small cells that share a square."""
+    return tuple(
+        shape._replace(x=shape.x + at * side // len(looks))
         for at, look in enumerate(looks)
-        for shape in parts.cell_shapes(look, side, 12, radius=radius)
+        for shape in parts.cell_shapes(look, side // len(looks), side, radius=radius // len(looks))
     )
-    return tuple(shapes), len(looks) * (side + 2) - 2

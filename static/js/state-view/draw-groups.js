@@ -8,7 +8,6 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  * @property {string} key
  * @property {ViewGroup} group
  * @property {string} label the spoken name
- * @property {boolean} recent it has just changed
  * @property {boolean} differs from the other run
  * @property {boolean} linked its event is selected, or its arrow is under the pointer
  * @property {boolean} tabStop
@@ -37,13 +36,12 @@ function update(element, item) {
   const {
     group: { at, shapes, name },
     label,
-    recent,
     differs,
     linked,
     tabStop,
     opacity,
   } = item;
-  const rest = `${label} ${recent} ${differs} ${linked} ${tabStop}`;
+  const rest = `${label} ${differs} ${linked} ${tabStop}`;
   const last = lastDrawn.get(element);
   lastDrawn.set(element, { at, shapes, opacity, rest });
   // When a long log grows, all its cells move and nothing else of them changes.
@@ -51,7 +49,8 @@ function update(element, item) {
   if (last?.opacity !== opacity) setAttributes(element, { opacity });
   if (last?.rest === rest && last.shapes === shapes) return;
   setAttributes(element, {
-    role: name && (item.inert ? "img" : "button"),
+    role: name && "option",
+    "aria-disabled": name && item.inert && "true",
     "aria-label": name && label,
     tabindex: name && (tabStop ? 0 : -1),
     "data-linked": linked,
@@ -118,7 +117,7 @@ function* shapeParts({ boxes = [], lines = [], paths = [], texts = [] }) {
 }
 
 /** @param {Drawn} item @returns {Generator<Part>} */
-function* addedParts({ group: { size, name, shapes }, label, recent, differs }) {
+function* addedParts({ group: { size, name, shapes }, label, differs }) {
   if (!size) return;
   const [width, height] = size;
   const r = Math.min(4, height / 4);
@@ -127,7 +126,6 @@ function* addedParts({ group: { size, name, shapes }, label, recent, differs }) 
     ? ["rect", { class: "sv-ring", x: -2, y: -2, width: width + 4, height: height + 4, rx }]
     : ["rect", { class: "sv-absent", width, height, rx: 4 }];
   yield ["title", {}, label];
-  if (recent) yield ["circle", { class: "sv-recent", cx: 1, cy: 1, r }];
   if (differs)
     yield [
       "path",

@@ -22,7 +22,7 @@ const LINE_PX = 13;
  * @returns {{added: [string, ViewGroup][], opacities: Map<string, number>}} */
 export function relatedBlocks(groups, pointed = "") {
   const sets = groups.get(pointed)?.related?.slice(0, STYLES.length);
-  const footer = groups.get("related");
+  const footer = groups.get("footer");
   if (!sets || !footer) return { added: [], opacities: new Map() };
   const members = sets.map(([, keys]) => new Set(keys));
   const stylesOf = (/** @type {string} */ key) => STYLES.filter((_, at) => members[at]?.has(key));
@@ -31,7 +31,7 @@ export function relatedBlocks(groups, pointed = "") {
   for (const [key, { at, cell, ends }] of groups) {
     if (ends) opacities.set(key, DIMMED_EDGES);
     else if (cell && !isLit(key)) opacities.set(key, DIMMED_BLOCK);
-    else if (key === "marks" || at[1] >= footer.at[1]) opacities.set(key, 0); // the names take their place
+    else if (at[1] >= footer.at[1]) opacities.set(key, 0); // the names take their place
   }
   const paths = [...groups.values()].flatMap((group) => litEdges(group, isLit, stylesOf));
   const boxes = [...groups].flatMap(([key, group]) => rings(group, stylesOf(key)));
@@ -70,6 +70,6 @@ function names(lines) {
   const middle = (/** @type {number} */ at) => (lines.length < STYLES.length ? LINE_PX + 4 : LINE_PX) * (at + 0.5);
   return {
     boxes: lines.map((_, at) => [11, middle(at), 15, 9, "none", STYLES[at][0], 0, 3, 1.6, STYLES[at][1]]),
-    texts: lines.map((words, at) => [24, middle(at), words, "text", false, "start", 11, 0]),
+    texts: lines.map((words, at) => [24, middle(at), words, "text", false, "start", 12, 0]),
   };
 }

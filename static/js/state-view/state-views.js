@@ -1,17 +1,17 @@
-// Shows the state views of a run at the playhead, and connects their cells with the events that wrote them.
+// Shows one state view of a run at the playhead, and connects its cells with the events that wrote them.
 import { DIRECTIONS, neighbour } from "./arrow-keys.js";
 import { chooseViews, nameOf } from "./choose-views.js";
 import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
 import { drawGroups } from "./draw-groups.js";
 import { relatedBlocks } from "./related-blocks.js";
 import { isOutdated, viewsAt } from "./views-at.js";
+import { showWholeRows } from "./whole-rows.js";
 import { fetchView } from "../connection/view-file.js";
 import { plural } from "../text/format.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
-import { LONG_TICKS } from "../wire.js";
 
 /** @typedef {import("./views-at.js").StateView} StateView */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -21,7 +21,7 @@ import { LONG_TICKS } from "../wire.js";
  * @property {(message: string | null) => void} [onHover] the message that wrote the cell under the pointer
  * @property {() => {events: import("../types.js").WireEvent[], name: string} | null} [other] the run
  *   whose differences are marked, with a name such as “the original run”
- * @property {() => import("./choose-views.js").Room} [room] without it, all views are shown
+ * @property {() => string | null} [only] the name of the one view that may be shown
  * @property {typeof fetchView} [loadWhole]
  */
 
@@ -30,10 +30,11 @@ import { LONG_TICKS } from "../wire.js";
  *   watch: (keys: import("../store.js").Key[], draw: () => void) => void}} store
  * @param {ViewOptions} [options] */
 export function createStateViews(container, store, options = {}) {
-  /** @type {StateView[]} */
-  let shown = [];
-  /** The view that the switch offers. @type {StateView | undefined} */
-  let next;
+  const { section, heading, chooser, picture, foot, footer, legend, links, problem } = createSection();
+  container.append(section);
+  const hideSliced = showWholeRows(container, heading, section);
+  /** @type {StateView | undefined} */
+  let shown;
   /** The name of the view that the user has switched to. @type {string | undefined} */
   let wanted;
   /** The cell that led to the selection, or the block that was tapped during it.
@@ -54,27 +55,46 @@ export function createStateViews(container, store, options = {}) {
     set(container, { "aria-busy": isOutdated(views) ? "true" : null });
     if (isOutdated(views)) return;
     const hadFocus = container.contains(container.ownerDocument.activeElement);
-    ({ shown, next } = chooseViews(sized(views, trace), description.views, {
+    const chosen = chooseViews(views, description.views, {
       node: selection?.type === "node" ? selection.id : undefined,
       inUse: picked?.id,
       wanted,
-      room: options.room?.(),
-    }));
-    show(container, shown.length > 0);
-    reconcile(container, shown, ({ id }) => id, createSection, drawSection);
+      only: options.only?.(),
+    });
+    shown = chosen.shown;
+    show(container, Boolean(shown));
+    set(container, { "data-wide": description.views.some(({ wide }) => wide) });
+    if (!shown) return;
+    drawChoices(shown, chosen.offered);
+    drawView(shown);
+    hideSliced();
     if (hadFocus && !container.contains(container.ownerDocument.activeElement))
       focus(container.querySelector("[tabindex='0']") ?? container);
   }
 
-  /** @param {Element} section @param {StateView} view */
-  function drawSection(section, view) {
+  /** @param {StateView} view @param {StateView[]} offered */
+  function drawChoices(view, offered) {
+    const working = offered.filter(({ stopped }) => !stopped);
+    set(section, { "data-view": view.id, "data-several": working.length > 1 });
+    write(heading, view.question);
+    reconcile(
+      chooser,
+      working,
+      nameOf,
+      (one) => el("option", { value: nameOf(one) }),
+      (option, { question }) => write(option, question),
+    );
+    if (chooser.value !== nameOf(view)) chooser.value = nameOf(view);
+    write(problem, offered.flatMap(({ stopped }) => (stopped ? stopText(stopped) : [])).join(" "));
+  }
+
+  /** @param {StateView} view */
+  function drawView(view) {
     const {
       trace: { events },
       count,
       selection,
     } = store.get();
-    const [heading, picture, foot, links, problem] = section.children;
-    const [legend, toggle] = foot.children;
     const other = options.other?.();
     const versions = other
       ? viewsAtSameTick(events, shownCount(count), other.events).map((views) => views.get(view.id))
@@ -86,8 +106,6 @@ export function createStateViews(container, store, options = {}) {
     const message = hoveredMessage ?? (selection?.type === "message" ? selection.name : null);
     const isLinked = (/** @type {number} */ seq) =>
       message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq;
-    const tick = events[count - 1]?.at;
-    const ended = (events[count] ?? events.at(-1))?.kind === "run-ended";
     const block = [pointed, picked].find((one) => one?.id === view.id && view.groups.get(one.key)?.related)?.key;
     const { added, opacities } = relatedBlocks(view.groups, block);
     const items = [...view.groups, ...places, ...added].map(([key, group]) => {
@@ -103,23 +121,29 @@ export function createStateViews(container, store, options = {}) {
         label: inert ? "More than fits here" : `${group.name ?? "Nothing"}${there}`,
         opacity: opacities.get(key),
         tabStop: key === stop,
-        recent: tick > 0 && !ended && seqs.some((seq) => events[seq].at === tick),
         linked: block ? key === block : seqs.some(isLinked),
       };
     });
-    write(heading, view.question);
-    const viewBox = `0 0 ${view.size[0]} ${view.tallest}`;
-    set(picture, { viewBox, "aria-label": view.question, hidden: Boolean(view.stopped) });
-    set(toggle, { hidden: !next || Boolean(view.stopped), title: next?.question ?? null });
-    /** @type {HTMLElement} */ (section).style.setProperty("--height", `${view.tallest}px`);
-    drawGroups(picture, items);
+    const [width, height] = view.size;
+    const split = view.groups.get("footer")?.at[1] ?? height;
+    const role = stop ? "listbox" : "group";
+    set(picture, { viewBox: `0 0 ${width} ${split}`, role, "aria-label": view.question, hidden: !height });
+    set(footer, { viewBox: `0 ${split} ${width} ${height - split}`, hidden: !height });
+    section.style.setProperty("--height", `${split}px`);
+    drawGroups(
+      picture,
+      items.filter(({ group }) => group.at[1] < split),
+    );
+    drawGroups(
+      footer,
+      items.filter(({ group }) => group.at[1] >= split),
+    );
     const more =
       absent.length > places.length ? `, which has ${plural(absent.length, "other cell", "other cells")}` : "";
-    write(legend.children[0], items.some(({ recent }) => recent) ? "just changed" : "");
-    write(legend.children[1], differing.size > 0 ? `differs from ${other?.name}${more}` : "");
-    write(legend.children[2], items.some(({ group }) => group.related) ? "Point at a block." : "");
+    write(legend, differing.size > 0 ? `differs from ${other?.name}${more}` : "");
     const [wrote, final] = eventsOf(picked?.id === view.id ? view.groups.get(picked.key) : undefined);
     const offered = wrote !== null && final !== null && wrote !== final && !picked?.onlyHeld ? [wrote, final] : [];
+    set(foot, { "data-links": offered.length > 0 && !block });
     reconcile(
       links,
       offered,
@@ -130,7 +154,6 @@ export function createStateViews(container, store, options = {}) {
         set(link, { "aria-current": isLinked(seq) ? "true" : null });
       },
     );
-    write(problem, view.stopped ? stopText(view.stopped) : "");
   }
 
   /** The events that wrote a cell and made it final. A visitor's code may send any number.
@@ -143,7 +166,7 @@ export function createStateViews(container, store, options = {}) {
   /** @param {EventTarget | null} target */
   function cellAt(target) {
     const element = /** @type {Element} */ (target).closest("[data-group][role]");
-    const view = shown.find(({ id }) => elementByKey(container, id)?.contains(element));
+    const view = shown;
     const key = element?.getAttribute("data-group") ?? "";
     const group = view?.groups.get(key);
     return element && view && group ? { element, view, key, group } : null;
@@ -151,7 +174,6 @@ export function createStateViews(container, store, options = {}) {
 
   /** @param {Event} event */
   function activate({ target }) {
-    if (next && /** @type {Element} */ (target).matches(".sv-switch")) return switchTo(next);
     const link = /** @type {Element} */ (target).getAttribute("data-seq");
     if (picked && link !== null) return select(picked.id, picked.key, Number(link));
     const cell = cellAt(target);
@@ -172,16 +194,9 @@ export function createStateViews(container, store, options = {}) {
 
   /** A click or tap on a block keeps its related blocks in sight, until one beside the blocks. */
   function releaseBlock() {
-    if (!shown.some(({ id, groups }) => id === picked?.id && groups.has("related"))) return;
+    if (!shown?.groups.get(picked?.key ?? "")?.related) return;
     picked = null;
     draw();
-  }
-
-  /** @param {StateView} view */
-  function switchTo(view) {
-    wanted = nameOf(view);
-    draw();
-    focus(container.querySelector(".sv-switch:not([hidden])"));
   }
 
   /** @param {string} id @param {string} key @param {number} seq */
@@ -227,6 +242,11 @@ export function createStateViews(container, store, options = {}) {
     draw();
   }
 
+  chooser.addEventListener("change", () => {
+    wanted = chooser.value;
+    draw();
+  });
+  new ResizeObserver(() => picture.style.setProperty("--zoom", `${picture.getCTM()?.a || 1}`)).observe(picture);
   container.addEventListener("pointerdown", ({ pointerType }) => {
     isTouch = pointerType === "touch";
   });
@@ -252,13 +272,6 @@ export function createStateViews(container, store, options = {}) {
 /** The first event brings the views, so they are also shown before it. @param {number} count */
 const shownCount = (count) => Math.max(count, 1);
 
-/** In a long live run, the size must not depend on which earlier views the page happens to have.
- * @param {import("./views-at.js").Views} views @param {import("../types.js").Trace} trace */
-const sized = (views, trace) =>
-  runOf(trace).until > LONG_TICKS
-    ? new Map([...views].map(([id, one]) => [id, { ...one, tallest: one.lately }]))
-    : views;
-
 /** @param {Element | null} [element] */
 const focus = (element) => /** @type {SVGElement | null} */ (element)?.focus();
 
@@ -266,19 +279,13 @@ const focus = (element) => /** @type {SVGElement | null} */ (element)?.focus();
 const stopText = ({ sentence, file, line }) =>
   file ? `${file.split("/").at(-1)}, line ${line}: ${sentence}` : sentence;
 
-/** @param {StateView} view */
-const createSection = ({ id }) =>
-  el(
-    "section",
-    { class: "state-view", "data-view": id },
-    el("h2"),
-    svg("svg", { role: "group", preserveAspectRatio: "xMinYMin" }),
-    el(
-      "div",
-      { class: "sv-foot" },
-      el("p", { class: "sv-legend" }, el("span"), el("span"), el("span", { class: "sv-hint" })),
-      el("button", { type: "button", class: "sv-switch" }, "Other table"),
-    ),
-    el("p", { class: "sv-links" }),
-    el("p", { class: "sv-stopped" }),
-  );
+function createSection() {
+  const heading = el("h2", { class: "sv-title" });
+  const chooser = /** @type {HTMLSelectElement} */ (el("select", { "aria-label": "Choose a view" }));
+  const picture = /** @type {SVGSVGElement} */ (svg("svg", { preserveAspectRatio: "xMinYMin" }));
+  const footer = svg("svg");
+  const [legend, links, problem] = ["sv-legend", "sv-links", "sv-stopped"].map((name) => el("p", { class: name }));
+  const foot = el("div", { class: "sv-foot" }, footer, legend, links);
+  const section = el("section", { class: "state-view" }, heading, chooser, picture, foot, problem);
+  return { section, heading, chooser, picture, foot, footer, legend, links, problem };
+}

@@ -7,8 +7,6 @@
  * @property {string} id
  * @property {string} question
  * @property {[width: number, height: number]} size 0 while the view is hidden
- * @property {number} tallest its greatest height so far; a view that is scaled by this keeps its size
- * @property {number} lately the same within the present window of events; a long run may lack earlier ones
  * @property {boolean} [omitted] a change has not been sent, so the rest is outdated
  * @property {Map<string, ViewGroup>} groups
  * @property {import("../wire.js").ViewStop} [stopped]
@@ -81,10 +79,8 @@ function after(before, events, start, stop) {
         if (group === null) groups.delete(key);
         else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
       }
-      const [tallest, lately] = [old?.tallest, old?.lately].map((one = 0) => Math.max(one, change.size?.[1] ?? 0));
-      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups, tallest, lately });
+      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups });
     }
-    if (seq === start) for (const [id, view] of views) views.set(id, { ...view, lately: view.size[1] });
   }
   return views;
 }

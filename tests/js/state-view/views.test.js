@@ -41,23 +41,18 @@ test("another order within a tick, and a cell that is folded away, are no differ
   assert.deepEqual(differences([event({ fold: { ...cell("…"), cell: undefined } })], 1, events), []);
 });
 
-test("the selection, then a violation, decides which views are shown", () => {
+test("the selection, then a violation, decides which view is shown", () => {
   const chosen = (page, marked) => {
     const views = ["log", "tree:1", "tree:2", "tree:3"].map((id) => [
       id,
-      { id, size: [290, 200], tallest: 200, groups: new Map(id === marked ? [["marks", {}]] : []) },
+      { id, size: [290, 200], groups: new Map(id === marked ? [["marks", {}]] : []) },
     ]);
-    return chooseViews(new Map(views), [{ name: "log" }, { name: "tree" }], page).shown.map(({ id }) => id);
+    return chooseViews(new Map(views), [{ name: "log" }, { name: "tree" }], page).shown.id;
   };
-  const low = { width: 290, height: 300 };
-  assert.deepEqual(chosen({ room: { width: 290, height: 600 } }), ["log", "tree:1"]);
-  assert.deepEqual(chosen({ room: low, wanted: "tree" }), ["tree:1"]);
-  assert.deepEqual(chosen({ room: { width: 290, height: 600, only: "" } }), ["log"]);
-  assert.deepEqual(chosen({ room: { ...low, only: "tree" }, wanted: "log" }, "log"), ["tree:1"]);
-  assert.deepEqual(chosen({}), ["log", "tree:1"]);
-  assert.deepEqual(chosen({}, "tree:2"), ["log", "tree:2"]);
-  assert.deepEqual(chosen({ node: "3" }, "tree:2"), ["log", "tree:3"]);
-  assert.deepEqual(chosen({ room: low }), ["log"]);
-  assert.deepEqual(chosen({ room: low }, "tree:2"), ["tree:2"]);
-  assert.deepEqual(chosen({ room: low, inUse: "tree:3" }, "log"), ["tree:3"]);
+  assert.equal(chosen({}), "log");
+  assert.equal(chosen({ wanted: "tree" }, "log"), "tree:1");
+  assert.equal(chosen({ only: "tree", wanted: "log" }, "log"), "tree:1");
+  assert.equal(chosen({}, "tree:2"), "tree:2");
+  assert.equal(chosen({ node: "3" }, "tree:2"), "tree:3");
+  assert.equal(chosen({ inUse: "tree:3" }, "log"), "tree:3");
 });

@@ -11,7 +11,7 @@ const MARGIN_PX = 8;
 export function createEvidencePicture() {
   const [question, moment] = [el("span"), el("small")];
   const [behind, cells] = [svg("g", { class: "evidence-outlines" }), svg("g")];
-  const picture = svg("svg", { role: "group", preserveAspectRatio: "xMidYMin" });
+  const picture = svg("svg", { role: "listbox", preserveAspectRatio: "xMidYMin" });
   picture.append(behind, cells);
   const root = el("section", { class: "evidence" }, el("h3", {}, question, " ", moment), picture);
 
@@ -29,7 +29,6 @@ export function createEvidencePicture() {
         group,
         label: group.name ?? "",
         inert: true,
-        recent: false,
         differs: false,
         linked: false,
         tabStop: false,
