@@ -262,10 +262,13 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * A state view. With `per`, each node of that role has one, with the id `name:node`.
  *
+ * `wide`: the protocol's views get more room, as a chain needs.
+ *
  * @typedef {object} ViewDescription
  * @property {string} name
  * @property {string} question
  * @property {string} per
+ * @property {boolean} wide
  */
 
 /**

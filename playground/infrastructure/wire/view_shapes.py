@@ -115,11 +115,15 @@ class CellMark(TypedDict):
 
 
 class ViewDescription(TypedDict):
-    """A state view. With `per`, each node of that role has one, with the id `name:node`."""
+    """A state view. With `per`, each node of that role has one, with the id `name:node`.
+
+    `wide`: the protocol's views get more room, as a chain needs.
+    """
 
     name: str
     question: str
     per: str
+    wide: bool
 
 
 class RequestButton(TypedDict):

@@ -35,7 +35,7 @@ from protocols.story.facts.preset_groups import group_of
 from protocols.story.report.keeps_going import keeps_going
 from protocols.story.words.events import intervention_sentence
 from protocols.story.words.tolerance import tolerance
-from protocols.views.default_view import shows_raw_fields, views_of
+from protocols.views.default_view import has_wide_view, shows_raw_fields, views_of
 
 
 def describe(
@@ -77,7 +77,12 @@ def describe(
             for one in protocol.properties
         ],
         "views": [
-            {"name": one.name, "question": one.question, "per": one.per.__name__ if one.per else ""}
+            {
+                "name": one.name,
+                "question": one.question,
+                "per": one.per.__name__ if one.per else "",
+                "wide": has_wide_view(protocol),
+            }
             for one in views_of(protocol)
         ],
         "raw_fields": shows_raw_fields(protocol),

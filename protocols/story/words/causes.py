@@ -1,4 +1,4 @@
-"""The causes of a problem: by their numbers in the account, and by name where no account is shown."""
+"""The causes of a problem: by their numbers, and by name where no account is shown."""
 
 from __future__ import annotations
 
