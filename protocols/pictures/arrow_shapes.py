@@ -19,13 +19,16 @@ from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Timeline
 from protocols.pictures.walls import separates
 
-DASHES: Final = {"lie": "7 3", "copy": "9 3 2 3", "withheld": "1.5 3.5"}
+DASHES: Final = {"lie": "7 3", "copy": "9 3 2 3"}
 LIFELINE_CLEARANCE_PX: Final = 6
 PROOF_PX: Final = 9
 PROOF_SHARE: Final = 0.3  # of the traitor's colour
 LOOP_PX: Final = 26
 TAIL_DASHES: Final = "1 3"
-TAIL_DESCENT_MAX_PX: Final = 8  # of the faint line from a cross to the receiver
+BEFORE_WALL_PX: Final = 9  # of a cross
+BELOW_CAPTION_PX: Final = 18  # of a cross, from the top of its wall
+STUB_MAX_PX: Final = 56  # from the sender to the cross, without a wall
+RING_PX: Final = 5
 LABEL_HEIGHT_PX: Final = 14
 LABEL_OVERHANG_PX: Final = 90  # by which a whole label may be longer than its arrow
 LABEL_DISTANCE_PX: Final = 8.5
@@ -41,41 +44,45 @@ BROADCAST_TRIES_MAX: Final = 4
 class Route(NamedTuple):
     """A message with its lines: one, or more if it goes to the sender itself or waits at a wall.
 
-    `tail` goes on faintly from the end of a dropped or withheld message to its receiver, except
-    at a wall.
+    `tails` go on faintly from the cross of a stopped message to its receivers.
     """
 
     arrow: Arrow
     style: ArrowStyle
     lines: list[Line]
-    tail: Line | None
+    tails: list[Line]
 
 
 def route(arrow: Arrow, style: ArrowStyle, timeline: Timeline, layout: Layout) -> Route:
-    """A message that does not arrive ends before the lifeline of its receiver."""
+    """A stopped message ends on the side of its sender."""
     lanes = layout.lanes
     x, target = lanes.x[arrow.sender], lanes.x[arrow.receiver]
-    y, y2 = layout.span(arrow.sent, arrow.end)
+    withheld = layout.withheld.get((arrow.sent, arrow.receiver, arrow.label))
+    y, y2 = withheld or layout.span(arrow.sent, arrow.end)
     side = copysign(1, target - x)
     start, end = x + side * LIFELINE_CLEARANCE_PX, target - side * LIFELINE_CLEARANCE_PX
-    dashes = DASHES.get("lie" if arrow.lie else "copy" if arrow.copy else arrow.fate, "")
-    cross = timeline.crosses.get(arrow.end or -1)
+    missed: list[float] = []  # the x of the receivers
     if x == target:
         points = [(start, y), (x + LOOP_PX, y), (x + LOOP_PX, y2), (start, y2)]
+    elif cross := timeline.crosses.get(arrow.end or -1):
+        stop = lanes.wall(cross.gap) - side * BEFORE_WALL_PX
+        cuts = (p.start for p in timeline.periods if p.kind == "cut" and p.start < cross.drops[0])
+        top = layout.y.get(max(cuts, default=-1), layout.top) + BELOW_CAPTION_PX
+        points = [(start, y), (stop, min(max(y + (y2 - y) * (stop - x) / (target - x), top), y2))]
+        if arrow.sent in timeline.shared and arrow.sent not in timeline.exchanged:
+            missed = [lanes.x[timeline.run.events[one].receiver or ""] for one in cross.drops]
+    elif arrow.fate in ("you", "loss", "partition", "withheld"):
+        stub = min(lanes.room(arrow.sender) / 2, STUB_MAX_PX)
+        points = [(start, y), (x + side * stub, y + (y2 - y) * stub / abs(target - x))]
+        missed = [target]
     else:
-        if arrow.fate not in ("delivered", "crash", "late"):
-            end = target - side * lanes.gap / 5
-        if cross:
-            end = lanes.wall(cross.gap)
+        end = target - side * lanes.gap / 5 if arrow.fate == "in flight" else end
         points = [(start, y), *_waiting(arrow, timeline, layout), (end, y2)]
-    lines = [
-        Line(*a, *b, style.colour, WIDTHS_PX[style.weight], dashes) for a, b in pairwise(points)
-    ]
-    tail = None
-    if x != target and arrow.fate in ("you", "loss", "partition", "withheld") and not cross:
-        descent = min((y2 - y) * (target - end) / (end - start), TAIL_DESCENT_MAX_PX)
-        tail = Line(end, y2, target, y2 + descent, style.colour, WIDTHS_PX["quiet"], TAIL_DASHES)
-    return Route(arrow, style, lines, tail)
+    dashes = DASHES["lie"] if arrow.lie else DASHES["copy"] if arrow.copy else ""
+    width, faint = WIDTHS_PX[style.weight], WIDTHS_PX["quiet"]
+    lines = [Line(*a, *b, style.colour, width, dashes) for a, b in pairwise(points)]
+    tails = [Line(*points[-1], one, y2, style.colour, faint, TAIL_DASHES) for one in missed]
+    return Route(arrow, style, lines, tails)
 
 
 def _waiting(arrow: Arrow, timeline: Timeline, layout: Layout) -> list[tuple[float, float]]:
@@ -107,8 +114,9 @@ def draw_arrows(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Sh
     """The lines and their ends, which it also enters in `space`."""
     proofs = (line for one in routes if one.arrow.proof for line in one.lines)
     shapes: list[Shape] = [proof_mark(line, theme) for line in proofs]
-    for arrow, style, lines, tail in routes:
-        shapes += [tail] if tail else []
+    for arrow, style, lines, tails in routes:
+        for tail in tails:
+            shapes += [tail, Box(tail.x2, tail.y2, RING_PX, RING_PX, theme.panel, style.colour)]
         shapes += [*lines, *arrow_end(lines[-1], arrow.fate, style, theme)]
         space.reserve(Box(lines[-1].x2, lines[-1].y2, 10, 6, ""))
         for line in lines if arrow.label else ():
@@ -133,6 +141,8 @@ def draw_labels(
         point: Hashable = arrow.sender, one.lines[0].y
         if arrow.proof:
             point = "proof", arrow.sent
+        elif arrow.fate == "withheld" or arrow.lie:
+            point = arrow.sender, arrow.sent_at
         elif arrow.sent in shared or ends[_arrival(arrow)] > 1:
             point = _arrival(arrow)
         elif starts[arrow.sent_at, arrow.label] > EQUAL_ARROWS_MAX:
@@ -153,7 +163,7 @@ def _arrival(arrow: Arrow) -> Hashable:
 def _labelled_line(one: Route) -> Line:
     if one.arrow.sender == one.arrow.receiver:
         return one.lines[1]
-    return max(one.lines, key=lambda line: abs(line.x2 - line.x))
+    return max(one.lines + one.tails, key=lambda line: abs(line.x2 - line.x))
 
 
 def _label(label: str, broadcast: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:

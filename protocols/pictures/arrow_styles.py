@@ -6,7 +6,7 @@ from collections import Counter
 from math import atan2, degrees, hypot
 from typing import Final, NamedTuple
 
-from protocols.graphics.shapes import Box, Line, Shape, Symbol
+from protocols.graphics.shapes import Line, Shape, Symbol
 from protocols.pictures.messages import ArrowLook
 from protocols.pictures.themes import PRINT, Theme
 from protocols.pictures.timeline import Timeline
@@ -26,7 +26,6 @@ HEADS: Final = tuple(
 SMALL: Final = "M0 0L-4 1.4V-1.4Z"
 CROSS: Final = "M-4 -4L4 4M-4 4L4 -4"
 CIRCLE: Final = "M-4 0c0 -5.3 8 -5.3 8 0c0 5.3 -8 5.3 -8 0Z"  # no arcs: a slide scales every number
-STOP: Final = "M0 -5V5"
 
 
 class ArrowStyle(NamedTuple):
@@ -43,7 +42,7 @@ def arrow_styles(timeline: Timeline, theme: Theme) -> list[ArrowStyle]:
 
     If there are more meanings than heads, only the labels tell them.
     """
-    looks = [arrow.look for arrow in timeline.arrows]
+    looks = [arrow.look for arrow in timeline.drawn]
     hues = {look.colour: look.hue for look in looks if look.weight != "quiet"}
     heads: dict[str, int] = {}
     uses: Counter[int | None] = Counter()
@@ -68,21 +67,15 @@ def arrow_end(line: Line, fate: str, style: ArrowStyle, theme: Theme) -> list[Sh
     quiet = style.weight == "quiet"
     path, filled = (SMALL, True) if quiet else HEADS[style.head]
     head = Symbol(x, y, path, style.colour, style.colour if filled else theme.panel, angle)
-    edge: list[Shape] = []
     match fate:
         case "delivered":
             return [head]
-        case "withheld":
-            end = Symbol(x, y, STOP, theme.traitor, width=2.2)
         case "in flight":
             end = Symbol(x, y, CIRCLE, style.colour, theme.panel)
-        case "partition":  # with a pale edge, because it lies on the wall
-            end = Symbol(x, y, CROSS, theme.muted, width=2)
-            edge = [Box(x, y, 12, 12, theme.panel, radius=6)]
         case _:
             end = Symbol(x, y, CROSS, theme.muted, width=1 if quiet else 2)
     if not style.head:
-        return [*edge, end]
+        return [end]
     # The colour alone does not tell the meaning, so the head is drawn before the end.
     back = 9 / hypot(x - line.x, y - line.y)
-    return [head._replace(x=x - (x - line.x) * back, y=y - (y - line.y) * back), *edge, end]
+    return [head._replace(x=x - (x - line.x) * back, y=y - (y - line.y) * back), end]

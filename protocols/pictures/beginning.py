@@ -11,7 +11,7 @@ from typing import Final
 
 from protocols.kernel.scenario.intervention import Delay, Intervention, Lag, Pause
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.pictures.options import PictureOptions
+from protocols.pictures.options import DecisiveOptions, PictureOptions
 from protocols.pictures.selection import LONG_TICKS, count_until, is_violation, wanted_ticks
 from protocols.run import Run
 from protocols.story.facts.folds import folds
@@ -69,7 +69,7 @@ def named_tick(one: Intervention) -> int:
 def is_long(run: Run, options: PictureOptions) -> bool:
     """Whether the options select more than LONG_TICKS of a run that does not end soon."""
     first, last = wanted_ticks(run, options)
-    if last - first <= LONG_TICKS:
+    if last - first <= LONG_TICKS or isinstance(options, DecisiveOptions):
         return False
     wanted = options.events
     if wanted is not None and count_until(run, first + LONG_TICKS, wanted) == wanted:

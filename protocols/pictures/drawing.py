@@ -18,7 +18,7 @@ from protocols.pictures.beginning import DRAWN_EVENTS_MAX, first_part
 from protocols.pictures.event_labels import caption_of
 from protocols.pictures.label_space import LabelSpace
 from protocols.pictures.layout import MARGIN_PX, NUMBER_PX, Layout, place_events, place_lanes
-from protocols.pictures.legend import draw_legend
+from protocols.pictures.legend import draw_legend, unexplained
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import (
@@ -101,7 +101,8 @@ def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False)
     result += lifeline_shapes.draw_final_states(timeline, layout, theme)
 
     y = max(layout.bottom, _lowest(result)) + 6
-    fixed += draw_legend(timeline, styles, lanes.width, y + 22, theme)
+    diagram = draw_diagram(timeline, layout, styles, theme)
+    fixed += draw_legend(unexplained(timeline, styles, diagram, theme), lanes.width, y + 22, theme)
     y = max(y, _lowest(fixed)) + 4
     moments = story.moments
     if story.account_title and not story.title:
@@ -132,7 +133,7 @@ def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False)
         height=ceil(_lowest(fixed) + 18),
         fixed=[*backdrop, *fixed],
         diagram=[
-            *draw_diagram(timeline, layout, styles, theme),
+            *diagram,
             *story_shapes.draw_margin(layout, MARGIN_PX + NUMBER_PX / 2 - 8, theme),
         ],
         opening=[opening],
@@ -171,9 +172,11 @@ def draw_diagram(
             space.reserve(shape)
         elif isinstance(shape, Line):
             space.add_line(shape)
-    routes = [route(*pair, timeline, layout) for pair in zip(timeline.arrows, styles, strict=True)]
+    routes = [route(*pair, timeline, layout) for pair in zip(timeline.drawn, styles, strict=True)]
     arrows = draw_arrows(routes, space, theme)
-    labels = draw_labels(routes, timeline.shared, space, theme)
+    in_margin = (one for labels in timeline.margin.values() for one in labels)
+    unlabelled = {arrow.sent: "" for one in in_margin for arrow in one.arrows}
+    labels = draw_labels(routes, timeline.shared | unlabelled, space, theme)
     folds = story_shapes.draw_folds(layout, theme)
     return [*lifeline_shapes.draw_axis(layout, theme), *folds, *bars, *arrows, *texts, *labels]
 

@@ -79,6 +79,12 @@ def notes_of(run: Run, number: int) -> Iterator[Note]:
         yield Note(fields, "field")
 
 
+def former_liars(run: Run, stop: int) -> set[str]:
+    """The traitors that have stopped lying, after so many events."""
+    turns = {one.node or "": one for one in run.events[:stop] if one.kind == "node-turned"}
+    return {node for node, last in turns.items() if stops_lying(last, run.scenario.do)}
+
+
 def action_note(run: Run, number: int) -> Note | None:
     """The note of a timer, a request or a random choice, unless the protocol hides it.
 

@@ -9,13 +9,13 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from dataclasses import dataclass, field
-from itertools import groupby
+from itertools import accumulate, groupby
 from math import ceil
 from typing import Final, NamedTuple
 
 from protocols.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box
 from protocols.graphics.text_width import text_width, wrap
-from protocols.kernel.common.twins import is_second_copy
+from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.cut_links import listed_links
 from protocols.pictures.event_labels import SEPARATOR, Note
@@ -34,6 +34,8 @@ CUT_LINK_PX: Final = 12  # the height of each link below the caption of a partia
 LANES_MIN_PX: Final = 680
 LANES_PREFERRED_MAX_PX: Final = 1500
 GAP_MIN_PX: Final = 96
+COPIES_GAP_MAX_PX: Final = 112  # between the two lifelines of a twin
+WITHHELD_DESCENT_PX: Final = 16  # for each message that a twin withholds in one step
 GAP_PREFERRED_PX: Final = (150, 250)
 LABEL_PX: Final = 11.5
 CELL_HEIGHT_PX: Final = 19
@@ -73,7 +75,12 @@ class Lanes(NamedTuple):
 
     def wall(self, gap: int) -> float:
         """The x of a wall in that gap."""
-        return min(self.x.values()) + self.gap * (lifelines_before(gap, self.x) - 0.5)
+        return [*self.x.values()][lifelines_before(gap, self.x)] - self.gap / 2
+
+    def room(self, node: str) -> int:
+        """The distance to the nearest lifeline. The copies of a twin stand closer together."""
+        is_twin = second_copy(identity(node)) in self.x
+        return min(self.gap, COPIES_GAP_MAX_PX) if is_twin else self.gap
 
 
 class PlacedNote(NamedTuple):
@@ -95,6 +102,15 @@ class PlacedBand(NamedTuple):
     detail: list[str]
 
 
+class PlacedTitle(NamedTuple):
+    """The label of an exchange, in the column of the bands' titles."""
+
+    hue: int | None
+    top: float
+    name: list[str]
+    detail: list[str]
+
+
 class PlacedCaption(NamedTuple):
     """The lines of the caption of the event `number`, around the height `y`."""
 
@@ -105,7 +121,10 @@ class PlacedCaption(NamedTuple):
 
 @dataclass(slots=True)
 class Layout:
-    """The heights of each event (`y`), of its main note (`note_y`) and of each tick's start."""
+    """The heights of each event (`y`), of its main note (`note_y`) and of each tick's start.
+
+    `withheld` has the start and the end of a twin's message, by its event, receiver and label.
+    """
 
     lanes: Lanes
     top: float
@@ -116,6 +135,8 @@ class Layout:
     notes: list[PlacedNote] = field(default_factory=list)
     captions: list[PlacedCaption] = field(default_factory=list)
     bands: list[PlacedBand] = field(default_factory=list)
+    exchanges: list[PlacedTitle] = field(default_factory=list)
+    withheld: dict[tuple[int, str, str], tuple[float, float]] = field(default_factory=dict)
     folds: list[tuple[Fold, float]] = field(default_factory=list)
     moments: list[tuple[Moment, float]] = field(default_factory=list)
 
@@ -139,6 +160,8 @@ def band_titles_width(timeline: Timeline, most: float) -> float:
     """The width of the column for the titles of the bands. It exceeds `most` only for a word."""
     texts = {(one.name, TEXT_PX, True) for one in timeline.bands}
     texts |= {(one.detail, NOTE_PX, False) for one in timeline.bands}
+    for one in (one for labels in timeline.margin.values() for one in labels):
+        texts |= {(one.text, TEXT_PX, True), (one.detail, NOTE_PX, False)}
     lines = [min(text_width(*one), most) for one in texts]
     words = [text_width(word, size, bold) for text, size, bold in texts for word in text.split()]
     return min(max([*lines, *words]), BAND_TITLE_MAX_PX) + BAND_INDENT_PX + 1 if texts else 0
@@ -150,8 +173,9 @@ def lanes_with_gap(timeline: Timeline, gap: int, titles_width: float) -> Lanes:
     first = max(AXIS_PX + gap / 2, left + FIRST_LIFELINE_PX if titles_width else 0)
     if next(iter(nodes)) in twins_among(nodes):  # its notes must not move towards the second copy
         first = left + gap / 2
-    xs = {node: first + gap * index for index, node in enumerate(nodes)}
-    return Lanes(xs, gap, ceil(first + gap * (len(nodes) - 0.5)) + MARGIN_PX, left)
+    steps = [min(gap, COPIES_GAP_MAX_PX) if is_second_copy(node) else gap for node in nodes]
+    xs = dict(zip(nodes, accumulate(steps[1:], initial=first), strict=True))
+    return Lanes(xs, gap, ceil(max(xs.values()) + gap / 2) + MARGIN_PX, left)
 
 
 def place_events(timeline: Timeline, lanes: Lanes, top: float, stretch: float = 0) -> Layout:
@@ -170,7 +194,7 @@ def place_events(timeline: Timeline, lanes: Lanes, top: float, stretch: float = 
         else:
             rows.add_tick(tick, of_tick)
     in_flight = [rows.earliest_end(one.sent) for one in timeline.arrows if one.end is None]
-    rows.layout.bottom = max([rows.lowest() + 12, *in_flight])
+    rows.layout.bottom = max([rows.lowest() + 12, rows.margin_bottom, *in_flight])
     rows.add_moments()
     rows.finish_bands()
     return rows.layout
@@ -181,6 +205,7 @@ class _Rows:
 
     def __init__(self, timeline: Timeline, layout: Layout, stretch: float) -> None:
         self.layout = layout
+        self.margin_bottom = layout.top  # of the last title beside the lifelines
         self._stretch = stretch
         self._bands = deque(timeline.bands)  # those that have not begun yet
         self._taken: list[Box] = []  # by the notes of the current tick
@@ -225,6 +250,21 @@ class _Rows:
             if (node := self._events[number].node) is not None and number not in turns:
                 self._add_event(number, node)
         self._divide_bands(tick, numbers, is_end=bool(ending))
+        self._add_exchanges(tick)
+
+    def _add_exchanges(self, tick: int) -> None:
+        for text, detail, arrows in self._timeline.margin.get(tick, ()):
+            top = max(min(self.layout.y[one.sent] for one in arrows), self.margin_bottom)
+            hue, *others = {one.look.hue for one in arrows}
+            lines = self._add_title(text, detail, top)
+            self.layout.exchanges.append(PlacedTitle(None if others else hue, top, *lines))
+            self._next_tick = self.margin_bottom
+
+    def _add_title(self, name: str, detail: str, top: float) -> tuple[list[str], list[str]]:
+        room = max(self.layout.lanes.left - AXIS_PX - BAND_INDENT_PX, TEXT_PX)
+        lines = wrap(name, room, TEXT_PX, True, 5), wrap(detail, room, NOTE_PX, lines_max=3)
+        self.margin_bottom = top + sum(map(len, lines)) * NOTE_LINE_PX + 10
+        return lines
 
     def add_fold(self, fold: Fold, numbers: list[int]) -> None:
         """Arrows end at the top of its band, and begin at its bottom."""
@@ -267,11 +307,9 @@ class _Rows:
 
     def _begin_band(self, top: float) -> None:
         """Until it ends, the band is as high as its title."""
-        band, room = self._bands.popleft(), self.layout.lanes.left - AXIS_PX - BAND_INDENT_PX
-        name = wrap(band.name, room, TEXT_PX, bold=True, lines_max=3)
-        detail = wrap(band.detail, room, NOTE_PX, lines_max=3)
-        bottom = top + len(name + detail) * NOTE_LINE_PX + 10
-        self.layout.bands.append(PlacedBand(band, top, bottom, name, detail))
+        band = self._bands.popleft()
+        lines = self._add_title(band.name, band.detail, top)
+        self.layout.bands.append(PlacedBand(band, top, self.margin_bottom, *lines))
 
     def finish_bands(self) -> None:
         """The last band goes on to the bottom if its messages are still in flight."""
@@ -344,6 +382,16 @@ class _Rows:
             self._free[node] += LINE_HEIGHT_PX  # keeps the next arrow off the cross
         if placed := self.add_notes(node, self._timeline.notes.get(number, [])):
             self.layout.note_y[number] = max(placed, key=lambda one: is_bold(one.note.kind)).box.y
+        if self._events[number].withheld:
+            self._add_withheld(number, node)
+
+    def _add_withheld(self, number: int, node: str) -> None:
+        """The farthest receiver comes first, so that the lines do not coincide."""
+        xs, top = self.layout.lanes.x, self._free[node] + 4
+        arrows = [one for one in self._timeline.withheld if one.sent == number]
+        for one in sorted(arrows, key=lambda one: -abs(xs[one.receiver] - xs[node])):
+            self._free[node] += WITHHELD_DESCENT_PX if one.label else EVENT_STEP_PX
+            self.layout.withheld[number, one.receiver, one.label] = top, self._free[node] + 8
 
 
 def _placed_at_zero(note: Note, node: str, lanes: Lanes) -> PlacedNote:
@@ -353,7 +401,7 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes) -> PlacedNote:
     """
     x, bold, cell = lanes.x[node], is_bold(note.kind), None
     room: float = (
-        _side_room(lanes) if note.kind == "side" else max(lanes.gap - 18, NOTE_ROOM_MIN_PX)
+        _side_room(lanes) if note.kind == "side" else max(lanes.room(node) - 18, NOTE_ROOM_MIN_PX)
     )
     if note.cell:
         words = min(text_width(note.cell.text, NOTE_PX, True), room)
@@ -378,7 +426,7 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes) -> PlacedNote:
 
 def _side_room(lanes: Lanes) -> float:
     """Less than for other notes, so that those of two copies fit side by side."""
-    return max(lanes.gap - 14, SIDE_ROOM_MIN_PX)
+    return max(min(lanes.gap, COPIES_GAP_MAX_PX) - 14, SIDE_ROOM_MIN_PX)
 
 
 def _side_lines(text: str, width: float) -> list[str]:

@@ -13,6 +13,7 @@ from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.pictures.arrow_styles import CIRCLE, CROSS, TRIANGLE
 from protocols.pictures.cut_links import listed_links
+from protocols.pictures.event_labels import former_liars
 from protocols.pictures.layout import (
     AXIS_PX,
     BAND_INDENT_PX,
@@ -29,16 +30,14 @@ from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Period, Timeline
 from protocols.pictures.twins import TWIN_STATUS, twins_among
 from protocols.pictures.view_picture import painted
-from protocols.story.facts.faults import stops_lying
 from protocols.views.layout.parts import Group, cell_shapes, stacked
 
 TITLE_PX: Final = 13
 TITLE_LINE_PX: Final = 17
 LINK_BELOW_CAPTION_PX: Final = 20
-WALL_PX: Final = 5
+WALL_PX: Final = 2.4
 ONE_WAY_STEP_PX: Final = 44
 BAR_ORDER: Final = ("cut", "held", "traitor", "twin", "waiting", "holding", "paused", "down")
-BETWEEN_COPIES_SHARE: Final = 0.07  # of the traitor's colour
 
 
 def draw_titles(timeline: Timeline, lanes: Lanes, y: float, theme: Theme) -> Iterator[Shape]:
@@ -51,8 +50,8 @@ def draw_titles(timeline: Timeline, lanes: Lanes, y: float, theme: Theme) -> Ite
 def draw_twin_heads(titles: list[Text], lanes: Lanes, theme: Theme) -> Iterator[Shape]:
     """One frame around the `titles` of both copies of each twin, with a line below them."""
     for node in twins_among(lanes.x):
-        x, width = lanes.x[node] + lanes.gap / 2, 2 * lanes.gap - 2
-        ys = [one.y for one in titles if abs(one.x - x) < lanes.gap]
+        x, width = lanes.x[node] + lanes.room(node) / 2, 2 * lanes.room(node) - 2
+        ys = [one.y for one in titles if abs(one.x - x) < lanes.room(node)]
         lines = wrap(TWIN_STATUS, width - 8, NOTE_PX, bold=True)
         like = Text(x, max(ys) + NOTE_LINE_PX + 1, "", theme.traitor, True, size=NOTE_PX)
         top, bottom = min(ys) - 12, like.y + len(lines) * NOTE_LINE_PX - 3
@@ -62,7 +61,7 @@ def draw_twin_heads(titles: list[Text], lanes: Lanes, theme: Theme) -> Iterator[
 
 def _node_titles(timeline: Timeline, lanes: Lanes, y: float, theme: Theme) -> Iterator[Text]:
     for node, place in timeline.lifelines.items():
-        lines = wrap(place.seat.title, lanes.gap - 8, TITLE_PX, bold=True, lines_max=2)
+        lines = wrap(place.seat.title, lanes.room(node) - 8, TITLE_PX, bold=True, lines_max=2)
         for row, line in enumerate(lines):
             yield Text(
                 lanes.x[node], y + row * TITLE_LINE_PX, line, theme.text, True, size=TITLE_PX
@@ -91,8 +90,8 @@ def draw_bar(
         "twin": [(theme.panel, 2.5, ""), (theme.traitor, 2.5, "4 4")],
         "paused": [(theme.muted, 12, "4 6")],
         "down": [(theme.panel, 9, ""), (theme.lane, 10, "1.5 3")],
-        "cut": [(theme.amber, WALL_PX, "")],
-        "held": [(theme.amber, WALL_PX, "3 4")],
+        "cut": [(theme.text, WALL_PX, "9 5")],
+        "held": [(theme.text, WALL_PX, "3 2")],
     }
     return [Line(x, top, x, bottom, *stroke) for stroke in strokes[kind]]
 
@@ -110,6 +109,9 @@ def draw_periods(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[S
         hue = period.status["hue"] if period.status else None
         if top <= bottom:
             yield from draw_bar(period.kind, layout.lanes.x[period.node], top, bottom, theme, hue)
+        if period.kind == "twin" and is_second_copy(period.node) and period.start in layout.y:
+            x, x2 = (layout.lanes.x[one] for one in (identity(period.node), period.node))
+            yield Line(x, top, x2, top, theme.traitor, 2.5, "4 4")
 
 
 def _draw_partition(
@@ -124,16 +126,16 @@ def _draw_partition(
         side, angle = (-1, 0) if identity(before) in more["groups"][0] else (1, 180)
         heads = range(int(top) + 24, int(bottom) - 4, ONE_WAY_STEP_PX) if more["oneway"] else ()
         for head_y in heads:
-            yield Symbol(x + side * WALL_PX, head_y, TRIANGLE, theme.amber, theme.amber, angle)
+            yield Symbol(x + side * WALL_PX, head_y, TRIANGLE, theme.text, theme.text, angle)
     for row, ends in enumerate(listed_links(more["groups"], lanes.x)):
         (x, x2), y = (
             (lanes.x[node] for node in ends),
             top + LINK_BELOW_CAPTION_PX + row * CUT_LINK_PX,
         )
-        yield Line(x, y, x2, y, theme.amber, 2, "8 5")
+        yield Line(x, y, x2, y, theme.text, 2, "8 5")
         if more["oneway"]:
-            yield Symbol(x2, y, TRIANGLE, theme.amber, theme.amber, 0 if x < x2 else 180)
-        yield Symbol(x2 + (lanes.gap if x2 < x else -lanes.gap) / 2, y, CROSS, theme.warn, width=2)
+            yield Symbol(x2, y, TRIANGLE, theme.text, theme.text, 0 if x < x2 else 180)
+        yield Symbol(x2 + (lanes.gap if x2 < x else -lanes.gap) / 2, y, CROSS, theme.text, width=2)
 
 
 def _note_colours(kind: str, hue: int | None, theme: Theme) -> tuple[str, str, str]:
@@ -169,7 +171,7 @@ def draw_notes(layout: Layout, theme: Theme) -> Iterator[Shape]:
 
 
 def draw_backdrop(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Shape]:
-    """The areas of partitions, of the bands and between the copies of twins, and the lifelines."""
+    """The areas of partitions and of the bands, and the lifelines."""
     width = layout.lanes.width - AXIS_PX - MARGIN_PX / 2
     for period in (one for one in timeline.periods if one.node is None):
         top, bottom = layout.span(period.start, period.end)
@@ -179,20 +181,16 @@ def draw_backdrop(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[
                 yield Box(*middle, end - start - 20, bottom - top, theme.hover, radius=8)
     for _, top, bottom, *_ in layout.bands:
         yield Box(AXIS_PX + width / 2, (top + bottom) / 2, width, bottom - top, theme.raised)
-    gap, wash = layout.lanes.gap, theme.traitor_wash(BETWEEN_COPIES_SHARE)
-    for period in timeline.periods:
-        if period.kind == "twin" and period.node and is_second_copy(period.node):
-            x, (top, bottom) = layout.lanes.x[period.node], layout.span(period.start, None)
-            yield Box(x - gap / 2, (top + bottom) / 2, gap, bottom - top, wash, radius=0)
     for node, x in layout.lanes.x.items():
         if not is_second_copy(node):  # its bar is its lifeline
             yield Line(x, layout.top, x, layout.bottom, theme.lane)
 
 
 def draw_band_titles(layout: Layout, theme: Theme) -> Iterator[Text]:
-    """The name and the detail of each phase."""
-    for band, top, _, name, detail in layout.bands:
-        ink = theme.text if band.hue is None else theme.hues[band.hue]
+    """The name and the detail of each phase and exchange."""
+    bands = [(one.band.hue, one.top, one.name, one.detail) for one in layout.bands]
+    for hue, top, name, detail in (*bands, *layout.exchanges):
+        ink = theme.text if hue is None else theme.hues[hue]
         like = Text(AXIS_PX + BAND_INDENT_PX, top + 11, "", ink, True, "start")
         yield from stacked(name, like, NOTE_LINE_PX)
         y = like.y + len(name) * NOTE_LINE_PX
@@ -217,7 +215,7 @@ def draw_captions(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[
         elif kind in ("network-cut", "network-held"):
             walls = layout.lanes.walls(timeline.run.events[number]) or [box.x]
             x = max(min(walls[0], right - width / 2), box.x)
-            box, colour = box._replace(x=x, fill=theme.warn_wash, stroke=theme.amber), theme.warn
+            box, colour = box._replace(x=x, stroke=theme.text), theme.text
         else:
             colour = theme.muted
             yield Line(left, y, right, y, theme.line if kind == "round-started" else colour, 1)
@@ -249,9 +247,7 @@ def final_state(timeline: Timeline, node: str, theme: Theme) -> tuple[str, str, 
     faults = {one.kind for one in timeline.periods if one.node == node and one.end is None}
     status, waits = timeline.statuses.get(node), timeline.waits.get(node)
     if fault := next((one for one in ("down", "paused", "traitor") if one in faults), ""):
-        events = timeline.run.events[: timeline.shown.stop] if fault == "traitor" else []
-        turns = [one for one in events if one.kind == "node-turned" and one.node == node]
-        if turns and stops_lying(turns[-1], timeline.run.scenario.do):
+        if fault == "traitor" and node in former_liars(timeline.run, timeline.shown.stop):
             return FAULT_WORDS["truthful"].past, theme.traitor, "still faulty"
         return fault, theme.traitor if fault == "traitor" else theme.muted, ""
     reason = f"waits for {waits}" if waits else ""
@@ -270,6 +266,6 @@ def draw_final_states(timeline: Timeline, layout: Layout, theme: Theme) -> Itera
         name, colour, reason = final_state(timeline, node, theme)
         y = layout.bottom + 2
         for text, fill, bold in ((name, colour, True), (reason, theme.muted, False)):
-            for line in wrap(text, layout.lanes.gap - 12, NOTE_PX, bold, lines_max=4):
+            for line in wrap(text, layout.lanes.room(node) - 12, NOTE_PX, bold, lines_max=4):
                 y += NOTE_LINE_PX
                 yield Text(x, y, line, fill, bold, size=NOTE_PX)

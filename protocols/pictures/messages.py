@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
+
+STOPS: Final = {"you": "dropped", "loss": "lost"}
 
 
 class ArrowLook(NamedTuple):
@@ -50,18 +52,20 @@ class Arrow:
             "copy": self.copy,
             "late": self.fate == "late",
             "delayed": self.delayed and self.fate != "late",
-            "not sent": self.fate == "withheld",
+            "withheld": self.fate == "withheld",
         }
         return ", ".join(word for word, applies in found.items() if applies)
 
     @property
     def remarks(self) -> str:
-        """Its faults and its proof."""
-        return ", ".join(filter(None, (self.faults, self.proof)))
+        """Its faults, what has stopped it, and its proof."""
+        return ", ".join(filter(None, (self.faults, STOPS.get(self.fate), self.proof)))
 
     @property
     def label(self) -> str:
-        """The full text on the arrow. A quiet one has none, unless something happens to it."""
+        """The full text on the arrow. A quiet one has none, unless the user has changed it."""
+        if self.look.weight == "quiet" and self.fate in ("loss", "withheld"):
+            return ""
         if self.remarks:
-            return f"({self.remarks}) {self.look.label}"
-        return "" if self.look.weight == "quiet" and self.fate != "you" else self.look.label
+            return f"{self.look.label} · {self.remarks}"
+        return "" if self.look.weight == "quiet" else self.look.label

@@ -6,11 +6,12 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.scenario.intervention import Delay, Deliver, Fire, FireRunning, Lag
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.pictures.cut_links import is_partial, listed_links
-from protocols.pictures.event_labels import hardware_note
+from protocols.pictures.event_labels import former_liars, hardware_note
 from protocols.pictures.preview_summary import violators
 from protocols.pictures.timeline import read_timeline
 from protocols.pictures.twins import lifelines_until, partners_at, side_words
@@ -136,7 +137,7 @@ def _nodes(run: Run) -> Iterator[MapNode]:
 
 
 def _node_faults(run: Run) -> dict[str | None, str]:
-    """The latest fault of each node. A traitor remains one."""
+    """The latest fault of each node. A traitor remains one until it stops lying."""
     faults: dict[str | None, str] = {}
     for one in run.scenario.do:
         if isinstance(one, Fire | FireRunning):
@@ -148,7 +149,10 @@ def _node_faults(run: Run) -> dict[str | None, str]:
             faults[event.node] = "lost its disk"
         elif event.kind in NODE_FAULTS:
             faults[event.node] = NODE_FAULTS[event.kind]
-    return faults | {one.node: "traitor" for one in run.events if one.kind == "node-turned"}
+        elif event.kind == "node-turned" and faults.get(event.node) not in STOPS:
+            faults[event.node] = FAULT_WORDS["truthful"].past
+    turned = {one.node for one in run.events if one.kind == "node-turned"}
+    return faults | dict.fromkeys(turned - former_liars(run, len(run.events)), "traitor")
 
 
 def _cut_links(run: Run, cuts: list[int], heal: int) -> Iterator[MapLink]:
@@ -177,7 +181,7 @@ def _faulty_messages(run: Run) -> list[MapLink]:
         elif event.kind == "message-sent" and event.message in delayed:
             chosen.append(MapLink(*ends, "delayed"))
         elif event.kind == "message-withheld":
-            others.append(MapLink(*ends, "not sent", arrives=False))
+            others.append(MapLink(*ends, "withheld", arrives=False))
         elif event.kind == "message-sent" and event.honest is not None:
             others.append(MapLink(*ends, "lie"))
         elif event.by == "loss":

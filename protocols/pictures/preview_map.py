@@ -54,7 +54,7 @@ def draw_map(found: FaultMap) -> Iterator[Shape]:
         for index, node in enumerate(side):
             places[node.id] = _Place(left + column * (index + 1) / 2, ROWS_Y[index % 2], column)
     for x in walls:
-        yield Line(x, TOP, x, BOTTOM, LIGHT.amber, *((7, "14 12") if found.healed else (14, "")))
+        yield Line(x, TOP, x, BOTTOM, LIGHT.lane if found.healed else LIGHT.text, 7, "22 12")
     tags: list[Box] = []
     above: list[Shape] = []
     for link in reversed(found.links):
@@ -134,7 +134,7 @@ def _path(start: _Place, end: _Place) -> list[Point]:
 
 def _colour(link: MapLink) -> str:
     if link.fault:
-        return LIGHT.traitor if link.fault in ("lie", "not sent") else LIGHT.amber
+        return LIGHT.traitor if link.fault in ("lie", "withheld") else LIGHT.amber
     return LIGHT.lane if link.hue is None else LIGHT.hue(link.hue)
 
 

@@ -7,8 +7,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.simulation.event import Event
+from protocols.pictures.event_labels import former_liars
 from protocols.pictures.selection import is_violation
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until
 from protocols.run import Run
@@ -62,8 +64,9 @@ def summarize(run: Run) -> Summary:
     copies = [one for one in lifelines if second_copy(identity(one)) in lifelines]
     events = run.events[:moment]
     traitors, down = _faulty(events)
-    faults = dict.fromkeys(traitors, "traitor") | dict.fromkeys(copies, TWIN_STATUS)
-    faults |= dict.fromkeys(down, "down")
+    faults = dict.fromkeys(traitors, "traitor")
+    faults |= dict.fromkeys(former_liars(run, moment), FAULT_WORDS["truthful"].past)
+    faults |= dict.fromkeys(copies, TWIN_STATUS) | dict.fromkeys(down, "down")
     statuses = _statuses(run, moment) | faults
     outcomes = violation or {
         event.node: number

@@ -40,7 +40,7 @@ def shared_arrow_labels(
     for equal in replies.values():
         senders = {one.sender for one in equal}
         if len(senders) > 1:
-            who = _who(protocol, senders, besides=equal[0].receiver)
+            who = group_name(protocol, senders, besides=equal[0].receiver)
             shared |= {one.sent: f"{one.label} from {who}" for one in equal}
     return shared
 
@@ -57,7 +57,7 @@ def _named_by_bands(arrows: Iterable[Arrow], bands: Sequence[Band], now: int) ->
     for group in inside.values():
         plain = [one for one in group if not (one.faults or one.rescheduled or one.fate == "you")]
         if len(group) > LABELLED_ARROWS_MAX:
-            named += [one for one in group if one.fate != "you"]
+            named += [one for one in group if one.fate != "you" and not one.delayed]
         elif len({one.look.label for one in plain}) == 1:
             named += plain
     return named
@@ -87,7 +87,7 @@ def with_shared_notes(
         first, *others = sorted(numbers, key=lambda node: protocol.places[node].number)
         words |= {(numbers[node], note): "" for node in others}
         if others and note.kind == "moment":
-            who = _who(protocol, numbers.keys())
+            who = group_name(protocol, numbers.keys())
             said = f"{who} {note.plural}" if note.plural else f"{who}: {note.text}"
             words[numbers[first], note] = said
     return {
@@ -96,7 +96,7 @@ def with_shared_notes(
     }
 
 
-def _who(protocol: Protocol, nodes: Collection[str], besides: str = "") -> str:
+def group_name(protocol: Protocol, nodes: Collection[str], besides: str = "") -> str:
     """“all 3” or “both”; or else “Sites 2 and 3” if that is short, and otherwise “5 sites”."""
     places = with_second_copies(protocol.places, twins_among(nodes))
     seats = {node: place.seat for node, place in places.items()}

@@ -22,7 +22,7 @@ from protocols.pictures.layout import (
     lanes_with_gap,
     place_events,
 )
-from protocols.pictures.legend import draw_legend
+from protocols.pictures.legend import draw_legend, unexplained
 from protocols.pictures.lifeline_shapes import TITLE_PX, draw_backdrop, draw_twin_heads, final_state
 from protocols.pictures.story import Story
 from protocols.pictures.story_shapes import draw_margin
@@ -62,11 +62,13 @@ def draw_latest(
     layout = place_events(timeline, lanes, layout.top, min(max(spare, 0) / steps, STRETCH_MAX))
     styles = arrow_styles(timeline, theme)
     indent, y = _indent(timeline), height - LEGEND_HEIGHT + 12
-    legend = draw_legend(timeline, styles, lanes.width - indent, y, theme, one_row=True)
+    diagram = draw_diagram(timeline, layout, styles, theme)
+    entries = unexplained(timeline, styles, diagram, theme)
+    legend = draw_legend(entries, lanes.width - indent, y, theme, one_row=True)
     shapes = [
         *draw_backdrop(timeline, layout, theme),
         *_heads(timeline, lanes, theme),
-        *draw_diagram(timeline, layout, styles, theme),
+        *diagram,
         *draw_margin(layout, indent + NUMBER_PX / 2 + 4, theme),
     ]
     return [*moved(shapes, -indent * scale, 0, scale), *moved(legend, 0, 0, scale)]
@@ -128,9 +130,8 @@ def _heads(timeline: Timeline, lanes: Lanes, theme: Theme) -> list[Shape]:
 
 def _titles(timeline: Timeline, lanes: Lanes, theme: Theme) -> Iterator[Text]:
     """Each node's title and its present status. Close lifelines get “L3” for “Lieutenant 3”."""
-    room = lanes.gap - 4
     for node, place in timeline.lifelines.items():
-        title = place.seat.title
+        title, room = place.seat.title, lanes.room(node) - 4
         if _widest_word(title, NOTE_PX, bold=True) > room:
             title = re.sub(r"^(\w)\D+ (\w{1,2}\N{PRIME}?)$", r"\1\2", title)
         size = TITLE_PX if text_width(title, TITLE_PX, bold=True) <= room else NOTE_PX

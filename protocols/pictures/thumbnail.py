@@ -12,10 +12,8 @@ from typing import Any, Final
 
 from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text, element
 from protocols.kernel.authoring.state_view import Dag, Ledger, Tree
-from protocols.kernel.common.twins import second_copy
 from protocols.pictures.messages import Arrow
 from protocols.pictures.timeline import read_timeline
-from protocols.pictures.twins import twins_among
 from protocols.pictures.view_picture import moved
 from protocols.run import Run
 from protocols.views.layout.parts import Look, cell_shapes, centred, wrap
@@ -60,11 +58,6 @@ def arrows_thumbnail(run: Run, first_tick: int, count: int, *, tall: bool = Fals
     ys = _spread(ticks, MARGIN_PX + GAP_PX, height - MARGIN_PX - GAP_PX)
     traitors = {one.node for one in timeline.periods if one.kind in ("traitor", "twin")}
     paths: dict[str, str] = defaultdict(str)  # one element for each paint keeps the page small
-    for node in twins_among(xs):
-        between = (
-            f"M{xs[node]} {MARGIN_PX}H{xs[second_copy(node)]}V{height - MARGIN_PX}H{xs[node]}z"
-        )
-        paths['fill="var(--traitor)" fill-opacity=".07"'] += between
     for node, x in xs.items():
         paint = _stroke("traitor", dashed=True) if node in traitors else _stroke("lane")
         paths[paint] += f"M{x} {MARGIN_PX}V{height - MARGIN_PX}"

@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from protocols.kernel.authoring.seat import Place
+from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.scenario.intervention import Delay, Deliver
-from protocols.kernel.simulation.event import Event, sides_of
+from protocols.kernel.simulation.event import Event, channel_of, sides_of
 from protocols.pictures.event_labels import (
     Note,
     Status,
@@ -18,15 +19,17 @@ from protocols.pictures.event_labels import (
     muted,
     notes_of,
 )
+from protocols.pictures.exchanges import MarginLabel, find_exchanges, margin_label
 from protocols.pictures.messages import Arrow, ArrowLook
 from protocols.pictures.phase_bands import Band, find_bands
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import is_violation
 from protocols.pictures.shared_labels import shared_arrow_labels, with_shared_notes
 from protocols.pictures.story import Story
-from protocols.pictures.twins import Partners, lifelines_until, partner_changes
-from protocols.pictures.walls import Cross, find_crosses
+from protocols.pictures.twins import Partners, lifelines_until, partner_changes, withheld_arrows
+from protocols.pictures.walls import Cross, find_crosses, separates
 from protocols.run import Run
+from protocols.story.facts.faults import stops_lying
 
 ARROWS_MAX: Final = 400
 NO_STORY: Final = Story()
@@ -69,7 +72,8 @@ class Timeline:
     state after them. `omitted` counts the earlier messages in flight that exceed ARROWS_MAX.
     `shared` has the labels that replace those of arrows, by `Arrow.sent`. Of a broadcast that a
     wall stops only one arrow is left; `crosses` is by its end. `sides` says whom
-    the copies of a twin talk to, by the event that changes it.
+    the copies of a twin talk to, by the event that changes it; `withheld` is what they do not send.
+    `exchanged` has the messages of all exchanges, and `margin` their labels, by tick.
     """
 
     run: Run
@@ -88,6 +92,14 @@ class Timeline:
     omitted: int = 0
     bands: list[Band] = field(default_factory=list)
     shared: dict[int, str] = field(default_factory=dict)
+    withheld: list[Arrow] = field(default_factory=list)
+    exchanged: set[int] = field(default_factory=set)
+    margin: dict[int, list[MarginLabel]] = field(default_factory=dict)
+
+    @property
+    def drawn(self) -> list[Arrow]:
+        """The arrows, and the messages that twins withhold."""
+        return self.arrows + self.withheld
 
 
 def read_timeline(run: Run, shown: range, story: Story = NO_STORY) -> Timeline:
@@ -102,6 +114,7 @@ def read_timeline(run: Run, shown: range, story: Story = NO_STORY) -> Timeline:
     reader.mark_proofs()
     _read_sides(reader.timeline)
     _leave_out_folded(reader.timeline)
+    _label_exchanges(reader.timeline)
     _share_crosses(reader.timeline)
     return reader.timeline
 
@@ -111,6 +124,18 @@ def _read_sides(timeline: Timeline) -> None:
     run, shown = timeline.run, timeline.shown
     for number, change in partner_changes(run, shown.stop).items():
         timeline.sides.setdefault(max(number, shown.start - 1), {}).update(change)
+    if timeline.sides:
+        timeline.withheld = withheld_arrows(run, timeline.story.unfolded(shown))
+
+
+def _label_exchanges(timeline: Timeline) -> None:
+    run, story = timeline.run, timeline.story
+    begun = (a for a in timeline.arrows if a.sent in timeline.shown and not story.fold_at(a.sent))
+    for group in find_exchanges(begun, run.events):
+        timeline.exchanged |= {one.sent for one in group}
+        ordinary = [one for one in group if not one.remarks and timeline.shared.get(one.sent) != ""]
+        if label := margin_label(run.scenario.protocol, ordinary):
+            timeline.margin.setdefault(group[0].sent_at, []).append(label)
 
 
 def _leave_out_folded(timeline: Timeline) -> None:
@@ -136,16 +161,15 @@ def _leave_out_folded(timeline: Timeline) -> None:
 
 
 def _share_crosses(timeline: Timeline) -> None:
-    """The first quiet broadcast that a wall stops says so, because quiet arrows have no label."""
+    """A broadcast that a wall stops says so, except in an exchange. Of quiet ones, the first."""
     crosses, arrows = find_crosses(timeline.run, timeline.shown), []
     drawn: set[int] = set()
     for arrow in timeline.arrows:
         if arrow.end is not None and (cross := crosses.get(arrow.end)):
             if cross.drops[0] in drawn:
                 continue
-            if not (drawn or arrow.label):
-                count = f"{len(cross.drops)} \N{MULTIPLICATION SIGN} " * (len(cross.drops) > 1)
-                timeline.shared[arrow.sent] = f"{count}{arrow.look.label} dropped"
+            if arrow.sent not in timeline.exchanged and (arrow.label or not drawn):
+                timeline.shared[arrow.sent] = f"{arrow.label or arrow.look.label} · blocked"
             drawn.add(cross.drops[0])
             timeline.crosses[arrow.end] = cross
         arrows.append(arrow)
@@ -163,6 +187,7 @@ class _Reader:
         self._moved = {one.copy for one in scenario.do if isinstance(one, Deliver)}
         self._arrows: dict[str, Arrow] = {}
         self._open: dict[str | None, list[Period]] = {}
+        self._holds: list[Period] = []
         self._round: int | None = None  # the first event of the current round
         self._headings: set[int] = set()  # the ticks at which an instance begins
 
@@ -206,7 +231,10 @@ class _Reader:
         timeline.captions = {n: text for n, text in timeline.captions.items() if n in lasting}
         for one in timeline.periods:
             if one.node is not None and one.kind in ("traitor", "down"):
-                timeline.initial.setdefault(one.node, []).append(Note(one.kind, one.kind))
+                notes = timeline.initial.setdefault(one.node, [])
+                notes[:] = [note for note in notes if note.kind != one.kind]
+                is_over = stops_lying(timeline.run.events[one.start], timeline.run.scenario.do)
+                notes.append(Note(FAULT_WORDS["truthful"].past if is_over else one.kind, one.kind))
 
     def share_labels(self) -> None:
         """Adds the marks and the bands, once all events are read, and removes repeated words."""
@@ -240,6 +268,8 @@ class _Reader:
         if event.kind in ARRIVALS:
             arrow = self._arrows[name]
             arrow.end, arrow.end_at, arrow.delayed = number, event.at, name in self._delayed
+            if arrow.look.weight != "quiet" and self._was_held(arrow, event):
+                arrow.delayed = True
             arrow.rescheduled = name in self._moved
             arrow.fate = "delivered" if event.kind == "message-delivered" else event.by or "loss"
         elif event.kind in SENDS:
@@ -253,6 +283,11 @@ class _Reader:
                 arrow.fate, arrow.lie = "withheld", False
             self._arrows[name] = arrow
             self.timeline.arrows.append(arrow)
+
+    def _was_held(self, arrow: Arrow, arrival: Event) -> bool:
+        events = self.timeline.run.events
+        holds = (events[one.start] for one in self._holds if arrow.sent < (one.end or 0))
+        return any(separates(one, *channel_of(arrival)) for one in holds)
 
     def _read_node(self, number: int, event: Event, node: str) -> None:
         timeline = self.timeline
@@ -273,6 +308,8 @@ class _Reader:
     ) -> None:
         period = Period(kind, node, number, status)
         self.timeline.periods.append(period)
+        if kind == "held":
+            self._holds.append(period)
         self._open.setdefault(node, []).append(period)
 
     def _begin_twin(self, node: str, number: int) -> None:

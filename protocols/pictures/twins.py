@@ -19,6 +19,7 @@ from protocols.kernel.common.twins import (
 )
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.simulation.event import sides_of
+from protocols.pictures.messages import Arrow, ArrowLook
 from protocols.run import Run
 from protocols.story.words.faults import nodes_named
 from protocols.views.view_state import short_title
@@ -70,6 +71,25 @@ def partners_at(run: Run, stop: int) -> Partners:
 def _partners(copy: str, twins: Mapping[str, Sides], nodes: Iterable[str]) -> list[str]:
     reached = (receiving_copy(twins, copy, node) for node in nodes if node != identity(copy))
     return [one for one in reached if one is not None]
+
+
+def withheld_arrows(run: Run, numbers: Iterable[int]) -> list[Arrow]:
+    """What twins withhold in these events, unless the other copy sends it in the same tick."""
+    arrows, sent = [], set()
+    for number in numbers:
+        event, news = run.events[number], run.beside(number)
+        node, at = event.node or "", event.at
+        if event.kind == "message-sent":
+            sent.add((at, identity(node), event.receiver, *ArrowLook(**news["arrow"])[:2]))
+        for one in news.get("withheld", ()):
+            arrow = Arrow(node, one["to"], ArrowLook(**one["arrow"]), number, at, False, False)
+            arrow.end, arrow.end_at, arrow.fate = number, at, "withheld"
+            arrows.append(arrow)
+    return [
+        one
+        for one in arrows
+        if (one.sent_at, identity(one.sender), one.receiver, *one.look[:2]) not in sent
+    ]
 
 
 def side_text(run: Run, copy: str, partners: list[str]) -> str:

@@ -23,6 +23,7 @@ from protocols.pictures.lifeline_shapes import WALL_PX
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.themes import THEMES
+from protocols.pictures.twins import withheld_arrows
 from protocols.pictures.walls import find_crosses
 from tests.frontends.stage.test_stream import folded, frames
 from tests.support.kernel.toys import office
@@ -72,15 +73,16 @@ def test_every_preset_is_complete_and_legible(slug):
         assert "for one picture" not in said
         assert set(said) <= character_widths(True).keys() & character_widths(False).keys()
         looks = filter(None, (run.beside(n).get("arrow") for n in range(len(run.events))))
-        colours = {look["colour"] for look in looks if look["weight"] != "quiet"}
-        assert len(colours) > len(arrow_styles.HEADS) or all(one in said for one in colours)
+        colours = {look["colour"].lower() for look in looks if look["weight"] != "quiet"}
+        assert len(colours) > len(arrow_styles.HEADS) or all(c in said.lower() for c in colours)
         at_walls = find_crosses(run, range(len(run.events)))
         dropped = report["counts"]["dropped"] - len(at_walls)
         dropped += len({one.drops[0] for one in at_walls.values()})
         cuts = [dict(one.more)["groups"] for one in run.events if one.kind in CUTS]
         links = sum(len(listed_links(one, run.scenario.protocol.places)) for one in cuts)
-        legend = bool(dropped)
-        assert picture.count(arrow_styles.CROSS) == dropped + links + legend, run.scenario.text
+        withheld = sum(one.kind == "message-withheld" for one in run.events)
+        withheld += len(withheld_arrows(run, range(len(run.events))))
+        assert picture.count(arrow_styles.CROSS) == dropped + links + withheld, run.scenario.text
         for one in report["properties"]:
             assert (f"“{one['sentence']}.”" in said) == (one["status"] == "violated")
 
@@ -139,11 +141,11 @@ def test_every_preset_is_legible_as_chromium_measures_it():
     ("name", "expected"),
     [
         (BLOCKED, ["✕ crashes", "in doubt", "waits for the decision", "Broken: Termination"]),
-        ("byzantine-generals/one-liar", ["traitor", "(lie) retreat", "attacks"]),
-        ("two-generals/late", ["(late) Ack 2: Ack 1 arrived"]),
+        ("byzantine-generals/one-liar", ["traitor", "retreat · lie", "attacks"]),
+        ("two-generals/late", ["Ack 2: Ack 1 arrived · late"]),
         ("two-generals/copied", ["copy"]),
         ("signed-generals/silent", ["not sent"]),
-        ("raft/two-leaders", ["Partition: S1, S2 | S3, S4, S5", "The network heals", "in flight"]),
+        ("raft/two-leaders", ["Partition: S1, S2 | S3, S4, S5", "The network heals"]),
         ("raft-kv/prevote-alone", ["Links cut: S1\N{EN DASH}S4, S3\N{EN DASH}S4"]),
         ("raft/leader-returns", ["leader", "↻ restarts", "◷ election timeout"]),
         ("raft/figure-8-broken", ["heartbeat", "term 4", "3c", "leads term 5 without 2b"]),
@@ -163,8 +165,8 @@ def test_the_decision_of_a_traitor_is_not_shown_as_a_result():
 @pytest.mark.parametrize(("sides", "walls"), [("s1/s3", 0), ("c1,s1,s2/s3", 1)])
 def test_only_a_complete_partition_has_a_wall(sides, walls):
     picture = svg(run_of(f"raft-kv/?clients=1&until=12&do=cut:{sides}@2"))
-    amber = [one for one in elements(picture, "line") if one.get("stroke") == THEMES["light"].amber]
-    found = [(one.get("x1") == one.get("x2"), float(one.get("stroke-width"))) for one in amber]
+    dark = [one for one in elements(picture, "line") if one.get("stroke") == THEMES["light"].text]
+    found = [(one.get("x1") == one.get("x2"), float(one.get("stroke-width"))) for one in dark]
     assert found == [(True, WALL_PX) if walls else (False, 2)]
 
 
@@ -195,7 +197,7 @@ def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
     picture = svg(run)
     labels = {
         (
-            re.sub(r"^\(lie\) | from (both|all \d+|\d+ of \d+)$", "", one.text),
+            re.sub(r" · lie$| from (both|all \d+|\d+ of \d+)$", "", one.text),
             one.get("fill"),
             one.get("font-weight") == "bold",
         )
@@ -235,6 +237,14 @@ def test_phases_are_named_and_their_arrows_and_equal_moments_share_labels():
 def test_equal_replies_share_one_label(query, label):
     said = texts(svg(run_of(f"two-phase-commit/?net=1-1&{query}")))
     assert said.count(f"vote yes {label}") == 1
+
+
+def test_an_exchange_has_one_label_in_the_margin_and_an_exception_its_own():
+    link = "casper-ffg/?n=4&net=1&until=3"
+    plain, delayed = (texts(svg(run_of(link + do))) for do in ("", "&do=delay:v0~v1.Vote:1"))
+    (label,) = (one for one in plain if one.startswith("Vote"))
+    assert plain[plain.index(label) + 1] == "all to all"
+    assert f"{label} · delayed" in delayed
 
 
 def test_each_random_choice_has_its_note():

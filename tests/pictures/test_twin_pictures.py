@@ -53,7 +53,7 @@ def test_the_other_formats_have_both_copies():
     assert f"{COPY} traitor, copy 2 talks to S1" in words(preview_svg(run))
     assert HEAD in words(preview_svg(run_of("tendermint/too-few")))
     assert list(pictures.run_json(run)["nodes"]) == ["s1", "s2", "s2_b", "s3"]
-    assert 'fill="var(--traitor)"' in arrows_thumbnail(run, 0, len(run.events))
+    assert 'stroke="var(--traitor)"' in arrows_thumbnail(run, 0, len(run.events))
     assert "S2' talks only to S3." in plain_letters(pictures.text(run))
 
 
@@ -70,6 +70,33 @@ def test_a_preview_names_all_causes_of_a_violation():
     timeouts = "do=fire:s1.election@2&do=fire:s3.election@2"
     title, _ = preview_story(run_of(f"raft/?n=3&net=1&until=8&do=twin:s2:s1/s3@0&{timeouts}"))
     assert title == "A traitor and two moved timeouts break “Election safety” in Raft"
+
+
+def test_a_withheld_message_is_drawn_unless_the_other_copy_sends_it():
+    only_one = run_of(
+        "event-driven/?story=user&live=1&until=16&do=twin:broker:client,users/notes,notifier@10"
+        "&do=request:client:sign_up@11"
+    )
+    assert texts(pictures.svg(only_one)).count("User created: cem · withheld") == 1
+    both = run_of("two-phase-commit/?do=twin:c:p1/p2,p3@0")
+    assert "withheld" not in pictures.svg(both, PictureOptions(ticks=(0, 1)))
+
+
+def test_a_changed_run_withholds_the_same_as_a_new_one():
+    changed = run_of(LATE).scenario.add("crash:s1@40")
+    run_of(LATE).beside(-1)
+    branch, common = run_of(LATE).branch(changed)
+    one, other = (
+        [run.beside(n).get("withheld") for n in range(len(run.finish().events))]
+        for run in (branch, protocols.Run(changed))
+    )
+    assert common and any(one) and one == other
+
+
+def test_a_preview_does_not_call_a_node_that_stopped_lying_a_traitor():
+    run = run_of("casper-ffg/?until=9&do=traitor:v0:double_vote@1&do=traitor:v0:person@6")
+    said = texts(preview_svg(run))
+    assert "stopped lying" in said and "traitor" not in said
 
 
 def test_the_text_of_a_late_twin(golden):

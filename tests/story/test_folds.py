@@ -20,6 +20,7 @@ PARTITION = (
 )
 ROUTINE = ("message-", "timer-", "coin-", "round-", "property-satisfied", "property-pending")
 RANDOM_RUNS = 3
+FROM_A_VIEW = "replays and repeats no step"  # folds must not depend on state views
 PHONE_TEXT_PX = 325
 
 
@@ -32,7 +33,7 @@ def assert_decisive_steps_are_named(run: Run, fold: Fold) -> None:
     said = set(re.findall(r"\w+", fold.words))
     for seq in range(fold.start, fold.stop):
         for mark in run.beside(seq).get("marks", ()):
-            if mark["state"] == "final":
+            if mark["state"] == "final" and mark["label"] != FROM_A_VIEW:
                 forms = (mark[key].rpartition(" and ")[2] for key in ("label", "plural"))
                 word = r"\b[a-z]{3,}\b" if "…" in fold.words else r"\w+"
                 needed = (set(re.findall(word, f"{one} {mark['text']}")) for one in forms if one)
