@@ -36,7 +36,7 @@ export function createDrawingStage(options = {}) {
   byId("why-panel").append(createAnswers(store, editor));
   diagram.after(el("div", { class: "od-presented" }, createAnswers(store, editor)));
   byId("protocol-drop").after(addProcessButton(store, editor));
-  for (const one of page.querySelectorAll('#tab-why, [data-tab="tab-why"]')) setText(one, "Answers");
+  for (const one of page.querySelectorAll('#tab-why, #sheet-open[data-tab="tab-why"]')) setText(one, "Answers");
   fill(/** @type {Element} */ (byId("help-keys").previousElementSibling), HELP);
 
   // The figure always shows the whole run, so a class's questions must be asked at its end.

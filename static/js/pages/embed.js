@@ -12,6 +12,8 @@ import { offerWatch } from "../stage/connect-watch.js";
 import { initialState } from "../stage/initial-state.js";
 import { createLoadingNotice } from "../panels/loading-notice.js";
 import { followAccount } from "../panels/account/follow.js";
+import { createNewestFault } from "../panels/account/newest-fault.js";
+import { rowButton } from "../panels/account/row-button.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createClearFaults, createReplay } from "../panels/replay-and-clear.js";
@@ -127,6 +129,7 @@ createReplay(store, session, playback.crossFoldsUntil);
 const { noteRepair } = createClearFaults(store, { replay, open: (text) => connected().open(text, false), say: toast }, () => original);
 createWayOut(store, { act, replay, open, noteRepair }, false);
 createRequestButton(store, act);
+if (!isCompact && !isDemo) createNewestFault(store, (row) => [row.repair && rowButton(store, act, row)]);
 if (description.drawn) {
   void import("../own-diagram/in-embed.js").then(({ drawInEmbed }) => drawInEmbed({ store, toast, open, requested: session.withSent }));
 } else listenToKeys(document, playbackShortcuts(store, player), { single: () => true, busy: () => false });

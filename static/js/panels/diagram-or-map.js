@@ -71,7 +71,7 @@ export function createDiagramAndMap(callbacks) {
     set(roots.diagram, { "data-behind": front });
     set(roots.map, { hidden: !front });
     set(buttons.diagram, { "aria-pressed": String(!front) });
-    set(buttons.map, { "aria-pressed": String(front) });
+    for (const one of [buttons.map, byId("map-item")]) set(one, { "aria-pressed": String(front) });
     set(byId("skip"), { href: front ? "#map" : "#diagram" });
     const { count, fraction, rate } = known;
     if (front) lookAtMap();
@@ -90,6 +90,7 @@ export function createDiagramAndMap(callbacks) {
 
   buttons.diagram.addEventListener("click", () => front && choose());
   buttons.map.addEventListener("click", () => front || choose());
+  byId("map-item").addEventListener("click", choose);
   void showMinimap(recallInTab(MINIMAP_KEY, "hidden") === "shown");
   byId("view-minimap").addEventListener("click", () => showMinimap(!roots.diagram.hasAttribute("data-minimap")));
   return {

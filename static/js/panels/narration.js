@@ -1,8 +1,7 @@
-// The narration: the situation at the playhead in large type, and below it the event there.
+// The situation at the playhead, and the event there while the user steps.
 import { createAnnouncements } from "./announcements.js";
 import { createSituationLine, writeSentence } from "./situation.js";
 import { explainedAt, situationAt } from "../run/latest-annotation.js";
-import { isWorthFolding, quietWords, roundAt } from "../run/folds.js";
 import { exactKind } from "../run/hardware-faults.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
@@ -44,22 +43,36 @@ export function toneOf(event) {
 }
 
 const START = "Nothing has happened yet.";
+const STEP_MAX_EVENTS = 10;
 
 /** @param {Store} store @param {() => void} [startNewRun] offered at the limits of a live run */
 export function createNarration(store, startNewRun) {
   const drawSituation = createSituationLine(byId("situation"));
-  const hint = byId("narration").closest(".in-room-viewer, .in-room-screen") ? "" : "Press Play, or step forward.";
-  store.watch(["trace", "count", "whatif", "playing", "hidesSituation", "sees", "seenSentences"], (state) => {
-    const [large, small] = sentencesAt(state, hint);
-    set(byId("narration"), { "data-causes-only": Boolean(large.causes) && !small.text });
+  followStepping(store);
+  store.watch(["trace", "count", "whatif", "playing", "stepping", "hidesSituation", "sees", "seenSentences"], (state) => {
+    const [large, small] = sentencesAt(state);
+    set(byId("narrated"), { "data-step": state.stepping && !state.sees });
     writeSentence(byId("narrated"), small);
     drawSituation(large);
   });
-  createAnnouncements(store, byId("narration"), (state) => JSON.stringify(sentencesAt(state, hint)));
+  createAnnouncements(store, byId("narration"), (state) => JSON.stringify(sentencesAt(state)));
   store.watch(["playing"], ({ playing }) => {
     byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
   store.watch(["trace", "count", "full", "pausedIdle"], (state) => (isLive(state.trace) ? drawLiveStop(state, startNewRun) : drawCut(state)));
+}
+
+/** The user steps from a small move of the paused playhead until the run plays or gets another fault.
+ * A move that comes with new events is that of a link which opens. @param {Store} store */
+function followStepping(store) {
+  let before = store.get();
+  store.watch(["trace", "count", "playing"], (state) => {
+    const { trace, count, playing, scenario } = before;
+    before = state;
+    const distance = playing || trace !== state.trace ? 0 : Math.abs(state.count - count);
+    if (state.playing || scenario !== state.scenario) store.set({ stepping: false });
+    else if (distance > 0) store.set({ stepping: distance <= (count > 0 ? STEP_MAX_EVENTS : 1) });
+  });
 }
 
 /** What happened, without the word that its tag already says. @param {WireEvent} event */
@@ -112,41 +125,16 @@ export function sentenceOf(event) {
 }
 
 /** The large and the small sentence. Where the situation is hidden, the event takes its place.
- * @param {State} state @param {string} [hint] what to do before the first event @returns {[Sentence, Sentence]} */
-export function sentencesAt(state, hint = "") {
-  const { trace, count, playing, hidesSituation } = state;
+ * @param {State} state @returns {[Sentence, Sentence]} */
+export function sentencesAt(state) {
+  const { trace, count, playing, stepping, hidesSituation } = state;
   const { events } = trace;
   if (state.sees) return [plain(state.seenSentences[0]), plain(state.seenSentences[1])];
-  if (count === 0) return events.length === 0 || playing ? [plain(""), plain("")] : [plain(START), plain(hint)];
+  if (count === 0) return [plain(events.length === 0 || playing ? "" : START), plain("")];
   const situation = hidesSituation ? undefined : explainedAt(trace, count);
-  const eventAfter = (/** @type {number} */ seen) =>
-    playing && isLive(trace) ? events[latestNews({ ...state, count: seen })] : narratedEvent(events, seen);
-  if (!situation) return [sentenceOf(eventAfter(count)), plain("")];
-  const original = originalOutcome(state, situation.text);
-  if (original) return [situation, plain(original)];
-  // Where a run stops, the causes explain its problem. The last event may be about quite another node.
-  const hasStopped = isAtEnd(state) || (!playing && events[count - 1].kind === "property-violated");
-  if (situation.causes && hasStopped) return [situation, plain("")];
-  // The situation already tells of a violation, and of a live run at rest. What led to it says more.
-  let seen = count;
-  const isRepeated = (/** @type {WireEvent | undefined} */ event) =>
-    (event?.kind === "property-violated" && situation.text.includes(spoken(event).replace(/\.$/, "")))
-    || (event?.kind === "property-satisfied" && (situation.word !== "" || isAtEnd(state)))
-    || (isLive(trace) && (isAtEnd(state) ? /^(run-ended|property-pending)$/ : /^property-(pending|satisfied)$/).test(event?.kind ?? ""));
-  while (isRepeated(eventAfter(seen))) seen -= 1;
-  const quiet = (playing || eventAfter(seen)?.kind === "message-dropped") && quietSentence(events, count);
-  if (quiet) return [situation, plain(quiet)];
-  const event = sentenceOf(eventAfter(seen));
-  // “Crash: S1 crashes.” would say it twice.
-  const isSaid = event.word === situation.word || event.text.toLowerCase().includes(` ${event.word.toLowerCase()}`);
-  return [situation, isSaid ? plain(event.text) : event];
-}
-
-/** Empty unless the ticks before the playhead are folded. @param {WireEvent[]} events @param {number} count */
-function quietSentence(events, count) {
-  const from = roundAt(events, count - 1)?.fold.from ?? count;
-  if (!isWorthFolding(events, { from, to: count })) return "";
-  return `Since tick ${events[from].at} there have been only ${quietWords(events, count)}.`;
+  if (!situation) return [sentenceOf(playing && isLive(trace) ? events[latestNews(state)] : narratedEvent(events, count)), plain("")];
+  if (stepping) return [situation, sentenceOf(narratedEvent(events, count))];
+  return [situation, plain(situation.causes ? "" : originalOutcome(state, situation.text))];
 }
 
 /** At the end of a changed run, how the original ended, if that differs.

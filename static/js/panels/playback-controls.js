@@ -1,11 +1,11 @@
 // The playback controls: buttons, speed, and the slider.
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { isFault } from "../run/account.js";
 import { isComplete } from "../run/trace.js";
 import { positionText } from "../text/format.js";
-import { byId, inputById, set, setText } from "../ui/dom.js";
+import { byId, el, fill, inputById, set, setText } from "../ui/dom.js";
 import { LONG_TICKS } from "../wire.js";
-import { createSliderMarks } from "./account/slider-marks.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -20,7 +20,7 @@ import { createSliderMarks } from "./account/slider-marks.js";
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {
   listenToControls(player);
-  createSliderMarks(store, player.seek);
+  store.watch(["account", "trace"], drawNotches);
   store.watch(["trace", "count", "tick", "playing", "link", "sees"], drawPlace);
   store.watch(["playing"], ({ playing }) => drawPlay(playing));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
@@ -43,6 +43,15 @@ function click(id, act) {
   byId(id).addEventListener("click", act);
 }
 
+/** One notch on the slider for each fault. @param {State} state */
+function drawNotches({ account, trace }) {
+  fill(byId("marks"), ...account.lines.filter(isFault).map(({ count }) => {
+    const notch = el("i");
+    notch.style.left = `${Math.min(100 * count / trace.events.length, 100)}%`;
+    return notch;
+  }));
+}
+
 /** @param {State} state */
 function drawPlace({ trace, count, tick, playing, link, sees }) {
   const last = trace.events.at(-1)?.at ?? 0;
@@ -50,21 +59,23 @@ function drawPlace({ trace, count, tick, playing, link, sees }) {
   const activity = !playing ? "paused" : link === "lost" ? "reconnecting" : waits ? "waiting" : "running";
   // The slider of a long link covers only what has come, so the text says how far the link goes.
   const { until = 0 } = trace.header ?? {};
-  const rest = until - last > LONG_TICKS && !isComplete(trace) && link !== "lost" ? ` of ${until}` : `, ${activity}`;
+  const rest = until - last > LONG_TICKS && !isComplete(trace) && link !== "lost" ? ` of ${until}` : "";
   const text = isLive(trace) ? `Tick ${tick}${rest}`
     : `Tick ${trace.events[count - 1]?.at ?? 0}${isComplete(trace) ? ` of ${last}` : ""}`;
-  drawPosition({ count, length: trace.events.length }, text, sees ? text : positionText(trace, count));
+  drawPosition({ count, length: trace.events.length }, text, sees ? text : positionText(trace, count),
+    isLive(trace) && !rest ? `, ${activity}` : "");
 }
 
 /** @param {{count: number, length: number}} steps before the playhead, and in all
- * @param {string} text beside the slider @param {string} spoken the slider's value */
-export function drawPosition({ count, length }, text, spoken) {
+ * @param {string} text beside the slider @param {string} spoken the slider's value
+ * @param {string} [unseen] what the button Play already shows */
+export function drawPosition({ count, length }, text, spoken, unseen = "") {
   const scrubber = inputById("scrubber");
   set(scrubber, { max: length });
   scrubber.value = String(count);
   scrubber.parentElement?.style.setProperty("--done", String(length ? count / length : 0));
   scrubber.setAttribute("aria-valuetext", spoken);
-  setText(byId("place"), text);
+  if (byId("place").textContent !== text + unseen) fill(byId("place"), text, el("span", { class: "visually-hidden" }, unseen));
   byId("step-back").toggleAttribute("disabled", count === 0);
   byId("step-on").toggleAttribute("disabled", count >= length);
   byId("to-end").toggleAttribute("disabled", count >= length);

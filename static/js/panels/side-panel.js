@@ -7,6 +7,8 @@ const PULL = 40;
 /** Pixels between the sheet and what it explains. */
 const SPACE = 16;
 const WHY = "tab-why";
+/** These have a tab only while they are open. */
+const TOOLS = ["tab-log", "tab-counterexample", "tab-statistics"];
 
 /** @param {{drawn: (tab: string) => void, closed: () => void}} told which tab came to the front; that
  * the sheet was closed by hand */
@@ -21,12 +23,12 @@ export function createSidePanel({ drawn, closed }) {
 
   function draw() {
     const front = explaining ? WHY : chosen;
-    // There is room for three tabs: “Statistics” takes the place of the third while it is chosen.
-    const spare = chosen === "tab-statistics" ? "tab-counterexample" : "tab-statistics";
+    const shown = tabs.filter((id) => id === chosen || !TOOLS.includes(id));
+    show(byId("tabs"), shown.length > 1);
     for (const id of tabs) {
       const tab = byId(id);
       set(tab, { "aria-selected": String(id === front), tabindex: id === front ? null : -1 });
-      show(tab, id !== spare);
+      show(tab, shown.includes(id));
       show(byId(tab.getAttribute("aria-controls") ?? ""), id === front);
     }
     set(body, { "data-sheet": opened || explaining, "data-selection": explaining });
@@ -59,8 +61,13 @@ export function createSidePanel({ drawn, closed }) {
     const shown = tabs.filter((one) => byId(one).offsetParent !== null);
     const by = event.key === "ArrowRight" ? 1 : shown.length - 1;
     const next = shown[(shown.indexOf(id) + by) % shown.length];
-    open(next);
-    byId(next).focus();
+    enter(next);
+  }
+
+  /** Opens a tab and gives it the focus. The only tab is not shown, so its panel gets it. @param {string} tab */
+  function enter(tab) {
+    open(tab);
+    byId(byId("tabs").hidden ? "why-panel" : tab).focus();
   }
 
   /** Keeps the sheet off the selected thing: a sheet at the side goes to the other side, and the
@@ -78,14 +85,11 @@ export function createSidePanel({ drawn, closed }) {
   }
 
   for (const id of tabs) {
-    byId(id).addEventListener("click", () => open(id));
+    byId(id).addEventListener("click", () => enter(id));
     byId(id).addEventListener("keydown", (event) => step(event, id));
   }
   for (const button of body.querySelectorAll("[data-tab]")) {
-    button.addEventListener("click", () => {
-      open(button.getAttribute("data-tab") ?? "");
-      byId(chosen).focus();
-    });
+    button.addEventListener("click", () => enter(button.getAttribute("data-tab") ?? ""));
   }
   byId("sheet-close").addEventListener("click", close);
   pullDown(byId("sheet-handle"), close);

@@ -1,4 +1,4 @@
-// The buttons Undo and Redo in the top bar.
+// Undo in the top bar, and Redo in its menu.
 import { byId } from "../ui/dom.js";
 
 /** @param {import("../store.js").Store} store @param {{undo: () => void, redo: () => void}} hands */
@@ -14,5 +14,4 @@ export function createUndoButtons(store, hands) {
 export function listenToUndoButtons({ undo, redo }) {
   byId("undo").addEventListener("click", undo);
   byId("redo").addEventListener("click", redo);
-  byId("more-menu").querySelector('[data-act="redo"]')?.addEventListener("click", redo);
 }

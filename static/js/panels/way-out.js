@@ -1,5 +1,4 @@
-// The button beside an amber or red situation, and beside traitors that have done no harm. Python says
-// what it does; see Situation and WayOut in wire.js.
+// The button beside an amber or red situation. Python says what it does; see Situation and WayOut in wire.js.
 import { inForce, isPastLimit } from "../interventions/intervention.js";
 import { withoutTheirCopy } from "../interventions/traitor/twins.js";
 import { isLive } from "../player/live.js";
@@ -17,22 +16,14 @@ import { suggestionOf } from "./suggested-change.js";
  * @property {(text: string, tick: number) => void} replay plays another live run from a tick
  * @property {(text: string) => void} open shows the result of another run
  * @property {(text: string) => void} [noteRepair] told before the parameters change to those of this run
- * @property {LoadHarmSearch} [loadHarmSearch] only on a page that can search
  */
-/** @typedef {(showProgress: (label: string) => void) => Promise<() => void>} LoadHarmSearch */
-
-const FIND_HARM = { label: "Search for a violation", add: [], remove: [], parameters: "", fromStart: false };
 
 /** What the button does at the playhead; null if there is none.
- * @param {import("../store.js").Store} store @param {boolean} canSearch */
-function offerOf(store, canSearch) {
+ * @param {import("../store.js").Store} store */
+function offerOf(store) {
   const state = store.get();
   if (!state.offersActions || state.hidesSituation || state.aim) return null;
-  const { way_out: wayOut, collusion, find_harm: isHarmless } = explainedAt(state.trace, state.count) ?? {};
-  // A repair comes first, unless it only removes the twin, which the traitor switch does too.
-  const isRepair = wayOut && (wayOut.do.length > 0 || !wayOut.remove.some((one) => one.startsWith("twin:")));
-  const breaksLater = state.trace.report?.properties.some((one) => one.type === "safety" && one.status === "violated");
-  if (isHarmless && canSearch && !isRepair && !breaksLater) return FIND_HARM;
+  const { way_out: wayOut, collusion } = explainedAt(state.trace, state.count) ?? {};
   if (collusion) {
     const remove = faultsOf(state.scenario, state.description.free_play);
     return { label: "Make the traitors collude", add: collusion, remove, parameters: "", fromStart: true };
@@ -46,16 +37,11 @@ function offerOf(store, canSearch) {
 
 /** @param {import("../store.js").Store} store @param {Hands} hands
  * @param {boolean} besideSuggestion whether the page has a button for the scenario's suggested change */
-export function createWayOut(store, { act, replay, open, noteRepair, loadHarmSearch }, besideSuggestion) {
+export function createWayOut(store, { act, replay, open, noteRepair }, besideSuggestion) {
   const element = byId("way-out");
-  const canSearch = Boolean(loadHarmSearch);
-  /** @type {Promise<() => void> | undefined} */
-  let search;
-  let progress = "";
 
   element.addEventListener("click", () => {
-    const offer = offerOf(store, canSearch);
-    if (progress || offer === FIND_HARM) return void toggleSearch();
+    const offer = offerOf(store);
     if (!offer) return;
     const { add, remove, parameters, fromStart } = offer;
     const { trace, count, tick } = store.get();
@@ -71,17 +57,9 @@ export function createWayOut(store, { act, replay, open, noteRepair, loadHarmSea
 
   store.watch(["trace", "count", "tick", "offersActions", "hidesSituation", "aim", "branches"], draw);
 
-  async function toggleSearch() {
-    search ??= loadHarmSearch?.((label) => {
-      progress = label;
-      draw(store.get());
-    });
-    (await search)?.();
-  }
-
   /** @param {import("../store.js").State} state */
   function draw(state) {
-    const label = progress || offerOf(store, canSearch)?.label;
+    const label = offerOf(store)?.label;
     const isOffered = label !== undefined && !(besideSuggestion && label === suggestionOf(state)?.label);
     if (!isOffered && focused() === element) byId("play").focus({ preventScroll: true });
     show(element, isOffered);

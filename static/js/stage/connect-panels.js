@@ -16,6 +16,7 @@ import { createUndoButtons } from "../panels/undo-buttons.js";
 import { createAxisOption, createCausalityOptions, createFoldOption } from "../panels/view-options.js";
 import { createWayOut } from "../panels/way-out.js";
 import { isLive } from "../player/live.js";
+import { ALL_FOLDS } from "../run/folds.js";
 import { byId, set } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { withToolStyles } from "../ui/style-sheet.js";
@@ -31,7 +32,6 @@ const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[da
  * @param {string[]} [options.withoutKeys] the first keys of shortcuts to leave out
  * @param {import("../panels/shortcuts.js").ChangeKeys} [options.changeKeys]
  * @param {(tab: string) => void} options.onFirstOpen of a tab of the side panel, except the log
- * @param {import("../panels/way-out.js").LoadHarmSearch} options.loadHarmSearch
  */
 export function connectPanels(parts, selection, options) {
   const { shortcuts = [], withoutKeys = [], changeKeys, onFirstOpen } = options;
@@ -55,13 +55,19 @@ export function connectPanels(parts, selection, options) {
   const drawer = createDrawer(sidePanel.close);
   const { startNewRun, noteRepair, ...openers } = createRunOpeners(parts, () => drawer.close(true));
 
+  byId("step-controls").addEventListener("click", () => {
+    set(byId("step-controls"), { "aria-pressed": String(document.body.toggleAttribute("data-step-controls")) });
+  });
+  byId("show-all").addEventListener("click", () => fold(ALL_FOLDS));
+  store.watch(["unfolded"], ({ unfolded }) =>
+    set(byId("show-all"), { "aria-pressed": String(unfolded.has(ALL_FOLDS)) }),
+  );
   sidePanel.explain(false);
   createDropDowns(document.body);
   createPlaybackControls(store, player);
   createNarration(store, startNewRun);
-  const loadHarmSearch = inRoom.code ? undefined : options.loadHarmSearch; // a room offers no searches
   const { act, replay } = session;
-  createWayOut(store, { act, replay, open: openers.openChanged, noteRepair, loadHarmSearch }, true);
+  createWayOut(store, { act, replay, open: openers.openChanged, noteRepair }, true);
   // The students' pages play a live run at its usual speed, so a host who crossed folds would leave them behind.
   createReplay(store, session, (count) => inRoom.code || playback.crossFoldsUntil?.(count));
   store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));

@@ -114,7 +114,7 @@ export function createStage(options = {}) {
   const session = inRoom.guard(unguardedSession);
 
   const selection = loadSidePanel(store, toast, ({ fillSidePanel }) =>
-    fillSidePanel({ ...parts, toast, link }, panels, options.loadWholeView),
+    fillSidePanel({ ...parts, toast, link, connect }, panels, options.loadWholeView),
   );
   const branches = createBranches(
     { store, memory, toast, session, showGhosts: (previousRun) => diagram.update({ previousRun }) },
@@ -130,7 +130,7 @@ export function createStage(options = {}) {
     inRoom.code !== "" || Boolean(reloaded?.index || reloaded?.step),
   );
   const parts = { store, session, diagram, playback, setSpeed, history, branches, inRoom, shared };
-  const panels = connectPanels(parts, selection, { ...options, onFirstOpen: loadTab, loadHarmSearch });
+  const panels = connectPanels(parts, selection, { ...options, onFirstOpen: loadTab });
   const stage = {
     ...parts,
     ...panels.actions,
@@ -192,11 +192,6 @@ export function createStage(options = {}) {
     if (tab === "tab-counterexample") {
       (await withToolStyles(import("../lab/counterexample-tab.js"))).createAttack(stage);
     }
-  }
-
-  /** @type {import("../panels/way-out.js").LoadHarmSearch} */
-  async function loadHarmSearch(showProgress) {
-    return (await import("../lab/harm-search.js")).createHarmSearch(stage, showProgress);
   }
 
   /** The canonical link to this run at this event. A saved web page has no origin to offer, so it gives the rest. */

@@ -13,6 +13,7 @@ import { createOverview } from "../panels/explanation/overview.js";
 import { createAccountSection } from "../panels/account/section.js";
 import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createTryThis } from "../panels/try-this.js";
+import { copyPictureAndLink } from "../share/copy-picture.js";
 import { connectGuilt } from "./connect-guilt.js";
 import { connectSees } from "./connect-sees.js";
 import { connectViews } from "./connect-views.js";
@@ -21,8 +22,9 @@ import { createSelection } from "./selection.js";
 /** @typedef {ReturnType<typeof import("./open-runs.js").createRunOpeners>} Openers */
 
 /**
- * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string}} parts
- * @param {{actions: {closePanel: () => void, openWithParameters: Openers["openWithParameters"]},
+ * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string,
+ *   connect: import("../connection/lab-socket.js").Connect}} parts
+ * @param {{actions: {closePanel: () => void} & Pick<Openers, "openWithParameters" | "openChanged">,
  *   explain: (hasSelection: boolean) => void}} panels
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} loadWholeView
  */
@@ -35,7 +37,16 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
     visit: selection.visit,
     open: (text) => actions.openWithParameters(text, true),
   });
-  createAccountSection(store, { seek: session.seek, remove: (texts) => session.act({ add: null, remove: texts }) });
+  createAccountSection(store, {
+    seek: session.seek,
+    act: session.act,
+    copy: document.getElementById("share") ? (button) => copyPictureAndLink(parts, button) : undefined,
+    // A room offers no searches.
+    loadHarmSearch: parts.inRoom.code
+      ? undefined
+      : async (showProgress) =>
+          (await import("../lab/harm-search.js")).createHarmSearch({ ...parts, ...actions }, showProgress),
+  });
   diagram.update({ ghostCode: { layoutGhosts, drawGhosts } });
   diagram.addTools({ createDragging, drawHandles, drawCausality });
   branches.startComparing(compareRuns);

@@ -3,7 +3,7 @@
 // is presented, the dock is a column of its own.
 import { byId, set } from "../ui/dom.js";
 
-/** A lower window begins with the dock below the diagram collapsed. */
+/** The dock below the diagram begins collapsed on the stage, and in an embed that is lower than this. */
 const OPEN_MIN_HEIGHT_PX = 650;
 
 /** @param {HTMLElement} container @param {import("../store.js").Store} store */
@@ -20,7 +20,8 @@ export function placeViews(container, store) {
       : description.views.length > 0 && body.dataset.game !== "on";
     const place = exist && !sees ? bestPlace() : null;
     const cramped =
-      !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) || body.matches("[data-question], [data-lesson=task]");
+      !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) ||
+      body.matches(".stage:not([data-room=follow]), [data-question], [data-lesson=task]");
     const open = place === "present" || (opened ?? !(place === "below" && cramped));
     set(body, { "data-views": place, "data-views-collapsed": !open });
     set(toggle, { "aria-expanded": String(open) });

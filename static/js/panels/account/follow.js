@@ -22,16 +22,20 @@ export function followAccount(store, updateDiagram) {
   store.watch(["account"], ({ account }) => updateDiagram({ faultRows: account.lines.filter(isFault) }));
   /** @type {unknown[]} */
   let basis = [];
-  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation"], (state) => {
+  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation", "offersActions", "aim"], (state) => {
     const { trace, notes, hidesSituation } = state;
     const count = toldCount(state);
+    // A repair happens at the playhead. Where the account tells of later ticks, the fault may not have begun there.
+    const offersRepairs = state.offersActions && !state.aim && !state.spoilers;
     const held = accountAt(trace, count);
     // Most moves of the playhead pass no line. A note may stand at any tick.
     const reached = notes.size > 0 ? count : held.lines.filter(({ seq }) => seq < count).length;
-    const next = [trace, held, notes, hidesSituation, reached, count >= lastCount(trace.events)];
+    const next = [trace, held, notes, hidesSituation, offersRepairs, reached, count >= lastCount(trace.events)];
     if (next.every((one, place) => one === basis[place])) return;
     basis = next;
-    const lines = hidesSituation ? [] : linesAt(trace, count, notes);
+    const lines = hidesSituation
+      ? []
+      : linesAt(trace, count, notes).map((line) => (offersRepairs ? line : { ...line, repair: null }));
     const account = { title: lines.some(isFault) ? held.title : "", lines };
     if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });
   });

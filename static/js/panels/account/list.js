@@ -1,11 +1,16 @@
 // Draws the lines of the account, with the sender's notes.
 import { isFault, leadOf } from "../../run/account.js";
-import { button, el, icon, set, setText } from "../../ui/dom.js";
+import { button, el, fill, set } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
-import { faultNumber } from "./number.js";
+import { faultNumber, withFaultNumbers } from "./number.js";
 
 /** @typedef {import("../../run/account.js").Line} Line */
-/** @typedef {{visit: (line: Line) => void, remove?: (row: Line) => void}} Hands without `remove`, no row has an × */
+/**
+ * @typedef {object} Hands
+ * @property {(line: Line) => void} visit
+ * @property {(row: Line) => HTMLElement | null} [buttonOf] a fault's row
+ * @property {HTMLElement} [afterNewest] an `<li>` that ends the newest fault's lines, which are then tinted
+ */
 
 /** @param {string} note */
 export const sendersNote = (note) =>
@@ -17,29 +22,22 @@ export const wordAndText = (line) => [
   line.text,
 ];
 
-/** @param {string} subject @param {() => void} remove */
-export const removeButton = (subject, remove) =>
-  button(
-    {
-      class: "button button-small button-icon button-quiet",
-      "data-needs": "python",
-      "aria-label": `Remove: ${subject}`,
-    },
-    remove,
-    icon("close"),
-  );
-
-/** Several faults and the lines that they share stand in one box. For each line, its part of that box, if any.
- * @param {Pick<Line, "sort">[]} lines */
-export function boxParts(lines) {
+/** Each group has faults and the lines that they share, as places in `lines`. @param {Pick<Line, "sort">[]} lines */
+function groupsOf(lines) {
   /** @type {{faults: number[], shared: number[]}[]} */
   const groups = [];
   lines.forEach((line, place) => {
     if (isFault(line) && groups.at(-1)?.shared.length !== 0) groups.push({ faults: [], shared: [] });
     if (line.sort !== "note") groups.at(-1)?.[isFault(line) ? "faults" : "shared"].push(place);
   });
+  return groups;
+}
+
+/** Several faults and the lines that they share stand in one box. For each line, its part of that box, if any.
+ * @param {Pick<Line, "sort">[]} lines */
+export function boxParts(lines) {
   const parts = lines.map(() => "");
-  for (const { faults, shared } of groups.filter((one) => one.faults.length > 1 && one.shared.length > 0)) {
+  for (const { faults, shared } of groupsOf(lines).filter((one) => one.faults.length > 1 && one.shared.length > 0)) {
     const last = shared[shared.length - 1];
     parts.fill("faults", faults[0], shared[0]).fill("shared", shared[0], last + 1);
     parts[faults[0]] += " first";
@@ -48,6 +46,20 @@ export function boxParts(lines) {
   return parts;
 }
 
+/** The newest fault, all lines of its group, and the line that sums up what the group did. @param {Line[]} lines */
+export function newestOf(lines) {
+  const [row] = lines.filter(isFault).sort((a, b) => b.number - a.number);
+  const found = groupsOf(lines).find(({ faults }) => faults.includes(lines.indexOf(row)));
+  if (!found) return null;
+  const places = [...found.faults, ...found.shared];
+  const shared = found.shared.map((place) => lines[place]);
+  const result = shared.find(({ sort }) => sort === "violation") ?? shared.find(({ word }) => word) ?? shared.at(-1);
+  return { row, group: lines.slice(places[0], Math.max(...places) + 1), result };
+}
+
+/** @param {Line | undefined} result */
+export const tintOf = (result) => (result?.word ? result.sort : "none");
+
 /** @param {Element} list an `<ol>` @param {Line[]} lines
  * @param {Pick<import("../../store.js").State, "notes" | "count" | "watchEnd">} state @param {Hands} hands */
 export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
@@ -55,27 +67,36 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
   const marksCurrent = watchEnd !== null || lines.some(({ seq }) => seq >= count);
   const current = marksCurrent && reached.sort((a, b) => a.seq - b.seq).at(-1);
   const parts = boxParts(lines);
+  const newest = hands.afterNewest && newestOf(lines);
+  /** @type {(Line | null)[]} */
+  const items = lines.flatMap((line) => (line === newest?.group.at(-1) ? [line, null] : [line]));
+  set(list, { "data-tint": tintOf(newest?.result) });
   reconcile(
     list,
-    lines.map((line, place) => ({ line, place, note: notes.get(line.key) })),
-    ({ line, place }) => line.key || `line ${place}`,
-    ({ line, note }) => lineItem(line, note, hands),
-    (item, { line, place }) => {
-      setText(/** @type {Element} */ (item.querySelector(".account-detail")), line.detail);
+    items,
+    (line) => (line ? line.key || `line ${lines.indexOf(line)}` : "after newest"),
+    (line) => (line ? lineItem(line, notes.get(line.key), hands) : /** @type {HTMLElement} */ (hands.afterNewest)),
+    (item, line) => {
+      if (!line) return;
+      fill(
+        /** @type {Element} */ (item.querySelector(".account-detail")),
+        ...withFaultNumbers(line.parts ?? [line.detail]),
+      );
       set(item, {
-        "data-box": parts[place] || null,
+        "data-box": parts[lines.indexOf(line)] || null,
+        "data-newest": newest?.group.includes(line) && (line === newest.row ? "row" : "group"),
         "data-ahead": line.seq >= count,
         "aria-current": line === current && "step",
       });
     },
     // A row keeps its buttons, and the focus, while its detail changes.
-    ({ line, note }) => JSON.stringify([{ ...line, detail: "" }, note]),
+    (line) => JSON.stringify(line && [{ ...line, detail: "" }, notes.get(line.key)]),
   );
 }
 
 /** @param {Line} line @param {string | undefined} note @param {Hands} hands */
-function lineItem(line, note, { visit, remove }) {
-  const { key, sort, text, tick, seq, changes } = line;
+function lineItem(line, note, { visit, buttonOf }) {
+  const { key, sort, tick, seq, changes } = line;
   return el(
     "li",
     { class: "account-line", "data-sort": sort, "data-changes": changes.length > 0 && changes.join(" ") },
@@ -86,7 +107,7 @@ function lineItem(line, note, { visit, remove }) {
       el("span", { class: "account-text" }, ...wordAndText(line)),
       el("span", { class: "account-detail" }),
     ),
-    remove && changes.length > 0 && removeButton(text, () => remove(line)),
+    buttonOf?.(line),
     note ? sendersNote(note) : null,
   );
 }

@@ -1,20 +1,31 @@
 // “Your faults” in the side panel: the account, and below it the interventions that have no row there.
-import { inForce } from "../../interventions/intervention.js";
-import { withoutTheirCopy } from "../../interventions/traitor/twins.js";
 import { isLive } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
-import { changesOnlyOf } from "../../run/account.js";
 import { plural } from "../../text/format.js";
-import { byId, el, set, setText, show } from "../../ui/dom.js";
+import { button, byId, el, icon, set, setText, show } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
-import { drawAccount, removeButton } from "./list.js";
+import { drawAccount } from "./list.js";
+import { createNewestFault } from "./newest-fault.js";
+import { removeButton, rowButton } from "./row-button.js";
+import { scrollByWholeLines } from "./whole-lines.js";
 
 /** @typedef {import("../../store.js").State} State */
 
-/** @param {import("../../store.js").Store} store
- * @param {{seek: (count: number) => void, remove: (changes: string[]) => void}} hands */
+/**
+ * @typedef {object} Hands
+ * @property {(count: number) => void} seek
+ * @property {import("./row-button.js").Act} act
+ * @property {(button: Element) => void} [copy] the picture and the link
+ * @property {(showProgress: (label: string) => void) => Promise<() => void>} [loadHarmSearch]
+ */
+
+const FIND_HARM = "Search for a violation";
+
+/** @param {import("../../store.js").Store} store @param {Hands} hands */
 export function createAccountSection(store, hands) {
   const [list, back] = [byId("account-lines"), byId("account-back")];
+  const showNewest = scrollByWholeLines(list);
+  const afterNewest = el("li", { class: "account-actions" }, copyButton(hands), harmButton(store, hands));
   /** Where the playhead was before a click on a line hid the later ones.
    * @type {{events: State["trace"]["events"], count: number, tick: number} | null} */
   let left = null;
@@ -28,13 +39,16 @@ export function createAccountSection(store, hands) {
     hands.seek(line.count);
   }
 
-  /** @param {string[]} changes */
-  function remove(changes) {
-    byId("account-heading").focus(); // the pressed button will be gone
-    hands.remove([...changes, ...withoutTheirCopy(inForce(store.get().trace, ""), changes)]);
+  /** @type {Hands["act"]} */
+  function act(change) {
+    byId(list.offsetParent ? "account-heading" : "play").focus(); // the pressed button will be gone
+    hands.act(change);
   }
 
-  list.addEventListener("scroll", () => list.toggleAttribute("data-scrolled", list.scrollTop > 0), { passive: true });
+  const buttonOf = (/** @type {import("../../run/account.js").Line} */ row) => rowButton(store, act, row);
+  if (byId("transport").querySelector("#newest-fault"))
+    createNewestFault(store, (row) => [buttonOf(row), copyButton(hands)]);
+  byId("changes-open").addEventListener("click", () => set(byId("other-changes"), { open: true }));
   back.addEventListener("click", () => {
     byId("account-heading").focus();
     hands.seek(left?.count ?? Infinity);
@@ -47,31 +61,58 @@ export function createAccountSection(store, hands) {
     const { account, notes, watchEnd, count } = state;
     const next = [account, notes, watchEnd, account.lines.filter(({ seq }) => seq < count).length];
     if (next.every((one, place) => one === drawn[place])) return;
-    // Only the list scrolls, and only for news of a run that plays or has just been changed.
-    if (account !== drawn[0] && (isLive(state.trace) || watchEnd !== null)) frameAfter(showEnd, 0);
+    if (account !== drawn[0]) frameAfter(showNewest, 0);
     drawn = next;
-    drawAccount(list, account.lines, state, {
-      visit,
-      remove: (row) => remove(changesOnlyOf(row, store.get().account.lines)),
-    });
+    set(byId("account"), { "data-empty": account.lines.length === 0 });
+    drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });
   });
-  store.watch(["trace", "account", "watchEnd", "hidesSituation"], (state) => drawOtherChanges(state, remove));
+  store.watch(["trace", "account", "watchEnd", "hidesSituation"], () => drawOtherChanges(store, act));
   store.watch(["title", "account"], ({ title, account }) => {
     setText(byId("account-title"), title || account.title);
     set(byId("account-title"), { "data-by-sender": title !== "" });
   });
-  // The state views above it come later, and take their room from the list.
-  new ResizeObserver(() => isLive(store.get().trace) && showEnd()).observe(list);
+}
 
-  function showEnd() {
-    if (!list.matches(":hover, :focus-within")) list.scrollTop = list.scrollHeight;
-  }
+/** @param {Hands} hands */
+function copyButton({ copy }) {
+  if (!copy) return null;
+  const label = "Copy picture and link";
+  /** @type {HTMLElement} */
+  const element = button(
+    { class: "button button-small copy-picture", "data-needs": "python", "data-key": "copy", "aria-label": label },
+    () => copy(element),
+    icon("copy"),
+    el("span", {}, label),
+  );
+  return element;
+}
+
+/** Offered for a traitor that the protocol does not tolerate, and that has done no harm yet.
+ * @param {import("../../store.js").Store} store @param {Hands} hands */
+function harmButton(store, { loadHarmSearch }) {
+  if (!loadHarmSearch) return null;
+  /** @type {Promise<() => void> | undefined} */
+  let search;
+  /** @type {HTMLElement} */
+  const element = button(
+    { class: "button button-small", id: "find-harm" },
+    async () => {
+      search ??= loadHarmSearch((progress) => setText(element, progress || FIND_HARM));
+      (await search)();
+    },
+    FIND_HARM,
+  );
+  store.watch(["account", "trace", "offersActions", "aim"], ({ account, trace, offersActions, aim }) => {
+    const breaksLater = trace.report?.properties.some((one) => one.type === "safety" && one.status === "violated");
+    show(element, offersActions && !aim && !breaksLater && account.lines.some((line) => line.find_harm));
+  });
+  return element;
 }
 
 /** Requests, and what comes later or has not taken effect; all interventions while a question hides the account.
- * @param {State} state @param {(changes: string[]) => void} remove */
-function drawOtherChanges({ trace, account, tick, watchEnd, hidesSituation }, remove) {
-  show(byId("no-faults"), account.lines.length === 0 && !hidesSituation);
+ * @param {import("../../store.js").Store} store @param {Hands["act"]} act */
+function drawOtherChanges(store, act) {
+  const { trace, account, tick, watchEnd, hidesSituation } = store.get();
   // A new fault would stand here until its row comes.
   if (!hidesSituation && (!trace.report || (trace.explaining && trace.accountedTick <= tick))) return;
   const listed = new Set(account.lines.flatMap(({ changes }) => changes));
@@ -83,7 +124,7 @@ function drawOtherChanges({ trace, account, tick, watchEnd, hidesSituation }, re
       "li",
       { class: idle.has(text) ? "idle" : "", "data-changes": text },
       el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, words)),
-      removeButton(sentence, () => remove([text])),
+      removeButton(store, act, sentence, () => [text]),
     );
   const sign = (/** @type {{text: string, sentence: string}} */ one) => `${one.sentence} ${idle.has(one.text)}`;
   reconcile(
@@ -97,6 +138,8 @@ function drawOtherChanges({ trace, account, tick, watchEnd, hidesSituation }, re
   show(byId("other-changes"), others.length > 0 && watchEnd === null);
   const requests = others.filter(({ text }) => text.startsWith("request:")).length;
   const rest = others.length - requests;
+  show(byId("changes-open"), requests > 0);
+  set(byId("other-changes"), { "data-only-requests": rest === 0 && !hidesSituation });
   const counts = [requests && plural(requests, "request"), rest && plural(rest, "other change")].filter(Boolean);
   setText(byId("other-changes-title"), hidesSituation ? `Faults and requests: ${others.length}` : counts.join(" and "));
 }

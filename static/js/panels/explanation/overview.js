@@ -1,15 +1,14 @@
-// The side panel below the state views while nothing is selected: what is broken and why, and folded
-// below it the scenario's text, the other properties and the fault budget. In free play the situation says
-// what is broken, so all properties are folded.
-import { NOT_JUDGED, NOT_REACHED } from "../../text/verdict.js";
+// The side panel below the state view while nothing is selected: the event that the user has stepped to, and
+// folded below the account the scenario's text, the properties and the fault budget.
+import { NOT_JUDGED } from "../../text/verdict.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";
-import { latestNews } from "../narration.js";
-import { isLive } from "../../player/live.js";
+import { narratedEvent, sentenceOf } from "../narration.js";
+import { plainText } from "../situation.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/conflicting-events.js";
-import { faultsWord, nodeTitle, plural } from "../../text/format.js";
-import { button, byId, el, fill, icon, set, setText, show } from "../../ui/dom.js";
+import { faultsWord, nodeTitle } from "../../text/format.js";
+import { button, byId, el, fill, icon, set, show } from "../../ui/dom.js";
 
 /** @typedef {import("../../store.js").Store} Store */
 /** @typedef {import("../../store.js").State} State */
@@ -24,63 +23,43 @@ import { button, byId, el, fill, icon, set, setText, show } from "../../ui/dom.j
  * @property {(text: string) => void} open another run
  */
 
-const STEP_MAX_EVENTS = 10;
-
 /** @param {Store} store @param {Hands} hands */
 export function createOverview(store, hands) {
   let drawnVerdicts = "";
   let causesOpen = false;
-  let before = { trace: store.get().trace, changes: 0, count: 0, playing: false };
 
   /** Most steps change no verdict, and then nothing is drawn. @param {State} state */
   function drawProperties(state) {
     const judged = judgedProperties(state);
     const clocks = breaksClockAssumption(state);
-    const folded = isLive(state.trace) && !state.hidesSituation;
-    const verdicts = JSON.stringify([clocks, folded, judged.map(({ property, verdict }) => [property.title, property.sentence, verdict])]);
+    const verdicts = JSON.stringify([clocks, judged.map(({ property, verdict }) => [property.title, property.sentence, verdict])]);
     if (verdicts === drawnVerdicts) return;
     drawnVerdicts = verdicts;
-    const broken = judged.filter(({ verdict }) => verdict.sort === "broken");
-    const notice = clocks && el("p", { class: "reason small" }, CLOCKS_DIFFER);
-    fill(byId("broken"), ...folded ? [] : [...brokenCards(broken, hands), notice]);
-    drawFolded(folded ? judged : judged.filter((one) => !broken.includes(one)), broken.length > 0, hands);
-    if (folded && notice) byId("properties").prepend(notice);
-  }
-
-  /** The user steps from a small move of the paused playhead until the run plays or gets another fault.
-   * A move that comes with new events is that of a link which opens.
-   * @param {State} state */
-  function noteStepping({ trace, count, playing }) {
-    const changes = trace.header?.do.length ?? 0;
-    const distance = before.playing || before.count === 0 || trace !== before.trace ? 0 : Math.abs(count - before.count);
-    if (playing || changes !== before.changes) set(byId("overview"), { "data-stepping": false });
-    else if (distance > 0 && distance <= STEP_MAX_EVENTS) set(byId("overview"), { "data-stepping": true });
-    before = { trace, changes, count, playing };
+    drawVerdicts(judged, hands);
+    if (clocks) byId("properties").prepend(el("p", { class: "reason small" }, CLOCKS_DIFFER));
   }
 
   /** @param {State} state */
-  function drawWhy(state) {
-    if (state.selection !== null) return;
-    const { trace: { events }, story, count, playing } = state;
-    const violation = story.violations.find(({ seq }) => seq < count);
-    const current = playing && isLive(state.trace) ? latestNews(state) : count - 1;
-    const seq = violation && isAtEnd(state) ? violation.seq : current;
-    const event = events[seq] && explainingEvent(events, seq, conflictingEvents(story, seq));
-    // Nobody can read a list of causes that changes with every event.
-    const chain = !playing && chainOf(state, seq, {
-      visit: hands.visit, redraw: () => drawWhy(store.get()),
+  function drawStep(state) {
+    const { trace: { events }, story, count, stepping, selection } = state;
+    const stepped = stepping && selection === null && narratedEvent(events, count);
+    causesOpen = byId("why").querySelector("details")?.open ?? causesOpen;
+    if (!stepped) return fill(byId("why"));
+    const seq = events.lastIndexOf(stepped, count - 1);
+    const event = explainingEvent(events, seq, conflictingEvents(story, seq));
+    const chain = chainOf(state, seq, {
+      visit: hands.visit, redraw: () => drawStep(store.get()),
       showPast: () => store.set({ causality: true }),
     });
     const [reason, rule] = event ? reasonOf(event) : [];
-    causesOpen = byId("why").querySelector("details")?.open ?? causesOpen;
     const actor = event?.node ? ` (${nodeTitle(state.trace, event.node)})` : "";
-    fill(byId("why"), event && el("h3", {}, `Why, at tick ${event.at}${actor}`), reason, (rule || chain) && el("details",
+    return fill(byId("why"), el("p", { class: "stepped" }, plainText(sentenceOf(stepped))),
+      event && el("h3", {}, `Why, at tick ${event.at}${actor}`), reason, (rule || chain) && el("details",
       { id: "why-fold", class: "earlier", open: causesOpen }, el("summary", { "data-key": "causes" }, "What led to this"), rule, chain));
   }
 
-  store.watch(["trace", "count", "hidesSituation"], drawProperties);
-  store.watch(["trace", "count", "playing"], noteStepping);
-  store.watch(["trace", "count", "selection", "playing"], drawWhy);
+  store.watch(["trace", "count"], drawProperties);
+  store.watch(["trace", "count", "selection", "stepping"], drawStep);
   store.watch(["trace", "branches", "aim"], drawScenario);
   store.watch(["trace"], (state) => {
     const warning = state.trace.header?.given_state;
@@ -129,20 +108,6 @@ function bugNotice({ trace }, { open }) {
     button({ class: "button button-small", "data-needs": "python", "data-key": "mend" }, () => open(bug.mended), "Fix the bug"));
 }
 
-/** @param {number} count */
-const brokenTitle = (count) => `${plural(count, "property is", "properties are")} broken`;
-
-/** @param {Judged[]} broken @param {Hands} hands */
-function brokenCards(broken, { select }) {
-  if (broken.length === 0) return [];
-  return [el("h2", { class: "visually-hidden" }, brokenTitle(broken.length)),
-    el("ul", { class: "broken-list" }, ...broken.map(({ property }) => el("li", { class: "broken-card" },
-      el("h3", {}, icon("broken"), el("span", { class: "property-name" }, property.title),
-        button({ class: "button button-small button-icon button-quiet", "data-key": `broken ${property.name}`,
-          "aria-label": `Explain: ${property.title}` }, () => select({ type: "property", name: property.name }), icon("next"))),
-      el("p", {}, `${property.sentence}.`))))];
-}
-
 /** What the scenario shows and suggests; after the suggested change, what that change was meant to
  * show. The text describes no other run. @param {State} state */
 function drawScenario({ description, branches: { root, current }, aim }) {
@@ -154,33 +119,12 @@ function drawScenario({ description, branches: { root, current }, aim }) {
   fill(byId("scenario-hint"), ...hint ? [el("h3", {}, unchanged ? "Try this" : "What you tried"), el("p", {}, hint)] : []);
 }
 
-/** @param {number} holding @param {number} pending @param {boolean} anyBroken
- * @param {boolean} [isFinal] whether the pending ones will not be reached */
-export function propertiesTitle(holding, pending, anyBroken, isFinal = false) {
-  const other = anyBroken ? "other " : "";
-  const rest = pending > 0 ? `, ${pending} not ${isFinal ? "reached" : "yet"}` : "";
-  if (holding > 0) return plural(holding, `${other}property holds`, `${other}properties hold`) + rest;
-  if (pending === 0) return "Possible situations";
-  return `${plural(pending, `${other}property does`, `${other}properties do`)} not hold${isFinal ? "" : " yet"}`;
-}
-
-/** @param {Judged[]} required @param {boolean} anyBroken */
-function unbrokenTitle(required, anyBroken) {
-  const unjudged = required.filter(({ verdict }) => verdict.word === NOT_JUDGED).length;
-  if (unjudged > 0) return `${plural(unjudged, "property is", "properties are")} ${NOT_JUDGED}`;
-  const holding = required.filter(({ verdict }) => verdict.sort === "holds").length;
-  const isFinal = required.some(({ verdict }) => verdict.word === NOT_REACHED);
-  return propertiesTitle(holding, required.length - holding, anyBroken, isFinal);
-}
-
-/** @param {Judged[]} others @param {boolean} anyBroken @param {Hands} hands */
-function drawFolded(others, anyBroken, { select }) {
-  const situations = others.filter(({ property }) => property.type === "witness");
-  const broken = others.filter(({ verdict }) => verdict.sort === "broken");
-  const required = [...new Set([...broken, ...others])].filter((one) => !situations.includes(one));
-  setText(byId("properties-title"),
-    others.length === 0 ? "Faults used / tolerated" : broken.length > 0 ? brokenTitle(broken.length) : unbrokenTitle(required, anyBroken));
-  set(byId("properties-title"), { "data-broken": broken.length > 0 });
+/** @param {Judged[]} judged @param {Hands} hands */
+function drawVerdicts(judged, { select }) {
+  const situations = judged.filter(({ property }) => property.type === "witness");
+  const broken = judged.filter(({ verdict }) => verdict.sort === "broken");
+  const required = [...new Set([...broken, ...judged])].filter((one) => !situations.includes(one));
+  set(byId("properties-fold"), { "data-broken": broken.length > 0 });
   const list = (/** @type {string} */ title, /** @type {Judged[]} */ some) => some.length > 0 && el("section", {},
     el("h3", {}, title), el("ul", {}, ...some.map(({ property, verdict }) => el("li", {},
       button({ class: `property ${verdict.sort}`, "data-key": `property ${property.name}` },

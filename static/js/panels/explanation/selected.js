@@ -2,14 +2,16 @@
 // person can do.
 import { subjectOf, stateOfSubject } from "./selected-texts.js";
 import { chainOf, mainCause, reasonOf, selectionOf } from "./reasons.js";
+import { traitorSwitch } from "../../diagram/controls/quick-actions.js";
 import { clockText } from "../../diagram/draw/clock-labels.js";
 import { drawActions, keyInActions } from "../../interventions/action-list.js";
 import { actionsFor, viewFor } from "../../interventions/actions.js";
 import { tickOfChange } from "../../interventions/intervention.js";
 import { viewOf } from "../../player/session.js";
 import { clocksOf } from "../../run/clocks.js";
+import { identity } from "../../run/twins.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
-import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
+import { button, byId, el, fill, focused, set, setText, show } from "../../ui/dom.js";
 import { lacks } from "../../ui/site.js";
 import { nodeDetails } from "../node-state.js";
 
@@ -57,7 +59,26 @@ export function createSelectedPanel(store, hands) {
   function listActions(opened) {
     const all = actions();
     show(byId("actions"), all.length > 0);
+    if (opened) set(root, { "data-short": false });
     drawActions(list, all, { choose }, opened);
+  }
+
+  /** The controls for which a narrow head has no room. A phone shows only them at first. @param {string} id */
+  function nodeButtons(id) {
+    const possible = actions().filter(({ reason }) => !reason);
+    const [power, cut] = [/^(crash|recover)$/, /^cut$/].map((ids) => possible.find((one) => ids.test(one.id)));
+    const traitor = () => (possible.length > 0 ? traitorSwitch(identity(id), viewOf(store)) : null);
+    const turn = (change = traitor()?.change({})) => change && hands.act(change);
+    const more = () => {
+      set(root, { "data-short": false });
+      byId("selected-title").focus();
+    };
+    return [
+      power && button({ class: "button", "data-key": "power" }, () => choose(power, {}), power.label),
+      traitor() && button({ class: "button", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
+      cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
+      button({ class: "button", "data-key": "more" }, more, "More…"),
+    ];
   }
 
   /** @param {State} state */
@@ -76,6 +97,8 @@ export function createSelectedPanel(store, hands) {
     if (!subject || !selection) return;
     if (another) root.scrollTop = 0;
     root.dataset.type = selection.type;
+    if (another) set(root, { "data-short": selection.type === "node" && actions().length > 0 });
+    fill(byId("node-buttons"), ...selection.type === "node" ? nodeButtons(selection.id) : []);
     setText(byId("selected-kind"), subject.kind);
     setText(byId("selected-title"), subject.title);
     // Below a state view, only a few lines fit above the actions. The rest follows after them.
