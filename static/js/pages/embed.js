@@ -138,8 +138,7 @@ passSlideKeysToParent();
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
 if (!description.drawn) {
-  const elsewhere = lacks("pages") ? undefined : { label: "Open in Parley", act: () => byId("open-stage").click() };
-  offerWatch({ store, session, playback, diagram, act, elsewhere }, shared, fragment, !isCompact && matchMedia(PHONE_FRAME).matches);
+  offerWatch({ store, session, playback, diagram }, shared, fragment, !isCompact && matchMedia(PHONE_FRAME).matches);
 }
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
@@ -201,8 +200,8 @@ function connected() {
 
 /** @param {import("../interventions/intervention.js").Change} change */
 function act(change) {
+  if (resumesAfterAction) playback.play();
   connected().act(change);
-  if (resumesAfterAction || isDemo) playback.play(); // a paused demonstration would show no effect
 }
 
 /** Shows the result of another run. @param {string} text */

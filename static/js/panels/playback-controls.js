@@ -17,12 +17,15 @@ import { LONG_TICKS } from "../wire.js";
  * @property {(speed: number) => void} speed
  */
 
+/** @param {State} state */
+const isAtRest = (state) => isLive(state.trace) && isAtEnd(state);
+
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {
-  listenToControls(player);
+  listenToControls({ ...player, toggle: () => (store.get().playing && isAtRest(store.get())) || player.toggle() });
   store.watch(["account", "trace"], drawNotches);
   store.watch(["trace", "count", "tick", "playing", "link", "sees"], drawPlace);
-  store.watch(["playing"], ({ playing }) => drawPlay(playing));
+  store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtRest(state)));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));
 }
 
@@ -81,11 +84,12 @@ export function drawPosition({ count, length }, text, spoken, unseen = "") {
   byId("to-end").toggleAttribute("disabled", count >= length);
 }
 
-/** @param {boolean} playing */
-export function drawPlay(playing) {
+/** @param {boolean} isStarted @param {boolean} [atRest] nothing more happens by itself */
+export function drawPlay(isStarted, atRest = false) {
   const play = byId("play");
+  const playing = isStarted && !atRest;
   const word = playing ? "Pause" : "Play";
   setText(/** @type {Element} */ (play.querySelector("span")), word);
-  set(play, { "aria-label": word, title: `${word} (Space)` });
+  set(play, { "aria-label": word, "data-at-rest": atRest, title: atRest ? "Nothing more happens until you act" : `${word} (Space)` });
   set(/** @type {Element} */ (play.querySelector("use")), { href: playing ? "#i-pause" : "#i-play" });
 }

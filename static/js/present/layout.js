@@ -23,8 +23,7 @@ export function createLayout({ store, diagram }, leave) {
   function resize() {
     const nodes = store.get().trace.header?.nodes.length ?? 1;
     const scale = shown ? diagramScale(body.getBoundingClientRect(), byId("diagram").clientWidth, nodes) : 1;
-    // The notices stand above the legend, which grows with the diagram.
-    for (const id of ["diagram", "notices"]) byId(id).style.setProperty("--scale", String(scale));
+    byId("diagram").style.setProperty("--scale", String(scale));
   }
 
   /** @param {boolean} on */

@@ -105,7 +105,7 @@ export function createStage(options = {}) {
       hasTask,
       inParts: () => !(inRoom.code || hasTask()) && "live",
       returning: (text) => branches.returning(text),
-      replayed: (tick) => toast(`This changes the past, so the run goes back to tick ${tick}.`),
+      inClass: inRoom.code !== "",
       acted: closeSheet,
       changed: () => toast(CHANGED, { hint: "You see the run as it is now.", bad: true }),
     },

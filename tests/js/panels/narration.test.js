@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { latestNews, narratedEvent, sentencesAt, toneOf, withoutTag } from "../../../static/js/panels/narration.js";
-import { captionOf } from "../../../static/js/panels/try-this.js";
 import { EVENTS } from "../stage.js";
 
 test("a timer that is set or cancelled is not what is told, but the deed it belongs to", () => {
@@ -52,16 +51,9 @@ test("the situation is the large sentence, unless a question hides it", () => {
   const events = [EVENTS[7], { ...EVENTS[13], situation }];
   const texts = (count, hidesSituation) =>
     sentencesAt({ trace: { events, accounts: [] }, count, hidesSituation, whatif: {} }).map(({ text }) => text);
-  assert.deepEqual(texts(2, false), ["1 retreats.", "Node 3 crashes."]);
+  assert.deepEqual(texts(2, false), ["1 retreats.", ""]);
   events[0] = { ...events[0], situation: { word: "Waiting", text: "Node 3 is down." } };
   assert.deepEqual(texts(1, true), ["Node 3 crashes.", ""]);
-});
-
-test("the small line repeats no tag, and has no satisfied property below a broken one", () => {
-  const situation = { word: "Broken", text: "1 retreats." };
-  const events = [{ ...EVENTS[7], situation }, { kind: "property-satisfied", at: 9, text: "Satisfied: Termination." }];
-  const [, small] = sentencesAt({ trace: { events, accounts: [] }, count: 2, whatif: {} });
-  assert.deepEqual(small, { word: "", text: "Node 3 crashes." });
 });
 
 test("a problem has its causes once they have come", () => {
@@ -71,26 +63,8 @@ test("a problem has its causes once they have come", () => {
   assert.equal(large({ asked: 0, text: "Cause: Node 3 is down." }), "Cause: Node 3 is down.");
 });
 
-test("where a run stops, the causes take the place of the last event", () => {
-  const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads.", asked: 0 } }];
-  const causes = [{ asked: 0, text: "Cause: Node 3 is down." }];
-  const small = (done) => sentencesAt({ trace: { events, accounts: [{ tick: events[0].at, causes }], done }, count: 1, whatif: {}, branches: {} })[1].text;
-  assert.deepEqual([small(false), small(true)], ["Node 3 crashes.", ""]);
-});
-
-test("the caption of “Try this” says what a click does", () => {
-  const caption = (...all) => captionOf(all.map((replays) => ({ replays })));
-  assert.equal(caption("transaction 2", "transaction 2"), "Each replays transaction 2.");
-  assert.equal(caption(""), "It happens now.");
-  assert.equal(caption("", "the run"), "Each acts now or replays the run.");
-});
-
-test("in folded ticks, the second line sums them up and does not tell of each dropped retry", () => {
-  const situation = { word: "Waiting", text: "S1 has no majority." };
-  const events = Array.from({ length: 9 }, (_, at) => ({ kind: "message-dropped", at, text: "A retry is dropped." }));
-  Object.assign(events[0], { situation });
-  Object.assign(events[1], { quiet: "retries" });
-  const trace = { events, accounts: [], done: false, header: null };
-  const small = (count) => sentencesAt({ trace, count, playing: false, whatif: {}, branches: {} })[1].text;
-  assert.deepEqual([small(3), small(8)], ["A retry is dropped.", "Since tick 1 there have been only retries."]);
+test("only a step tells its event beside the situation", () => {
+  const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads." } }];
+  const small = (stepping) => sentencesAt({ trace: { events, accounts: [] }, count: 1, stepping, whatif: {} })[1].text;
+  assert.deepEqual([small(true), small(false)], ["Node 3 crashes.", ""]);
 });

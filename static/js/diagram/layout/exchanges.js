@@ -35,16 +35,24 @@ export const exchangesAmong = (arrows) =>
  * @param {Marks} marks @param {Arrow[]} exchange @returns {Summary|undefined} */
 export function summaryOf(marks, exchange) {
   const ordinary = exchange.filter(({ message, label, inBand }) => !message.lie && !label?.word && !inBand);
-  const byText = [...groupBy(ordinary.toSorted((a, b) => a.way.x0 - b.way.x0), ({ label }) => label?.text ?? "")];
+  const byText = [
+    ...groupBy(
+      ordinary.toSorted((a, b) => a.way.x0 - b.way.x0),
+      ({ label }) => label?.text ?? "",
+    ),
+  ];
   const most = byText.find(([, equal]) => 2 * equal.length > ordinary.length);
   const [text, arrows] = most ?? [byText.map(([one]) => one).join(", "), ordinary];
   const senders = nodesAt(arrows, "from");
-  const isList = byText.length === senders.size && text.length <= LIST_MAX_CHARS
-    && byText.every(([, equal]) => equal.length > 1 && nodesAt(equal, "from").size === 1);
+  const isList =
+    byText.length === senders.size &&
+    text.length <= LIST_MAX_CHARS &&
+    byText.every(([, equal]) => equal.length > 1 && nodesAt(equal, "from").size === 1);
   if (senders.size < 2 || !(most || isList)) return undefined;
   const { size } = new Set([...senders, ...nodesAt(exchange, "to")]);
   const pairs = new Set(arrows.flatMap(({ message: { from, to } }) => (from === to ? [] : `${from} ${to}`)));
-  const details = pairs.size === size * (size - 1) ? ["all to all"] : namesOf(marks.nodes, senders).map((who) => `from ${who}`);
+  const details =
+    pairs.size === size * (size - 1) ? ["all to all"] : namesOf(marks.nodes, senders).map((who) => `from ${who}`);
   return { arrows, text, details };
 }
 
@@ -60,7 +68,8 @@ export function labelInMargin({ lanes, ground, settings }, { arrows, text, detai
     const h = TEXT_LINE_PX * (detail ? 2 : 1);
     const places = HEIGHTS.map((share, cost) => ({ box: box(left + w / 2, top + share * (foot - top), w, h), cost }));
     const label = labelAt(cheapest(ground, places, null, 0), arrows[0].label?.text ?? text, ground);
-    if (!label.tight) return { ...label, margin: { text, detail, mixed: arrows.some(({ hue }) => hue !== arrows[0].hue) } };
+    if (!label.tight)
+      return { ...label, margin: { text, detail, mixed: arrows.some(({ hue }) => hue !== arrows[0].hue) } };
   }
   return undefined;
 }

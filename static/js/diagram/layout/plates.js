@@ -12,7 +12,8 @@ import { lettersOf } from "./label-placement.js";
 /** @param {{box: Box, own?: Arrow}[]} texts `own`: the arrow that a text labels @param {Arrow[]} arrows */
 export function platesFor(texts, arrows) {
   const lines = arrows.flatMap((arrow) =>
-    [...piecesOf(arrow.way), ...(showsRest(arrow) ? restOf(arrow.way) : [])].map((line) => ({ arrow, line })));
+    [...piecesOf(arrow.way), ...(showsRest(arrow) ? restOf(arrow.way) : [])].map((line) => ({ arrow, line })),
+  );
   return texts.flatMap(({ box, own }) => {
     const letters = lettersOf(box);
     return lines.some(({ arrow, line }) => arrow !== own && crosses(line, letters)) ? box : [];

@@ -103,7 +103,12 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     const part = piecesOf(arrow.way)
       .map((piece) => clip(piece, sight))
       .find(Boolean);
-    if (part) shown.set(arrow, { arrow, label: { ...arrow.label, ...middleOf(part), margin: undefined, tight: true }, seq: arrow.seq });
+    if (part)
+      shown.set(arrow, {
+        arrow,
+        label: { ...arrow.label, ...middleOf(part), margin: undefined, tight: true },
+        seq: arrow.seq,
+      });
   }
   return [...inMargin, ...shown.values()];
 }

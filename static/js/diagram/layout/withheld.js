@@ -52,8 +52,19 @@ export function withheldMarks(marks, seq, x, y) {
     for (const line of [stub, ...rests]) addLine(marks.ways, line);
     const names = equal.map(({ to }) => nodes.find(({ id }) => id === to)?.title ?? to);
     return {
-      type: "mark", key: `withheld ${seq} ${index}`, seq, kind: "withheld", x, y, w: 0, text, empty: false,
-      title: `“${text}” is withheld from ${names.join(", ")}`, y0: y, y1: end, withheld: { look, stub, rests },
+      type: "mark",
+      key: `withheld ${seq} ${index}`,
+      seq,
+      kind: "withheld",
+      x,
+      y,
+      w: 0,
+      text,
+      empty: false,
+      title: `“${text}” is withheld from ${names.join(", ")}`,
+      y0: y,
+      y1: end,
+      withheld: { look, stub, rests },
     };
   });
 }
@@ -61,7 +72,10 @@ export function withheldMarks(marks, seq, x, y) {
 /** @param {Marks} marks @param {Mark} mark */
 export function labelWithheld({ ground, settings }, { withheld, text }) {
   if (!withheld) return;
-  for (const form of [{ text, word: "withheld" }, { text: "withheld", word: "" }]) {
+  for (const form of [
+    { text, word: "withheld" },
+    { text: "withheld", word: "" },
+  ]) {
     const width = settings.measure(form.word ? `${form.text} · ${form.word}` : form.text);
     for (const line of withheld.rests) {
       const label = placeLabel(line, form.text, width, 0.5, ground, 1);

@@ -1,25 +1,32 @@
-// Scrolls the account by whole lines. A line that the list's edge would cut is not shown, and is counted below the list.
-import { byId, set, setText } from "../../ui/dom.js";
+// Fits the account into the side panel. If it is too long, it leaves out the details of older faults, and then scrolls by
+// whole lines. “More” gives it the room of the state view.
+import { frameAfter } from "../../player/playback.js";
+import { byId, set, setText, show } from "../../ui/dom.js";
 
 /** Boxes are measured in whole pixels. */
 const ROUNDING_PX = 1;
 
 /** @param {HTMLElement} list @returns {() => void} brings the newest fault into view */
 export function scrollByWholeLines(list) {
-  const lines = () => /** @type {HTMLElement[]} */ ([...list.children]);
+  const more = byId("account-more");
+  let isExpanded = false;
+  const lines = () => /** @type {HTMLElement[]} */ ([...list.children]).filter((line) => line.offsetHeight > 0);
   const bottomOf = (/** @type {HTMLElement} */ line) => line.offsetTop + line.offsetHeight;
 
   function hideCutLines() {
     const { scrollTop, clientHeight } = list;
-    const fitting = lines().filter((line) => line.offsetHeight <= clientHeight);
-    const above = fitting.filter((line) => line.offsetTop < scrollTop - ROUNDING_PX);
-    const below = fitting.filter((line) => bottomOf(line) > scrollTop + clientHeight + ROUNDING_PX);
-    for (const line of lines()) set(line, { "data-outside": above.includes(line) || below.includes(line) });
-    const counts = [above.length > 0 && `↑ ${above.length} more`, below.length > 0 && `↓ ${below.length} more`];
-    setText(byId("account-rest"), counts.filter(Boolean).join(" "));
+    const isCut = (/** @type {HTMLElement} */ line) =>
+      line.offsetHeight <= clientHeight &&
+      (line.offsetTop < scrollTop - ROUNDING_PX || bottomOf(line) > scrollTop + clientHeight + ROUNDING_PX);
+    const cut = lines().filter(isCut);
+    for (const line of lines()) set(line, { "data-outside": cut.includes(line) });
   }
 
   function showNewest() {
+    set(list, { "data-brief": false });
+    const isTooLong = lines().some((line) => bottomOf(line) > list.clientHeight);
+    set(list, { "data-brief": isTooLong && !isExpanded });
+    show(more, isTooLong || isExpanded);
     const all = lines();
     const last = all.find((line) => line.matches(".account-actions"));
     // The list begins with a fault, so that no effect stands there without its cause.
@@ -36,8 +43,14 @@ export function scrollByWholeLines(list) {
     hideCutLines();
   }
 
+  more.addEventListener("click", () => {
+    isExpanded = !isExpanded;
+    set(more, { "aria-expanded": String(isExpanded) });
+    setText(more, isExpanded ? "Less" : "More");
+    showNewest();
+  });
   list.addEventListener("scroll", hideCutLines, { passive: true });
   // The state view above it comes later, and takes its room from the list.
-  new ResizeObserver(showNewest).observe(list);
+  new ResizeObserver(() => frameAfter(showNewest, 0)).observe(list);
   return showNewest;
 }
