@@ -27,7 +27,7 @@
  * @property {(aim: Aim) => void} [onDrop]
  * @property {() => void} [onDrag] a drag begins
  * @property {() => void} [onTimes] the events of the same run have other heights
- * @property {boolean} [alwaysShowControls] even in narrow heads
+ * @property {boolean} [alwaysShowControls] even on a phone and in a low window
  * @property {number} [narrowest] distance of two lifelines
  * @property {() => boolean} [led] whether something else scrolls it to the playhead
  *
@@ -37,6 +37,7 @@
  * @property {typeof import("./input/drag.js").createDragging} [createDragging]
  */
 
+import { pressGap, showPointedGap } from "./controls/gap-controls.js";
 import { createMessageControls } from "./controls/message-controls.js";
 import { createNodeControls } from "./controls/node-controls.js";
 import { drawView, movingParts } from "./draw/draw.js";
@@ -44,13 +45,12 @@ import { animateEvents } from "./draw/event-animations.js";
 import { drawQuietNotice, listenToFolds } from "./draw/folds.js";
 import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
-import { placeOnHead, roomInHeads } from "./draw/lifeline-heads.js";
+import { placeOnHead, sizeHeads } from "./draw/lifeline-heads.js";
 import { listenToFaultNumbers } from "./draw/fault-numbers.js";
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
 import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
-import { pointedTick } from "./input/pointed-tick.js";
 import { fitOf, UNFITTED } from "./layout/fit.js";
 import { bandOver } from "./layout/folds.js";
 import { lanesOf, layout, nowAt } from "./layout/layout.js";
@@ -60,7 +60,7 @@ import { anchorOf, elementOf, nearest } from "./lookup.js";
 import { createFoldOpening } from "./fold-opening.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
-import { hasNodeControls, hasRingAndSwitch } from "./controls/quick-actions.js";
+import { nodeControlCount } from "./controls/quick-actions.js";
 import { countAt, keepPace } from "../player/playback.js";
 import { flagOf, shiftOf } from "../run/causal-steps.js";
 import { ALL_FOLDS, rangeAt } from "../run/folds.js";
@@ -72,8 +72,8 @@ import { setAttributes, textMeasure } from "../ui/svg.js";
 const LABEL_STYLE = "600 13px";
 /** A live run is laid out from at least so many events above what is drawn. */
 const PAST_EVENTS = 16;
-/** A phone on its side, where diagram.css makes the heads lower. */
-const LOW_WINDOW = "(max-height: 27rem) and (pointer: coarse)";
+/** Such as a phone on its side, where the heads are lower. */
+const LOW_WINDOW = "(max-height: 27rem)";
 
 /** @param {HTMLElement} root @param {Callbacks} callbacks */
 export function createDiagram(root, callbacks = {}) {
@@ -104,13 +104,11 @@ export function createDiagram(root, callbacks = {}) {
   /** @param {number} x @param {number} y */
   const nearestShown = (x, y) => nearest(marks, x, y, view.spoilers ? Infinity : view.count);
   const lowWindow = matchMedia(LOW_WINDOW);
-  // In a low window, the control of a narrow head would cover its middle.
-  const lowWithAnyPointer = matchMedia("(max-height: 27rem)");
   const messageControls = createMessageControls(root, view, {
     ...callbacks, focus, highlight: hover, signal: ended.signal,
     messageAt: (event) => messageAt(event, frame.paper, { nearest: nearestShown }),
   });
-  const nodeControls = createNodeControls(root, frame.nodes, view, callbacks.onChange);
+  const nodeControls = createNodeControls(frame.nodes, view, callbacks.onChange);
 
   /** Each change makes a new layout, which would be slow with all the past of a long live run. */
   function firstNeeded() {
@@ -140,8 +138,7 @@ export function createDiagram(root, callbacks = {}) {
   function prepareHeads(settings) {
     if (!view.trace.header) return;
     const lanes = lanesOf(view.trace, settings);
-    setAttributes(root, { "data-heads": lanes.heads });
-    makeRoomInHeads({ lanes, nodes: view.trace.header.nodes, settings });
+    makeRoomInHeads({ lanes, settings });
   }
 
   /** The run is the same, so only the diagram can tell that its events have moved. */
@@ -213,14 +210,10 @@ export function createDiagram(root, callbacks = {}) {
   }
 
   /** The controls can make the heads taller, so this comes before any scrolling.
-   * @param {Pick<Marks, "lanes" | "nodes" | "settings">} [heads] */
+   * @param {Pick<Marks, "lanes" | "settings">} [heads] */
   function makeRoomInHeads(heads = marks) {
-    const hasControls = Boolean(callbacks.onChange) && hasNodeControls(view);
-    const { rings, controls } = roomInHeads(heads, {
-      low: lowWindow.matches, always: callbacks.alwaysShowControls || !lowWithAnyPointer.matches,
-      ringAndSwitch: hasRingAndSwitch(view), hasControls,
-    });
-    setAttributes(root, { "data-rings": rings, "data-controls": hasControls && controls });
+    const controls = callbacks.onChange ? nodeControlCount(view) : 0;
+    sizeHeads(root, heads, { low: lowWindow.matches, always: callbacks.alwaysShowControls, controls });
   }
 
   /** Paper shows the finished run, unless the future is hidden. @param {number} at */
@@ -344,6 +337,7 @@ export function createDiagram(root, callbacks = {}) {
   }, { signal: ended.signal });
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToFaultNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
+  showPointedGap(frame, ended.signal);
   listenToPointer(frame, {
     drag: () => drag, anchor, rove, selectTick,
     selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),
@@ -351,7 +345,7 @@ export function createDiagram(root, callbacks = {}) {
     band: (seq, rect) => callbacks.onBand?.(seq, rect),
     select: (selection) => callbacks.onSelect?.(selection),
     open: (selection, rect) => callbacks.onOpen?.(selection, rect),
-    part: (left, right, rect, y) => callbacks.onGap?.(left, right, pointedTick(marks.scale, view, y), rect),
+    part: (button) => pressGap(button, view, callbacks),
     scrub: (y) => callbacks.onScrub?.(countAt(marks.scale.times, y), y),
     nearest: nearestShown,
   }, ended.signal);

@@ -24,22 +24,20 @@
 
 import { isSecondCopy } from "../run/twins.js";
 import { box, crosses, meet } from "../diagram/layout/boxes.js";
-import { captionSize, titleInDisc } from "./captions.js";
+import { CONTROLS_PX, captionSize, titleInDisc } from "./captions.js";
 import { nearest, nodePositions, shapeFor } from "./node-positions.js";
 
 const SMALLEST_EM_PX = 12;
 /** The largest type is this share of the map's width or height. Each try is smaller by `SHRINK`. */
-const LARGEST_EM = { width: 1 / 30, height: 1 / 27 };
+const LARGEST_EM = { width: 1 / 30, height: 1 / 34 };
 const SHRINK = 0.92;
 /** Radii to try, in em. */
 const RADII_EM = [2.4, 1.6];
 /** The timeout ring reaches so far, in radii. */
 export const RING = 1.2;
 const GAP_EM = 0.4;
-/** Below the nodes stands the legend; see map.css. In em of its type: the height of a line, and the widths of an entry
- * and of the button that heals the network. */
-const LEGEND_EM = { line: 1.6, entry: 16, button: 12.5 };
-const LEGEND_TYPE = { share: 0.75, px: 12 };
+/** Free at the edges. Below the nodes stand the button “Partition…”, and a line for each copy of a twin; see map.css. */
+const EDGE_PX = { top: 18, foot: 38, perTwin: 32 };
 /** Between two discs: the least distance, and the one from which a message's label has room.
  * The nearest nodes of a layer seldom speak to each other. */
 const BETWEEN_EM = { least: 2.5, enough: 7, enoughInLayers: 4 };
@@ -85,16 +83,16 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
   const r = Math.round(radius * em);
   const sizes = nodes.map(({ id, title }) => {
     const outside = titleInDisc(title || id, r, measure) ? "" : title || id;
-    const { w, h } = captionSize(statuses.get(id) ?? { w: 0, h: 0 }, outside, controls, measure);
-    return { w: w * em, h: h * em };
+    const { w, h } = captionSize(statuses.get(id) ?? { w: 0, h: 0 }, outside, measure);
+    return controls ? { w: Math.max(w * em, CONTROLS_PX.w), h: h * em + CONTROLS_PX.h } : { w: w * em, h: h * em };
   });
   const gap = GAP_EM * em;
   const disc = RING * r + gap;
   const [wide, high] = [Math.max(...sizes.map(({ w }) => w)) + gap, Math.max(...sizes.map(({ h }) => h)) + gap];
   const heights = [Math.max(disc, high / 2 + gap), disc + high];
-  const legend = legendHeight(nodes.filter(({ id }) => isSecondCopy(id)).length, size.width, em);
+  const foot = Math.max(EDGE_PX.foot, EDGE_PX.perTwin * nodes.filter(({ id }) => isSecondCopy(id)).length);
   const margins = [disc + wide, Math.max(disc, wide / 2 + gap)].flatMap((x) =>
-    heights.flatMap((top) => heights.map((bottom) => ({ x, top, bottom: bottom + legend }))),
+    heights.flatMap((top) => heights.map((bottom) => ({ x, top: top + EDGE_PX.top, bottom: bottom + foot }))),
   );
   const layers = shapeFor(layout, nodes).shape === "layers";
   const turns = layout?.shape === "layers" ? [false, true] : [false];
@@ -102,20 +100,13 @@ function withCaptions({ nodes, layout, statuses, controls, measure }, size, em, 
   return tries.flatMap(({ sideways, margin }) => {
     const points = nodePositions(nodes, layout, size, margin, sideways);
     const between = (nearest(points) - 2 * r) / em;
-    const inside = box(size.width / 2, (size.height - legend) / 2, size.width, size.height - legend);
+    const inside = box(size.width / 2, (size.height - foot) / 2, size.width, size.height - foot);
     const placed = between >= BETWEEN_EM.least && placeCaptions(points, sizes, { reach: RING * r, gap }, inside);
     if (!placed) return [];
     const room = Math.sqrt(Math.min(between / (layers ? BETWEEN_EM.enoughInLayers : BETWEEN_EM.enough), 1));
     const score = em * room * PENALTY.crossed ** placed.crossed * (radius === RADII_EM[0] ? 1 : PENALTY.smallDiscs);
     return [{ points, captions: placed.captions, r, em, score: sideways ? score * PENALTY.sideways : score }];
   });
-}
-
-/** Each copy of a twin has an entry. @param {number} twins @param {number} width px @param {number} em px */
-function legendHeight(twins, width, em) {
-  const type = Math.max(LEGEND_TYPE.share * em, twins > 0 ? LEGEND_TYPE.px : 0);
-  const inLine = Math.max(1, Math.floor((width / type - LEGEND_EM.button) / LEGEND_EM.entry));
-  return Math.ceil((2 * twins + 1) / inLine) * LEGEND_EM.line * type;
 }
 
 /** Whether a box lies wholly in another. @param {Box} inner @param {Box} outer */

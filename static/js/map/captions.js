@@ -11,7 +11,8 @@
 const STATUS_EM = 1.15;
 const LINE = 1.2;
 const WIDTH_EM = { least: 5.5, usual: 8 };
-export const CONTROL_EM = 2.2;
+/** Crash and the traitor switch are as large as in the diagram, whatever the font; see map.css. */
+export const CONTROLS_PX = { w: 126, h: 30 };
 /** A title in a disc is no smaller, in px. */
 const TITLE_MIN_PX = 12;
 /** Shares of a disc's radius: the size of a short title and of a longer word, and how wide either may be. */
@@ -79,9 +80,9 @@ function sizeFor(statuses, measure) {
   return { w, h: heights.reduce((one, other) => Math.max(one, other)) };
 }
 
-/** A whole caption. @param {Size} status @param {string} title empty if the disc has it
- * @param {boolean} control whether the node has one @param {Measure} measure @returns {Size} */
-export function captionSize(status, title, control, measure) {
+/** The texts of a caption. @param {Size} status @param {string} title empty if the disc has it
+ * @param {Measure} measure @returns {Size} */
+export function captionSize(status, title, measure) {
   const w = Math.max(status.w, ...title.split(" ").map(measure));
-  return { w, h: status.h + LINE * wrapped(title, w, measure).length + (control ? CONTROL_EM : 0) };
+  return { w, h: status.h + LINE * wrapped(title, w, measure).length };
 }

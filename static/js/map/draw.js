@@ -44,13 +44,13 @@ export function createMapLayers(root) {
   const dots = html("div", { class: "mp-dots", role: "group", "aria-label": "Messages in flight" });
   const plates = html("div", { class: "mp-plates", "aria-hidden": "true" });
   const more = html("p", { class: "mp-more" });
-  const legend = html("p", { class: "mp-key", "aria-hidden": "true" });
+  const sides = html("p", { class: "mp-sides" });
   const part = html("button", { type: "button", class: "mp-part", hidden: true }, ["Partition…"]);
   root.classList.add("mp");
-  root.replaceChildren(ground, lines, nodes, dots, plates, more, legend, part);
+  root.replaceChildren(ground, lines, nodes, dots, plates, more, sides, part);
   const widthOf = textMeasure(`700 ${MEASURED_PX}px ${getComputedStyle(root).fontFamily}`);
   const measure = (/** @type {string} */ text) => widthOf(text) / MEASURED_PX;
-  return { root, ground, twins, channels, gutters, walls, lines, nodes, dots, plates, more, legend, part, measure };
+  return { root, ground, twins, channels, gutters, walls, lines, nodes, dots, plates, more, sides, part, measure };
 }
 
 /** @typedef {import("./labels.js").Label & {attributes: import("../ui/svg.js").Attributes}} Label */
@@ -77,7 +77,7 @@ export function drawGround({ root, twins, channels, gutters, walls }, { trace, s
     const wall = known.get(key) ?? partitionLine(places, groups);
     known.set(key, wall);
     const look = isPartial(groups, ids) ? "link" : oneway ? "leaky" : kind === "hold" ? "holding" : "solid";
-    const text = look === "solid" ? "Partition" : kind === "hold" ? "Partition: messages wait" : partitionText(one, ids, (id) => nodeTitle(trace, id));
+    const text = look === "solid" ? "partition" : kind === "hold" ? "partition: messages wait" : partitionText(one, ids, (id) => nodeTitle(trace, id));
     return { key, text, look, ...wall, attributes: { "data-kind": kind } };
   });
   setAttributes(channels, { d: places.shape === "clique" ? "" : channelsOf(story, places, count) });
@@ -113,8 +113,8 @@ export function drawNodes({ nodes, measure }, { trace, description, selection, c
 }
 
 /** Whom each copy of a twin talks to. @param {View} view @param {import("../run/state.js").State} state */
-export const sidesLegend = ({ trace }, state) =>
-  headsOf(nodesAt(trace.header, state), state).flatMap(({ side }) => (side ? { sign: "twins", text: side } : []));
+export const twinSides = ({ trace }, state) =>
+  headsOf(nodesAt(trace.header, state), state).flatMap(({ side }) => side ?? []).join("\n");
 
 /** A node that is down is hatched in the colour of this status.
  * @param {import("../types.js").Trace} trace @param {string} id @param {number} count */

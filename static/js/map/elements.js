@@ -7,7 +7,7 @@
  * @typedef {import("../diagram/draw/lifeline-heads.js").Head & {roleHue: number}} Body
  */
 
-import { CONTROL_EM, titleInDisc } from "./captions.js";
+import { CONTROLS_PX, titleInDisc } from "./captions.js";
 import { html, setAttributes, svg, write } from "../ui/svg.js";
 
 /** The length of an arrow's tip, in em. */
@@ -33,7 +33,7 @@ export const makeNode = ({ id }) => html("button", { type: "button", class: "mp-
 
 /** @param {Element} element @param {Body} body @param {Places} places
  * @param {{chosen: boolean, tabbed: boolean, controls: boolean, measure: import("./captions.js").Measure}} look */
-export function shapeNode(element, body, { at, captions, r, em }, { chosen, tabbed, controls, measure }) {
+export function shapeNode(element, body, { at, captions, r }, { chosen, tabbed, controls, measure }) {
   const [disc, caption] = element.children;
   const [title, status, detail] = caption.children;
   const inDisc = titleInDisc(body.title, r, measure);
@@ -49,7 +49,7 @@ export function shapeNode(element, body, { at, captions, r, em }, { chosen, tabb
   const { x, y } = at.get(body.id) ?? { x: 0, y: 0 };
   put(element, { x, y, w: 2 * r, h: 2 * r });
   const room = captions.get(body.id);
-  const control = controls ? CONTROL_EM * em : 0;
+  const control = controls ? CONTROLS_PX.h : 0;
   if (room) put(caption, { x: room.x - x + r, y: room.y - y + r + (room.below ? control : -control) / 2, w: room.w, h: room.h - control });
   else caption.removeAttribute("style");
   setAttributes(caption, { "data-side": room?.side, "data-align": room?.below ? "start" : controls || (room && room.y < y - r) ? "end" : null });

@@ -13,13 +13,13 @@
 
 import { createMessageControls } from "../diagram/controls/message-controls.js";
 import { createNodeControls } from "../diagram/controls/node-controls.js";
-import { allowedFaults, hasNodeControls } from "../diagram/controls/quick-actions.js";
-import { drawLegend } from "../diagram/draw/legend.js";
+import { allowedFaults, nodeControlCount } from "../diagram/controls/quick-actions.js";
 import { createPlayheadAnimation } from "../diagram/draw/playhead-animation.js";
+import { PHONE_PX } from "../diagram/layout/lifelines.js";
 import { nowAt } from "../diagram/layout/time-scale.js";
 import { arrange } from "./arrangement.js";
-import { CONTROL_EM, statusSizes } from "./captions.js";
-import { createMapLayers, drawFlights, drawGround, drawNodes, drawPlates, flightLabels, sidesLegend } from "./draw.js";
+import { CONTROLS_PX, statusSizes } from "./captions.js";
+import { createMapLayers, drawFlights, drawGround, drawNodes, drawPlates, flightLabels, twinSides } from "./draw.js";
 import { put, trailOf } from "./elements.js";
 import { flightsAt } from "./messages.js";
 import { sideBeside } from "./partitions.js";
@@ -43,18 +43,19 @@ export function createMap(root, first, callbacks) {
   /** Everything that `places` depends on. */
   let arranged = "";
   let arrangedNodes = 0;
+  let width = 0;
   /** @type {Flight[]} */
   let flights = [];
 
   const now = () => nowAt(view.times, view.count, view.fraction);
-  const hasControls = () => Boolean(callbacks.onChange) && hasNodeControls(view);
+  const hasControls = () => Boolean(callbacks.onChange) && width >= PHONE_PX && nodeControlCount(view) > 0;
   const focus = (/** @type {Selection} */ selection) => elementOf(selection)?.focus();
   const messageControls = createMessageControls(root, view, {
     ...callbacks, focus, signal: closed.signal,
     highlight: (hovered) => hovered !== view.hovered && update({ hovered }),
     messageAt: ({ target }) => /** @type {Element} */ (target).closest("[data-name]")?.getAttribute("data-name") ?? null,
   });
-  const nodeControls = createNodeControls(root, frame.nodes, view, callbacks.onChange);
+  const nodeControls = createNodeControls(frame.nodes, view, callbacks.onChange);
 
   function move() {
     motion.place(moversOf(), now(), view.rate);
@@ -66,20 +67,21 @@ export function createMap(root, first, callbacks) {
     const { x, y } = places.at.get(id) ?? { x: 0, y: 0 };
     put(overlay, { x, y, w: 2 * places.r, h: 2 * places.r });
     // The control is the caption's last line, or its first below the disc, so it stays in place when the
-    // status gets longer. Without a caption it stands on the inner side of the disc.
+    // status gets longer.
     const caption = places.captions.get(id);
-    const side = caption?.side ?? (x < places.width / 2 ? 1 : -1);
-    const left = caption ? caption.x - (side * caption.w) / 2 - x : side * places.r * 1.4;
-    const foot = caption && caption.y + (caption.below ? CONTROL_EM * places.em * 0.9 - caption.h / 2 : caption.h / 2);
-    overlay.style.setProperty("--control-x", `${(left + places.r).toFixed(1)}px`);
-    overlay.style.setProperty("--control-y", `${((foot ? foot - y : places.em) + places.r).toFixed(1)}px`);
+    if (!caption) return;
+    const { side, below, w, h } = caption;
+    const foot = caption.y + (below ? CONTROLS_PX.h - h / 2 : h / 2);
+    overlay.style.setProperty("--control-x", `${(caption.x - (side * w) / 2 - x + places.r).toFixed(1)}px`);
+    overlay.style.setProperty("--control-y", `${(foot - y + places.r).toFixed(1)}px`);
     setAttributes(overlay, { "data-side": side });
     // Tab reaches one node of the map, and then only the control of that node.
     for (const button of overlay.querySelectorAll("button")) button.tabIndex = overlay.hasAttribute("data-selected") ? 0 : -1;
   }
 
   function settle() {
-    const size = { width: root.clientWidth, height: root.clientHeight };
+    width = root.clientWidth;
+    const size = { width, height: root.clientHeight };
     const nodes = nodesAt(view.trace.header, stateAt(view.trace, view.count));
     const statuses = statusSizes(view.trace, frame.measure);
     const needs = { nodes, layout: view.description?.layout, controls: hasControls() };
@@ -89,7 +91,7 @@ export function createMap(root, first, callbacks) {
     arrangedNodes = nodes.length;
     const captioned = places.captions.size > 0;
     setAttributes(root, {
-      "data-nodes": captioned ? "wide" : "compact", "data-shape": places.shape, "data-controls": captioned ? "beside" : "selected",
+      "data-nodes": captioned ? "wide" : "compact", "data-shape": places.shape, "data-controls": captioned && hasControls() && "switch",
     });
     root.style.fontSize = `${places.em}px`;
     for (const sheet of [frame.ground, frame.lines]) setAttributes(sheet, size);
@@ -109,9 +111,7 @@ export function createMap(root, first, callbacks) {
     drawNodes(frame, view, places, state, hasControls());
     nodeControls.draw(state, placeOnDisc);
     setAttributes(frame.part, { hidden: !(callbacks.onSide && callbacks.onChange && allowedFaults(view).includes("partition")) });
-    const sides = sidesLegend(view, state);
-    frame.legend.toggleAttribute("data-wraps", sides.length > 0);
-    drawLegend(frame.legend, [...sides, ...nodeControls.legend()]);
+    write(frame.sides, twinSides(view, state));
     drawFlights(frame, view, places, flights, chosen);
     drawPlates(frame, places, [...partitions, ...flightLabels(view, places, flights, chosen)]);
     write(frame.more, all.length > FLIGHTS

@@ -1,19 +1,16 @@
 // The timeouts that run down at the playhead.
 
-/** @typedef {import("../wire.js").Countdown & {node: string, timer: string, next: boolean}} NodeCountdown
- *   `next`: no other expires earlier */
+/** @typedef {import("../wire.js").Countdown & {node: string, timer: string}} NodeCountdown */
 
 /** The earliest countdown of each node that has one.
  * @param {import("./state.js").State} state @returns {NodeCountdown[]} */
 export function countdownsOf({ nodes }) {
-  const running = Object.entries(nodes).flatMap(([node, { timers, paused }]) =>
+  return Object.entries(nodes).flatMap(([node, { timers, paused }]) =>
     timers
       .flatMap(({ name, countdown }) => (countdown && !paused ? [{ ...countdown, node, timer: name }] : []))
       .sort((a, b) => a.deadline - b.deadline)
       .slice(0, 1),
   );
-  const first = Math.min(...running.map(({ deadline }) => deadline));
-  return running.map((one) => ({ ...one, next: one.deadline === first }));
 }
 
 /** The whole ticks that are left, and the share of the ring that is.

@@ -2,7 +2,7 @@
 
 /** So far a pointer may move during a click. */
 const STRAY_PX = 8;
-const OPEN = ".menu:not([hidden]), .node-menu, .message-controls:not([hidden]), #selected:not([hidden])";
+const OPEN = ".menu:not([hidden]), .message-controls:not([hidden]), #selected:not([hidden])";
 
 /** @param {HTMLElement} root @param {AbortSignal} signal @returns {(click: MouseEvent) => boolean} */
 export function watchPlainClicks(root, signal) {

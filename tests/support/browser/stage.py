@@ -206,8 +206,7 @@ class Stage:
         """Each property's name, and whether it holds."""
         names = self.page.locator(".property .property-name").all_text_contents()
         words = self.page.locator(".property .verdict").all_text_contents()
-        broken = self.page.locator(".broken-card .property-name").all_text_contents()
-        return dict(zip(names, words, strict=True)) | dict.fromkeys(broken, "broken")
+        return dict(zip(names, words, strict=True))
 
     # --- What can be taken hold of
 
@@ -222,6 +221,14 @@ class Stage:
     def head(self, node: str) -> Locator:
         return self.page.locator(f'.dg-node[data-id="{node}"]')
 
+    def switch(self, node: str) -> Locator:
+        """The traitor switch in its head."""
+        return self.page.locator(f'#diagram .node-switch[data-node="{node}"]')
+
+    def gap(self, left: str) -> Locator:
+        """The button that partitions or heals to the right of a node. Press Enter on it, or point first."""
+        return self.page.locator(f'.dg-part[data-left="{left}"]')
+
     def arrow(self, name: str) -> Locator:
         return self.page.locator(f'.dg-arrow[data-name="{name}"]')
 
@@ -232,7 +239,8 @@ class Stage:
         return self.menu.locator(f'[data-action~="{name}"]')
 
     def card(self, name: str) -> Locator:
-        return self.page.locator(".broken-card").filter(has_text=name)
+        unfold(self.page, "#properties-fold")
+        return self.page.locator(".property.broken").filter(has_text=name)
 
     def rows(self) -> Locator:
         """The rows of “Your faults” that hold interventions. A repair is in its fault's row."""
@@ -250,7 +258,7 @@ class Stage:
     def remove(self, intervention: str) -> "Stage":
         """Clicks its × in the list."""
         if self.page.locator(f'#other-changes [data-changes="{intervention}"]').count():
-            unfold(self.page, "#other-changes")
+            choose(self.page, "#changes-open")
         return self.after(self.row(intervention).get_by_role("button", name="Remove").click)
 
     def grasp(self, name: str, share: float = 0.5) -> None:

@@ -1,5 +1,6 @@
 /**
- * “Drop | More…” for the message that is hovered, focused or tapped. The buttons lie outside the
+ * “Drop” for the message that is hovered, focused or tapped. A tap does not select it, so a finger also gets “More…”.
+ * The buttons lie outside the
  * scrolling area and keep their message, so they stay at the pointer while the run plays.
  *
  * @typedef {import("../../types.js").Selection} Selection
@@ -29,7 +30,7 @@ const FOCUS_KEYS = new Set(["Tab", "ArrowUp", "ArrowDown"]);
  * @param {Options} options */
 export function createMessageControls(root, view, { messageAt, highlight, focus, onChange, onSelect, onOpen, signal }) {
   const drop = html("button", { type: "button" });
-  const more = html("button", { type: "button", hidden: !onOpen }, ["More…"]);
+  const more = html("button", { type: "button" }, ["More…"]);
   const box = html("div", { class: "message-controls", role: "group", "aria-label": "This message", hidden: true }, [
     drop,
     more,
@@ -55,6 +56,7 @@ export function createMessageControls(root, view, { messageAt, highlight, focus,
     if (!action) return hide();
     write(drop, action.label);
     setAttributes(drop, {
+      "data-control": action.id,
       disabled: Boolean(action.reason),
       title: action.reason && `Not possible: ${action.reason}.`,
     });
@@ -65,6 +67,7 @@ export function createMessageControls(root, view, { messageAt, highlight, focus,
     if (!target || !actionOf(target)) return hide();
     shown = target;
     box.hidden = false;
+    more.hidden = !onOpen || target !== touched;
     draw();
     const { left, top, width } = root.getBoundingClientRect();
     box.style.left = `${Math.max(Math.min(target.x - left - drop.offsetWidth / 2, width - box.offsetWidth), 0)}px`;

@@ -6,12 +6,14 @@
  * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
+import { additionOf, liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
-import { isSwitchedOn, stopLying, turnsOf, turnTo, undoLies } from "../../interventions/traitor/switch.js";
+import { nodesUpTo } from "../../interventions/partition-names.js";
+import { isSwitchedOn, stopLying, turnTo, undoLies } from "../../interventions/traitor/switch.js";
 import { isTwin, makeTwin, offersTwins, undoTwin } from "../../interventions/traitor/twins.js";
 import { stateAt } from "../../run/state.js";
 import { tickNow } from "../../run/ticks.js";
+import { realNodes } from "../../run/twins.js";
 
 /** @param {DiagramView} view */
 export const allowedFaults = ({ description, controls, faults }) =>
@@ -20,16 +22,12 @@ export const allowedFaults = ({ description, controls, faults }) =>
 /** @param {DiagramView} view */
 const allowsTwins = (view) => view.controls && offersTwins(view) && (view.faults?.includes("twin") ?? true);
 
-/** @param {DiagramView} view */
-export const hasNodeControls = (view) =>
-  allowsTwins(view) || allowedFaults(view).some((fault) => ["traitor", "crash", "recover"].includes(fault));
-
-/** Whether a head may have to show a timeout beside its traitor switch. @param {DiagramView} view */
-export const hasRingAndSwitch = (view) =>
-  (allowedFaults(view).includes("traitor")
-    ? !view.trace.header?.only_crashes
-    : allowsTwins(view) && !allowedFaults(view).includes("crash")) &&
-  Boolean(view.description?.roles.some(({ timers }) => timers?.length));
+/** How many controls a node has at most. @param {DiagramView} view */
+export function nodeControlCount(view) {
+  const faults = allowedFaults(view);
+  const crashes = faults.includes("crash") || faults.includes("recover");
+  return Number(crashes) + Number(allowsTwins(view) || faults.includes("traitor"));
+}
 
 /** What actions are judged by, with only the faults that the viewer may add; null if they may change nothing.
  * @param {DiagramView} view @returns {View | null} */
@@ -43,31 +41,32 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
 }
 
 /** The strategy that the traitor switch applies. Without one it makes twins. @param {View} view */
-export const switchStrategy = ({ description }) =>
-  description.menu.includes("traitor") ? description.default_strategy : "";
+const switchStrategy = ({ description }) => (description.menu.includes("traitor") ? description.default_strategy : "");
 
 /** @param {string} id @param {View} view @returns {Action & {checked: boolean} | null} */
 export function traitorSwitch(id, view) {
   const strategy = switchStrategy(view);
   const on = { id: "traitor", label: "Traitor", checked: true };
-  const off = { id: "traitor", label: "Traitor?", checked: false };
+  const off = { id: "traitor", label: "Traitor", checked: false };
   if (isTwin(id, view) && offersTwins(view)) return { ...on, change: () => undoTwin(id, view) };
   if (!strategy) return offersTwins(view) ? { ...off, change: () => makeTwin(id, view) } : null;
   if (isSwitchedOn(id, view)) return { ...on, change: () => stopLying(id, view) ?? undoLies(id, view) };
-  return isTwin(id, view) ? null : { ...off, change: () => turnTo(id, strategy, liesStartNow(view), view) };
+  return isTwin(id, view) ? null : { ...off, change: () => turnTo(id, strategy, liesStartNow(view, id), view) };
 }
 
-/** Crash where the protocol expects only crashes, until the node is a traitor; else the traitor switch.
- * A node that is down has Restart.
- * @param {string} id @param {View} view @returns {Action & {checked?: boolean} | null} */
-export function nodeControl(id, view) {
-  const { menu } = view.description;
-  const down = view.now.nodes[id]?.up === false;
-  if (down && menu.includes("recover")) return withinLimit(recover(id, view)[0], view);
-  const toggle = traitorSwitch(id, view);
-  const expectsLies = switchStrategy(view) && (!view.trace.header?.only_crashes || turnsOf(id, view.trace).length > 0);
-  if (toggle?.checked || expectsLies || !menu.includes("crash")) return toggle;
-  return down ? null : withinLimit(crash(id, view)[0], view);
+/** Crash, or Restart for a node that is down. @param {string} id @param {View} view @returns {Action | null} */
+export function crashControl(id, view) {
+  const [action] = (view.now.nodes[id]?.up === false ? recover : crash)(id, view);
+  return view.description.menu.includes(action.id) ? withinLimit(action, view) : null;
+}
+
+/** Separates the nodes up to `left` from the others. @param {string} left @param {View} view @returns {Action} */
+export function partitionControl(left, view) {
+  const side = nodesUpTo(view.trace, left);
+  const others = realNodes(view.trace.header)
+    .slice(side.length)
+    .map(({ id }) => id);
+  return withinLimit({ id: "cut", label: "Partition", change: additionOf(`cut:${side}/${others}@${view.next}`) }, view);
 }
 
 /** @param {string} name @param {View} view @returns {Action | null} */

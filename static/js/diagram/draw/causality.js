@@ -1,5 +1,6 @@
 // Draws causes and effects on the diagram: the causal past and future of the selected thing with a
 // legend, the bracket from a violation to the events that contradict each other, the clocks.
+import { xAt } from "../layout/lifelines.js";
 import { piecesOf } from "../layout/arrows.js";
 import { drawClocks } from "./clock-labels.js";
 import { laneEnd } from "../layout/rounds-and-faults.js";
@@ -92,17 +93,19 @@ function drawLanes({ layers }, marks, cone) {
 
 /** @param {Cone} cone @param {Marks} marks @param {string} id @param {number} lane */
 function partsOf(cone, marks, id, lane) {
-  const x = marks.lanes.x.get(id) ?? 0;
+  const split = marks.scale.y[marks.lanes.splitOf(id)] ?? Infinity;
+  const x = (/** @type {number} */ y) => (y < split ? marks.lanes.column : marks.lanes.x).get(id) ?? 0;
+  /** @param {number} from @param {number} to */
+  const line = (from, to, off = 0) => `M${x(from) + off} ${from}V${Math.min(Math.max(split, from), to)}m${x(to) - x(from)} 0V${to}`;
   const end = laneEnd(marks);
   const born = cone.clocks.lines[lane][0];
   const top = isSecondCopy(id) ? marks.scale.y[born] ?? end : 0;
   const past = cone.past[lane] < 0 ? top : marks.scale.y[cone.past[lane]];
   const future = cone.future[lane] === Infinity ? end : marks.scale.y[cone.future[lane]];
-  const parts = [{ side: "apart", d: past < future ? `M${x} ${past}V${future}` : "" }];
-  if (cone.past[lane] >= 0) parts.push({ side: "past", d: `M${x} ${top}V${past}M${x - 7} ${past}h14` });
+  const parts = [{ side: "apart", d: past < future ? line(past, future) : "" }];
+  if (cone.past[lane] >= 0) parts.push({ side: "past", d: `${line(top, past)}M${x(past) - 7} ${past}h14` });
   if (future < end) {
-    parts.push({ side: "future", d: `M${x - OFF} ${future}V${end}M${x + OFF} ${future}V${end}`
-      + `M${x - 7} ${future}h14` });
+    parts.push({ side: "future", d: `${line(future, end, -OFF)}${line(future, end, OFF)}M${x(future) - 7} ${future}h14` });
   }
   return parts;
 }
@@ -164,7 +167,7 @@ function drawBracket({ layers }, marks, view) {
   const seq = violationAt(view);
   const foot = marks.scale.y[seq];
   const ends = foot === undefined ? [] : conflictingEvents(view.story, seq).map((at) => ({
-    at, x: marks.lanes.x.get(view.story.events[at].node ?? "") ?? 0, y: marks.scale.y[at],
+    at, x: xAt(marks.lanes, view.story.events[at].node, at) ?? 0, y: marks.scale.y[at],
   }));
   reconcile(layers.bracket, ends, ({ at }) => String(at), makeEnd, (group, { x, y }) => {
     const [ring, line] = group.children;

@@ -10,6 +10,7 @@
  * @typedef {{key: string, x: number, y: number, side: number, seqs: number[]}} End
  */
 
+import { xAt } from "../layout/lifelines.js";
 import { clocksOf, vectorOf } from "../../run/clocks.js";
 import { reconcile, setAttributes, svg } from "../../ui/svg.js";
 
@@ -44,7 +45,7 @@ export function endsOf({ events, lanes, scale }, things) {
     const side = taken.has(`${node} ${scale.y[seq]} ${wanted}`) ? -wanted : wanted;
     const key = `${node} ${scale.y[seq]} ${side}`;
     const end = ends.get(key)
-      ?? { key, x: (lanes.x.get(node) ?? 0) + AWAY * side, y: scale.y[seq], side, seqs: [] };
+      ?? { key, x: (xAt(lanes, node, seq) ?? 0) + AWAY * side, y: scale.y[seq], side, seqs: [] };
     end.seqs = [...end.seqs, seq].sort((a, b) => a - b);
     ends.set(key, end);
   };

@@ -25,6 +25,7 @@ import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
 import { boxOf } from "../layout/label-placement.js";
 import { platesFor } from "../layout/plates.js";
 import { countedAt, visibleLabels } from "../layout/visible-labels.js";
+import { FORK_PX } from "../layout/twins.js";
 import { visibleMarks } from "../layout/visible.js";
 import { realNodes } from "../../run/twins.js";
 import { labelOf, messageName } from "../../text/format.js";
@@ -112,10 +113,12 @@ const paintPlates = ({ layers }, plates) =>
 
 /** @param {Frame} frame @param {Marks} marks */
 function paintLanes({ layers, veil }, marks) {
-  const { x } = marks.lanes;
-  const ids = realNodes(marks).map(({ id }) => id); // the band of a twin draws its second lifeline
+  const { column: x, splitOf } = marks.lanes;
+  const endOf = (/** @type {string} */ id) =>
+    (splitOf(id) === 0 ? 0 : Math.min((marks.scale.y[splitOf(id)] ?? Infinity) - FORK_PX, laneEnd(marks)));
+  const ids = realNodes(marks).map(({ id }) => id); // the band of a twin draws its two lifelines
   reconcile(layers.lanes, ids, (id) => id, (id) => svg("path", { class: "dg-lane", "data-lane": id }),
-    (line, id) => setAttributes(line, { d: `M${x.get(id)} 0V${laneEnd(marks)}` }));
+    (line, id) => setAttributes(line, { d: `M${x.get(id)} 0V${endOf(id)}` }));
   // During a question of a class, each of these has a question mark.
   reconcile(veil.children[0], ids, (id) => id, () => html("span", {}),
     (mark, id) => /** @type {HTMLElement} */ (mark).style.setProperty("left", `${x.get(id)}px`));

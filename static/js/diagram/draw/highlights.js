@@ -7,6 +7,7 @@
  * @typedef {{x: number, y: number}} Point
  */
 
+import { xAt } from "../layout/lifelines.js";
 import { box } from "../layout/boxes.js";
 import { isFree } from "../layout/label-placement.js";
 import { reconcile, setAttributes, svg } from "../../ui/svg.js";
@@ -52,7 +53,7 @@ function pointOf({ events, lanes, scale, byKey }, seq) {
   const { kind, node, message } = events[seq];
   const arrow = kind === "message-dropped" ? byKey.get(`message ${message}`) : undefined;
   if (arrow?.type === "arrow") return { x: arrow.way.x1, y: arrow.way.y1 };
-  return { x: lanes.x.get(node ?? "") ?? lanes.axis + RING_PX + 1, y: scale.y[seq] };
+  return { x: xAt(lanes, node, seq) ?? lanes.axis + RING_PX + 1, y: scale.y[seq] };
 }
 
 /** @param {Marks} marks @param {View} view @returns {Point[]} */

@@ -1,75 +1,70 @@
 /**
- * Draws the heads of the lifelines, and in each gap between two of them the button that
- * partitions the network there. They stay in sight while the diagram scrolls.
+ * Draws the heads of the lifelines. They stay in sight while the diagram scrolls.
  *
  * @typedef {import("../layout/lifelines.js").Lanes} Lanes
  * @typedef {import("../../run/state.js").State} State
  * @typedef {import("../../types.js").HeaderNode} HeaderNode
  * @typedef {{id: string, title: string, initial: string, word: string, status: string,
  *   detail: string, lasts: string, waits: string, hue?: number|null, filled?: boolean,
- *   powerLost?: boolean, clock?: string, ownWord?: string, side?: string}} Head
+ *   powerLost?: boolean, clock?: string, ownWord?: string, side?: string, timed: boolean}} Head
  *   `detail` continues the `word`; `clock` tells of a fast or slow one. A copy of a twin has `ownWord`, its status
- *   in the protocol, and `side`, which says whom it talks to
+ *   in the protocol, and `side`, which says whom it talks to. `timed`: a timeout runs down
+ * @typedef {import("../layout/head-texts.js").Fitted} Fitted
+ * @typedef {import("../layout/head-texts.js").Room} Room
  */
 import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { isDrawn } from "./skip-unchanged.js";
-import { gapAfter, PHONE_PX } from "../layout/lifelines.js";
+import { fitStatus, fitTitles } from "../layout/head-texts.js";
+import { PHONE_PX } from "../layout/lifelines.js";
 import { waitsWord } from "../../node-state/waiting.js";
 import { clockText } from "../../run/hardware-faults.js";
 import { identity, isSecondCopy, realNodes } from "../../run/twins.js";
 import { RUNS_TWICE, sideText } from "../../text/twins.js";
-import { html, reconcile, setAttributes, write } from "../../ui/svg.js";
+import { html, reconcile, setAttributes, textMeasure, write } from "../../ui/svg.js";
 
-/** Between two heads; compact ones have the gap button below them. */
-const MARGIN = { wide: 24, compact: 3 };
-/** Where lifelines are closer, the detail of a status has a line of its own. */
-const STACKED_PX = 130;
-const USUAL_PX = 202;
-/** Where lifelines are far apart, a head takes this share of their distance. */
-const SHARE = 0.8;
-/** The width of a title in a narrow head, against that of a label. */
-const TIGHT = 0.82;
-const GAP_WIDTH = 24;
-const COPY_PADDING_PX = 4;
-/** What a ring and a control take of the title's line. */
-const CONTROL_PX = 96;
-/** What the menu beside Crash adds to that, and the width of a head that has room for both. */
-const MENU_PX = 12;
-const BUTTON_AND_MENU_PX = 88;
-/** A ring and a traitor switch both reach into the status line, which then needs a head of this width. */
-const RING_AND_SWITCH_PX = 230;
-/** A head of this width has room for a ring with its number to the left of the button below the status. */
-const RING_AND_BUTTON_PX = 110;
-/** Where lifelines are closer, a low window shows the control of the selected head only. */
-const CROWDED_PX = 96;
+/** The widths of a head. Up to `narrow` it takes nearly the whole gap, and beyond that a share of the rest. */
+const HEAD_PX = { apart: 3, narrow: 140, share: 0.75, most: 260, padding: 4 };
+/** What each control needs of a head's width: as a word, with the picture of a switch, and in bold. */
+const CONTROL_PX = { words: 48, switch: 60, roomy: 72 };
+/** What a ring takes on both sides of the text, which stays above its lifeline. */
+const RING_PX = { large: 29, small: 15 };
+/** A narrower head leaves out the detail of a status. */
+const DETAIL_PX = 72;
+/** See diagram-heads.css. */
+const FONTS = { large: "650 13px", bold: "650 12px", plain: "400 12px", tight: "400 12px" };
+const TIGHT_PX_PER_LETTER = 0.7;
+
+/** @type {{[type: string]: (text: string) => number}} */
+const measures = {};
+
+/** @type {import("../layout/head-texts.js").Measure} */
+function measure(text, type) {
+  measures[type] ??= textMeasure(`${FONTS[type]} ${getComputedStyle(document.body).fontFamily}`);
+  return measures[type](text) - (type === "tight" ? TIGHT_PX_PER_LETTER * text.length : 0);
+}
 
 /** @param {Lanes} lanes */
-const headWidth = ({ gap, heads }) => Math.min(gap - MARGIN[heads], Math.max(USUAL_PX, Math.round(gap * SHARE)));
+function headWidth({ gap, heads }) {
+  const { apart, narrow, share, most } = HEAD_PX;
+  return heads === "staggered" ? 2 * (gap - apart) : Math.min(gap - apart, Math.round(narrow + (gap - narrow) * share), most);
+}
 
 /** @param {Element} element @param {string} id @param {Lanes} lanes */
 export function placeOnHead(element, id, lanes) {
   const { style } = /** @type {HTMLElement} */ (element);
-  style.left = `${(lanes.x.get(id) ?? 0) - headWidth(lanes) / 2}px`;
-  style.setProperty("--head-width", `${headWidth(lanes)}px`); // a wall takes a part of it
-  style.setProperty("--twin-gap", `${lanes.twinGap}px`);
-  element.toggleAttribute("data-narrow", headWidth(lanes) < BUTTON_AND_MENU_PX);
+  style.left = `${(lanes.column.get(id) ?? 0) - headWidth(lanes) / 2}px`;
+  style.width = `${headWidth(lanes)}px`;
 }
 
-/** Where the heads have room for their controls, and for which rings.
- * @param {Pick<import("../layout/layout-types.js").Marks, "lanes" | "nodes" | "settings">} marks
- * @param {{low: boolean, always: boolean, ringAndSwitch: boolean, hasControls: boolean}} needs `low`: the window is low;
- *   `always`: even narrow heads show their controls */
-export function roomInHeads({ lanes, nodes, settings }, { low, always, ringAndSwitch, hasControls }) {
-  const rings = low || lanes.gap < STACKED_PX ? "small" : "large";
-  const crowded = low || settings.width < PHONE_PX || lanes.gap < CROWDED_PX;
-  if (crowded && !always) return { rings, controls: "selected" };
-  const control = CONTROL_PX + (settings.description?.default_strategy ? 0 : MENU_PX);
-  const fits = realNodes({ nodes }).every(({ title }) => settings.measure(title) + control <= headWidth(lanes))
-    && (!ringAndSwitch || headWidth(lanes) >= RING_AND_SWITCH_PX);
-  if (fits && lanes.heads === "wide") return { rings, controls: "beside" };
-  const besideButton = hasControls && !low && !ringAndSwitch && headWidth(lanes) >= RING_AND_BUTTON_PX;
-  return { rings: besideButton ? "large" : rings, controls: "below" };
+/** Gives the heads their height, which no fault changes. Without room for controls, a head is one button.
+ * @param {Element} root @param {Pick<import("../layout/layout-types.js").Marks, "lanes" | "settings">} marks
+ * @param {{low: boolean, always?: boolean, controls: number}} needs `low`: the window is low; `always`: there and on a
+ *   phone too, heads have the controls that fit; `controls`: how many each has */
+export function sizeHeads(root, { lanes, settings }, { low, always, controls }) {
+  const wanted = controls > 0 && lanes.heads === "row" && (always || !(low || settings.width < PHONE_PX));
+  const size = Object.entries(CONTROL_PX).findLast(([, px]) => px * controls <= headWidth(lanes))?.[0];
+  setAttributes(root, { "data-heads": lanes.heads, "data-low": low, "data-controls": wanted && size });
 }
 
 /** The status of a node in words, never by colour alone.
@@ -123,6 +118,7 @@ export function headsOf(nodes, state) {
   const initials = initialsOf(realNodes({ nodes }));
   return nodes.map(({ id, title }) => ({
     id, title: title || id, initial: initials.get(id) ?? `${initials.get(identity(id))}′`,
+    timed: Boolean(state.nodes[id]?.timers.some(({ countdown }) => countdown)),
     ...copyOf(nodes, title, state.nodes[id]),
     ...statusOf(state.nodes[id]), waits: waitsWord(nodes, state.nodes[id]?.waits), ...clockOf(state.nodes[id]),
   }));
@@ -132,78 +128,66 @@ export function headsOf(nodes, state) {
 const makeHead = (head) => html("button", {
   type: "button", class: "dg-node", "data-id": head.id,
 }, [
-  html("span", { class: "dg-title" }), html("span", { class: "dg-status" }, [html("span"), html("span")]),
+  html("span", { class: "dg-title" }), html("span", { class: "dg-status" }),
 ]);
 
-/** @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen
- * @param {(text: string) => number} measure */
-function updateHead(element, head, lanes, chosen, measure) {
-  if (isDrawn(element, lanes, chosen === head.id, ...Object.values(head))) return;
-  const [title, status] = element.children;
-  const width = headWidth(lanes) + (head.side ? lanes.twinGap : 0);
-  write(title, head.title);
+/** The status that fits below a title, and the largest ring that takes no word from it.
+ * @param {Head} head @param {Fitted} title @param {Room} whole @param {boolean} brief without its detail */
+function fitBelow(head, title, whole, brief) {
+  const detail = head.clock ?? (brief ? "" : head.detail);
+  const line = head.status === "down" ? head.word : statusLine({ ...head, detail });
+  const texts = { line, word: head.word, strong: Boolean(head.lasts) };
+  const room = { ...whole, lines: whole.lines - title.lines.length };
+  const status = fitStatus(texts, room);
+  const width = room.width - 2 * RING_PX.large;
+  const beside = head.timed && !brief && title.width <= width && fitStatus(texts, { ...room, width });
+  if (beside && beside.lines.join(" ") === status.lines.join(" ")) return { status: beside, ring: "large" };
+  return { status, ring: title.width + 2 * RING_PX.small <= room.width ? "small" : "corner" };
+}
+
+/** @param {Element} element @param {Head} head @param {{title: Fitted, status: Fitted, ring: string}} fitted */
+function shapeHead(element, head, { title, status, ring }) {
+  for (const [index, { lines, type }] of [title, status].entries()) {
+    write(element.children[index], lines.join("\n"));
+    setAttributes(element.children[index], { "data-type": type });
+  }
   const line = statusLine(head);
-  const stacked = head.status === "down" ? head.word : head.side ? line : `${head.word}\n${head.detail}`.trim();
-  // The detail is an element of its own, so that a wide head can leave it out instead of cutting it.
-  write(status.children[0], head.word);
-  write(status.children[1], (lanes.gap < STACKED_PX ? stacked : line).slice(head.word.length));
   setAttributes(element, {
-    "data-status": head.status, "data-lasts": head.lasts || null, "data-chosen": chosen === head.id,
-    "data-hue": head.hue, "data-clock": head.clock, "data-twin": Boolean(head.side),
-    "data-wraps": head.title.includes(" ") && measure(head.title) * TIGHT > width,
+    "data-status": head.status, "data-lasts": head.lasts || null, "data-ring": ring,
+    "data-hue": head.hue, "data-clock": head.clock,
     "aria-label": `${head.title}, node ${head.id}, ${line}${head.clock ? `, ${head.clock}` : ""}`,
     title: [`${head.title}: ${line}`, head.clock, head.waits].filter(Boolean).join("\n"),
   });
-  placeOnHead(element, head.id, lanes);
 }
 
-/** @param {Element} element @param {number} left @param {number} width */
-function across(element, left, width) {
-  const { style } = /** @type {HTMLElement} */ (element);
-  style.left = `${left}px`;
-  style.width = `${width}px`;
-}
-
-/** Below the head of a twin, each copy has a button with its name. Both meet between the lifelines.
- * @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen
- * @param {(text: string) => number} measure */
-function updateCopy(element, { id, title, initial, ownWord, side }, lanes, chosen, measure) {
-  const room = (lanes.gap + lanes.twinGap - GAP_WIDTH) / 2;
-  const texts = ownWord === "up" ? [title] : [`${title}: ${ownWord}`, title];
-  const text = texts.find((one) => measure(one) <= room) ?? initial;
-  const width = Math.max(measure(text) + COPY_PADDING_PX, Math.min(lanes.twinGap, room));
-  const middle = (lanes.x.get(identity(id)) ?? 0) + lanes.twinGap / 2;
+/** While a twin is selected, each copy has a button below the head.
+ * @param {Element} element @param {Head} head @param {Lanes} lanes @param {string|null} chosen */
+function updateCopy(element, { id, title, initial, ownWord, side }, lanes, chosen) {
+  const width = headWidth(lanes) / 2;
+  const text = measure(title, "plain") + HEAD_PX.padding <= width ? title : initial;
   write(element, text);
-  setAttributes(element, { "data-chosen": chosen === id, title: side, "aria-label": `${text}. ${side}` });
-  across(element, isSecondCopy(id) ? middle + 1 : middle - 1 - width, width);
+  setAttributes(element, { "data-chosen": chosen === id, title: side, "aria-label": `${text}: ${ownWord}. ${side}` });
+  const left = (lanes.column.get(id) ?? 0) - (isSecondCopy(id) ? 0 : width);
+  Object.assign(/** @type {HTMLElement} */ (element).style, { left: `${left}px`, width: `${width}px` });
 }
 
-/** @typedef {{left: string, right: string}} Gap */
-
-/** @param {Gap} gap */
-const makeGap = ({ left, right }) => html("button", {
-  type: "button", class: "dg-part", "data-grip": "gap", "data-left": left, "data-right": right,
-  "aria-label": `Partition the network between ${left} and ${right}`,
-  title: `Partition the network between ${left} and ${right}`,
-});
-
-/** @param {Element} element @param {Gap} gap @param {Lanes} lanes */
-const updateGap = (element, gap, lanes) => across(element, gapAfter(lanes, gap.left) - GAP_WIDTH / 2, GAP_WIDTH);
-
-/**
- * @param {{nodes: Element, copies: Element, gaps: Element}} rows
- * @param {Head[]} all also of second copies @param {Lanes} lanes @param {string|null} chosen
- * @param {(text: string) => number} measure
- */
-export function drawHeads(rows, all, lanes, chosen, measure) {
+/** @param {import("./layers.js").Frame} frame
+ * @param {Head[]} all also of second copies @param {Lanes} lanes @param {string|null} chosen */
+export function drawHeads({ root, nodes, copies }, all, lanes, chosen) {
   const heads = all.filter(({ id }) => !isSecondCopy(id));
-  reconcile(rows.copies, all.filter(({ side }) => side), ({ id }) => id,
+  const room = { width: headWidth(lanes) - HEAD_PX.padding, lines: root.hasAttribute("data-low") ? 2 : 3, measure };
+  /** @type {Fitted[] | undefined} */
+  let titles;
+  setAttributes(copies, { "data-open": all.some(({ id, side }) => side && id === chosen) });
+  reconcile(copies, all.filter(({ side }) => side), ({ id }) => id,
     ({ id }) => html("button", { type: "button", class: "dg-copy", "data-id": id }),
-    (element, head) => updateCopy(element, head, lanes, chosen, measure));
-  reconcile(rows.nodes, heads, ({ id }) => id, makeHead,
-    (element, head) => updateHead(element, head, lanes, chosen, measure));
-  if (isDrawn(rows.gaps, lanes)) return;
-  const gaps = heads.slice(1).map(({ id }, index) => ({ left: heads[index].id, right: id }));
-  reconcile(rows.gaps, gaps, ({ left, right }) => `${left} ${right}`, makeGap,
-    (element, gap) => updateGap(element, gap, lanes));
+    (element, head) => updateCopy(element, head, lanes, chosen));
+  reconcile(nodes, heads, ({ id }) => id, makeHead, (element, head) => {
+    setAttributes(element, { "data-chosen": chosen === head.id });
+    if (isDrawn(element, lanes, room.lines, JSON.stringify(head))) return;
+    titles ??= fitTitles(heads, room);
+    const title = titles[heads.indexOf(head)];
+    shapeHead(element, head, { title, ...fitBelow(head, title, room, headWidth(lanes) < DETAIL_PX) });
+    placeOnHead(element, head.id, lanes);
+  });
 }

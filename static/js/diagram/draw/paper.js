@@ -28,7 +28,6 @@ export function sizePaper({ root, paper, sheet, heads, axis, ticks }, marks, vie
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
   for (const each of [paper, axis]) each.style.height = `${size.height}px`;
   setAttributes(root, {
-    "data-heads": marks.lanes.heads, "data-tight-heads": marks.lanes.tight,
     "data-spoilers": view.spoilers ? "shown" : "hidden",
     "data-axis": marks.scale.steps ? "steps" : null,
     "data-blank": marks.lanes.ids.length === 0,
@@ -38,7 +37,7 @@ export function sizePaper({ root, paper, sheet, heads, axis, ticks }, marks, vie
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {State} state */
 function paintHeads(frame, marks, view, state) {
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
-  drawHeads(frame, headsOf(nodesAt(view.trace.header, state), state), marks.lanes, chosen, marks.settings.measure);
+  drawHeads(frame, headsOf(nodesAt(view.trace.header, state), state), marks.lanes, chosen);
 }
 
 /** The original run may be the longer one. @param {Marks} marks @param {View} view */

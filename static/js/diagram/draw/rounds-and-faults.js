@@ -4,6 +4,7 @@
  * @typedef {import("../layout/rounds-and-faults.js").Band} Band
  */
 
+import { FORK_PX } from "../layout/twins.js";
 import { setAttributes, svg } from "../../ui/svg.js";
 
 const HATCH = "dg-hatch";
@@ -38,17 +39,17 @@ export function makeBand(band) {
 /** @type {{[kind: string]: (band: Band) => SVGElement[]}} */
 const SHAPES = {
   round: () => [rect("dg-round", 8)],
-  cut: ({ sides = [] }) => sides.map(({ group }) => svg("rect", { class: "dg-side", rx: 10, "data-group": group % SIDE_TINTS })),
+  cut: ({ sides = [] }) => sides.map(({ group }) => svg("rect", { class: "dg-side", "data-group": group % SIDE_TINTS })),
   walls: ({ walls = [], links = [] }) => [
     ...walls.map(({ look }) => svg("path", { class: "dg-wall", "data-look": look })),
     ...links.map(() => svg("path", { class: "dg-cut-link" })),
   ],
   "round-title": (band) => [text(band, "dg-over")],
-  "cut-title": (band) => (band.sides ? [rect("dg-wall-plate", 6), text(band, "dg-wall-words")] : [text(band, "dg-words")]),
+  "cut-title": (band) => [text(band, "dg-words")],
   down: () => [rect("dg-gap", 4), rect("dg-down", 4, HATCH)],
   paused: () => [rect("dg-gap", 4), rect("dg-paused", 4, HATCH_LIGHT)],
   traitor: () => [svg("path", { class: "dg-unlane" }), svg("path", { class: "dg-traitor" })],
-  twins: (band) => [rect("dg-between-copies", 0), ...SHAPES.traitor(band)],
+  twins: () => [svg("path", { class: "dg-traitor" })],
   "twin-side": (band) => [text(band, "dg-twin-side")],
   violation: (band) => [svg("path", { class: "dg-violation", pathLength: 1 }), rect("dg-plate", 5),
     ...band.xs.map(() => svg("circle", { class: "dg-concerned", r: 6 })), text(band, "dg-alarm")],
@@ -73,7 +74,7 @@ export function shapeBand(group, band, page) {
   PLACES[band.kind]?.(parts, band, page);
   if (!band.words) return;
   const { x, y, w } = band.words;
-  setAttributes(parts[parts.length - 1], { x: band.kind === "violation" || band.sides ? x : x - w / 2, y, dy: "0.34em" });
+  setAttributes(parts[parts.length - 1], { x: band.kind === "violation" ? x : x - w / 2, y, dy: "0.34em" });
   if (band.kind === "violation") setAttributes(group, { "data-violation": band.seq });
 }
 
@@ -102,11 +103,6 @@ function walls(parts, { walls: all = [], links = [], y0, y1 }) {
 }
 
 /** @type {Placer} */
-function wallLabel([plate], { sides: all, words }) {
-  if (all && words) stretch(plate, words.x - words.w / 2, words.y - words.h / 2, words.w, words.h);
-}
-
-/** @type {Placer} */
 function along(parts, band) {
   for (const part of parts) stretch(part, band.xs[0] - 6, band.y0, 12, band.y1 - band.y0);
 }
@@ -117,10 +113,10 @@ function traitor(parts, band) {
 }
 
 /** @type {Placer} */
-function twins([tint, ...lines], band, page) {
-  const [left, right = left] = band.xs;
-  stretch(tint, left, band.y0, right - left, band.y1 - band.y0);
-  traitor(lines, band, page);
+function twins([lines], { xs, y0, y1, forks }) {
+  const [middle, top] = [(xs[0] + xs[xs.length - 1]) / 2, y0 - FORK_PX];
+  const start = (/** @type {number} */ x) => (forks ? `M${middle} ${top}C${middle} ${y0} ${x} ${top} ${x} ${y0}` : `M${x} ${y0}`);
+  setAttributes(lines, { d: xs.map((x) => `${start(x)}V${y1}`).join("") });
 }
 
 /** A line through the plate and the nodes concerned; across the page if none is named. @type {Placer} */
@@ -149,6 +145,6 @@ const tear = (y, { left, right }) =>
 
 /** @type {{[kind: string]: Placer}} */
 const PLACES = {
-  round, cut: sides, walls, "cut-title": wallLabel, down: along, paused: along, traitor, twins, violation,
+  round, cut: sides, walls, down: along, paused: along, traitor, twins, violation,
   break: pause, heading,
 };

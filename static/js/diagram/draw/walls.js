@@ -1,6 +1,6 @@
 /**
- * Draws what a partition has besides its band: its wall between the heads and in the hidden future while it
- * lasts at the playhead, and the intended receivers of a broadcast that it stopped.
+ * Draws what a partition has besides its band while it lasts at the playhead: the cut links below the heads,
+ * and whether the button of a gap heals it.
  *
  * @typedef {import("./layers.js").Frame} Frame
  * @typedef {import("../layout/layout-types.js").Marks} Marks
@@ -12,23 +12,19 @@
 
 import { restPath } from "./arrows.js";
 import { isDrawn } from "./skip-unchanged.js";
-import { lifelinesOf } from "../layout/lifelines.js";
-import { linkEnds, wallsOf } from "../layout/walls.js";
+import { gapAfter, partitionLines } from "../layout/lifelines.js";
+import { linkEnds } from "../layout/walls.js";
 import { partitionsAt } from "../../run/cut-links.js";
-import { isSecondCopy } from "../../run/twins.js";
-import { html, reconcile, setAttributes, svg } from "../../ui/svg.js";
+import { realNodes } from "../../run/twins.js";
+import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
-/** A label whose wall begins nearer to the heads is partly under them. */
-const LABEL_PX = 12;
-
-/** @type {WeakMap<Frame, {heads: Element, future: Element, receivers: Element}>} */
+/** @type {WeakMap<Frame, {heads: Element, receivers: Element}>} */
 const known = new WeakMap();
 
 /** @param {Frame} frame */
 function layersOf(frame) {
   const layers = known.get(frame) ?? {
     heads: frame.heads.appendChild(html("div", { class: "dg-head-walls", "aria-hidden": true })),
-    future: frame.veil.appendChild(html("div", { class: "dg-future-walls" })),
     receivers: frame.layers.preview.insertAdjacentElement("beforebegin", svg("g", { "aria-hidden": true })) ?? svg("g"),
   };
   known.set(frame, layers);
@@ -41,62 +37,45 @@ export function drawWalls(frame, marks, view, arrows, eyes) {
   const allowed =
     controls && !recorded && description?.menu.includes("partition") && (faults?.includes("partition") ?? true);
   setAttributes(frame.root, { "data-may-partition": Boolean(allowed) });
-  if (story.partitions.length === 0 && !known.has(frame)) return;
   const layers = layersOf(frame);
   const open = marks.settings.printed ? [] : partitionsAt(story, count);
-  const isLabelled = open.some(
-    ({ fromSeq }) => marks.scale.y[fromSeq] > eyes.sight.from + LABEL_PX && marks.scale.y[fromSeq] < eyes.sight.to,
-  );
-  setAttributes(layers.heads, { "data-named": !isLabelled });
-  if (!isDrawn(layers.heads, marks.lanes, JSON.stringify(open))) drawOpenWalls(frame, marks, open);
-  if (open.length > 0) placeHealButton(frame, wallsOf(marks.lanes, open[0])[0]?.x + marks.lanes.axis - eyes.sight.left);
+  if (!isDrawn(frame.gaps, marks.lanes, JSON.stringify(open))) {
+    drawGaps(frame.gaps, marks, open);
+    layers.heads.replaceChildren(...open.flatMap((one) => linkEnds(marks.lanes, one)).map(makeLink));
+  }
   drawReceivers(layers.receivers, arrows, eyes);
 }
 
-/** At the foot of the wall. @param {Frame} frame @param {number} x from the left edge of what is in sight */
-function placeHealButton({ root }, x) {
-  if (isDrawn(root, x)) return;
-  /** @type {HTMLElement | null} */ (root.querySelector(".heal-control"))?.style.setProperty("--wall-x", `${x}px`);
+/** @param {Element} layer @param {Marks} marks @param {Partition[]} open */
+function drawGaps(layer, marks, open) {
+  const nodes = realNodes(marks);
+  const walls = open.flatMap((one) => partitionLines(marks.lanes, one.groups));
+  reconcile(
+    layer,
+    nodes.slice(1).map((right, index) => [nodes[index], right]),
+    ([left, right]) => `${left.id} ${right.id}`,
+    ([left, right]) =>
+      html("button", { type: "button", class: "dg-part", "data-left": left.id, "data-right": right.id }),
+    (button, [left, right]) => {
+      const x = gapAfter(marks.lanes, left.id);
+      const walled = walls.includes(x);
+      const verb = walled ? "Heal" : "Partition";
+      write(button, verb);
+      setAttributes(button, {
+        "data-walled": walled,
+        "data-grip": !walled && "gap",
+        "aria-label": `${verb} between ${left.title} and ${right.title}`,
+      });
+      /** @type {HTMLElement} */ (button).style.left = `${x}px`;
+    },
+  );
 }
 
-/** @param {Frame} frame @param {Marks} marks @param {Partition[]} open */
-function drawOpenWalls(frame, { lanes }, open) {
-  const { heads, future } = layersOf(frame);
-  const walls = open.flatMap((one) =>
-    wallsOf(lanes, one).map((wall) => ({ ...wall, word: one.oneway ? "One-way" : "Partition" })),
-  );
-  // Where two walls stand in one gap, the solid one is on top.
-  walls.sort((a, b) => Number(a.look === "solid") - Number(b.look === "solid"));
-  const whole = walls.filter(({ look }) => look !== "link");
-  const links = open
-    .flatMap((one) => linkEnds(lanes, one))
-    .map((ends) => {
-      const link = at(Math.min(...ends), html("span", { class: "dg-head-link" }));
-      link.style.width = `${Math.abs(ends[1] - ends[0])}px`;
-      return link;
-    });
-  heads.replaceChildren(
-    ...links,
-    ...whole.map(({ x, look, word }) =>
-      at(x, html("span", { class: "dg-head-wall", "data-look": look }, [html("span", {}, [word])])),
-    ),
-  );
-  future.replaceChildren(...walls.map(({ x, look }) => at(x, html("span", { "data-look": look }))));
-  const ids = lanes.ids.filter((id) => !isSecondCopy(id));
-  ids.forEach((id, index) => {
-    const isWalled = (/** @type {number} */ side) =>
-      whole.some(({ x }) => lifelinesOf(lanes, id).includes(x - (side * lanes.gap) / 2));
-    const parts = [frame.nodes.children[index], frame.heads.querySelectorAll(".node-overlay")[index]];
-    for (const part of parts)
-      if (part) setAttributes(part, { "data-wall-before": isWalled(-1), "data-wall-after": isWalled(1) });
-    frame.gaps.children[index]?.toggleAttribute("data-walled", isWalled(1));
-  });
-}
-
-/** @param {number} x @param {HTMLElement} element */
-function at(x, element) {
-  element.style.left = `${x}px`;
-  return element;
+/** @param {number[]} ends */
+function makeLink([from, to]) {
+  const link = html("span", { class: "dg-head-link" });
+  Object.assign(link.style, { left: `${Math.min(from, to)}px`, width: `${Math.abs(to - from)}px` });
+  return link;
 }
 
 /** Messages that end at one point of a wall share their cross. @param {Arrow} arrow */

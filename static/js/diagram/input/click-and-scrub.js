@@ -1,13 +1,13 @@
 /**
  * Mouse, touch and keyboard on the diagram: click, long press, Enter and the arrow keys on a
  * mark; a drag on the time axis or on an empty place moves the playhead, and a click on an empty
- * place deselects, or else offers a partition there. Dragging arrows and partitions is in drag.js.
+ * place deselects. Dragging arrows and partitions is in drag.js.
  *
  * @typedef {import("../../types.js").Selection} Selection
  * @typedef {object} Hands
  * @property {(selection: Selection|null) => void} select
  * @property {(selection: Selection, anchor: DOMRect) => void} open
- * @property {(left: string, right: string, anchor: DOMRect, y?: number) => void} part `y`: of a click on the paper
+ * @property {(button: Element) => void} part a click on the button between two lifelines
  * @property {(tick: number) => void} selectTick
  * @property {(seq: number) => void} selectViolation
  * @property {() => boolean} movesFocus whether the diagram is moving the focus itself
@@ -20,14 +20,12 @@
  */
 
 import { paperPoint } from "./paper-point.js";
-import { watchPlainClicks } from "../../ui/plain-click.js";
 import { isSpaceAfterClick } from "../../ui/pointer-focus.js";
 
 const PRESS_MS = 500;
 const STRAY = 8;
 const MESSAGE = "[data-name], [data-message]";
-const NODE = ".dg-node, .dg-copy";
-const NOT_EMPTY = `${MESSAGE}, [data-event], [data-violation], [role="button"], button, .dg-axis`;
+const NODE = ".dg-node, .dg-copy, .countdown";
 
 /** @param {EventTarget|null} target @param {string} selector */
 const inside = (target, selector) =>
@@ -73,12 +71,8 @@ export function listenToPointer({ root, paper }, hands, signal) {
   const on = (/** @type {string} */ type, /** @type {(event: any) => void} */ listener) =>
     root.addEventListener(type, listener, { signal });
   const { drag } = hands;
-  const isPlainClick = watchPlainClicks(root, signal);
   on("click", (event) => {
-    if (press.used() || drag()?.used()) return;
-    const gap = isPlainClick(event) && gapAt(event, root);
-    if (gap) part(gap, hands, point(event), paperPoint(paper, event).y);
-    else click(event, paper, hands);
+    if (!press.used() && !drag()?.used()) click(event, paper, hands);
   });
   on("pointerdown", (event) => {
     const taken = drag()?.down(event) ?? false;
@@ -118,7 +112,8 @@ function clickPaper(target, hands) {
 /** @param {MouseEvent} event @param {Element} paper @param {Hands} hands */
 function click(event, paper, hands) {
   const gap = inside(event.target, ".dg-part");
-  if (gap) return part(gap, hands, gap.getBoundingClientRect());
+  // The first half of a double click on the paper brings the button under the pointer.
+  if (gap) return event.detail > 1 ? undefined : hands.part(gap);
   const edge = inside(event.target, ".dg-edge");
   if (edge) return band(edge, hands);
   const selection = under(event, paper, hands);
@@ -128,20 +123,6 @@ function click(event, paper, hands) {
   const rect = byKey ? inside(event.target, ".dg-node")?.getBoundingClientRect() : null;
   return hands.open(selection, rect ?? anchorFor(selection, event));
 }
-
-/** The button above a click on empty paper between two lifelines, if the user may partition the network.
- * @param {MouseEvent} event @param {Element} root */
-function gapAt({ target, clientX }, root) {
-  if (!inside(target, ".dg-paper") || inside(target, NOT_EMPTY)) return undefined;
-  const lifelines = [...root.querySelectorAll(".dg-lane")].map((lane) => lane.getBoundingClientRect().x);
-  if (lifelines.some((x) => Math.abs(x - clientX) < STRAY)) return undefined;
-  const gap = root.querySelectorAll(".dg-part")[lifelines.findIndex((x) => x > clientX) - 1];
-  return gap?.getClientRects().length ? gap : undefined;
-}
-
-/** @param {Element} gap @param {Hands} hands @param {DOMRect} anchor @param {number} [y] */
-const part = (gap, hands, anchor, y) =>
-  hands.part(gap.getAttribute("data-left") ?? "", gap.getAttribute("data-right") ?? "", anchor, y);
 
 /** @param {Element} edge @param {Hands} hands */
 const band = (edge, hands) =>

@@ -1,4 +1,4 @@
-// Finds the tick under the pointer, for clicks and for drags.
+// Finds the tick under the pointer during a drag.
 import { countAt } from "../../player/playback.js";
 
 /** @typedef {import("../layout/scale-types.js").Scale} Scale */
@@ -15,10 +15,4 @@ export function tickAt({ events, times: places }, y) {
   if (!next) return at + Math.max(Math.round((y - places[last]) / PACE), 0);
   const way = places[last + 1] - places[last];
   return at + (way > 0 ? Math.round(((y - places[last]) / way) * (next.at - at)) : 0);
-}
-
-/** The tick of a click on the paper. There is none in a hidden future, or below the end of the run.
- * @param {Scale} scale @param {{count: number, spoilers: boolean}} view @param {number} [y] */
-export function pointedTick(scale, { count, spoilers }, y = Infinity) {
-  return countAt(scale.times, y) < (spoilers ? scale.times.length : count) ? tickAt(scale, y) : undefined;
 }

@@ -13,7 +13,7 @@
  *   `bends`: where a message begins to wait at the wall of a partition, and where it goes on
  */
 
-import { facingLifelines, linkWall, partitionLines } from "./lifelines.js";
+import { facingLifelines, linkWall, partitionLines, xAt } from "./lifelines.js";
 import { linkStop } from "./walls.js";
 import { blocks, isPartial, linksBetween } from "../../run/cut-links.js";
 import { identity } from "../../run/twins.js";
@@ -45,8 +45,8 @@ export const SHARE = { you: 0.55, loss: 0.7, partition: 0.6, crash: 1, late: 1 }
  * @returns {Way}
  */
 export function wayOf(message, lanes, scale, partitions, floor, cellWidths) {
-  const x0 = lanes.x.get(message.from) ?? 0;
-  const to = lanes.x.get(message.to) ?? x0;
+  const x0 = xAt(lanes, message.from, message.sent) ?? 0;
+  const to = xAt(lanes, message.to, message.end) ?? x0;
   const side = Math.sign(to - x0);
   const y0 = scale.y[message.sent];
   const y1 = message.end === null ? floor : scale.y[message.end];

@@ -135,9 +135,8 @@ function nameRoomOf({ events, header }) {
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
 /** @param {Trace} trace @param {Settings} settings */
-export function lanesOf(trace, { measure, width, narrowest }) {
-  const titles = (trace.header?.nodes ?? []).map(({ title }) => measure(title ?? ""));
-  return placeLanes(idsOf(trace), width, Math.max(...titles, 40), narrowest, nameRoomOf(trace));
+export function lanesOf(trace, { width, narrowest }) {
+  return placeLanes(idsOf(trace), width, { narrowest, nameRoom: nameRoomOf(trace), events: trace.events });
 }
 
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds

@@ -13,7 +13,7 @@ import { box } from "./boxes.js";
 import { placeCaption } from "./captions.js";
 import { BELOW_PX, cellMarks } from "./cells.js";
 import { isRepeated, occupy, SMALLER } from "./label-placement.js";
-import { roomAt } from "./lifelines.js";
+import { roomAt, xAt } from "./lifelines.js";
 import { hasSymbol } from "./line-per-tick.js";
 import { groupBy } from "./shared-labels.js";
 import { withheldMarks } from "./withheld.js";
@@ -71,7 +71,7 @@ const titleOf = (event, marks) =>
  */
 export function lifelineMarks(marks, seq, fields) {
   const event = marks.events[seq];
-  const x = marks.lanes.x.get(event.node ?? "");
+  const x = xAt(marks.lanes, event.node, seq);
   const y = marks.scale.y[seq];
   if (x === undefined) return [];
   const everyEvent = marks.scale.rows === "events" && !marks.scale.hideQuiet && event.note !== "";

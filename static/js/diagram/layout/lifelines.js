@@ -3,15 +3,16 @@
  *
  * @typedef {object} Lanes
  * @property {string[]} ids
- * @property {Map<string, number>} x
+ * @property {Map<string, number>} x the copies of a twin stand on both sides of its column; see `xAt`
+ * @property {Map<string, number>} column the middle of each node's head
+ * @property {(id: string) => number} splitOf the event from which a node has two lifelines, or Infinity
  * @property {number} axis width of the time axis on the left
  * @property {boolean} margin whether the names of phases have room left of the first one
  * @property {number} start where the first one stands
  * @property {number} gap between two neighbours
  * @property {number} twinGap between the two copies of a twin
  * @property {number} width of the whole paper
- * @property {"wide"|"compact"} heads
- * @property {boolean} tight whether the longest title is too wide for its head in bold
+ * @property {"row"|"staggered"} heads staggered ones stand in two rows, and are two gaps wide
  */
 
 import { isPartial } from "../../run/cut-links.js";
@@ -25,10 +26,12 @@ const WIDEST = 380;
 /** From this distance of the lifelines on, a status has room on one line. */
 const WIDE_HEADS_PX = 172;
 /** Lifelines stand up to so much closer if that brings all of them into sight. */
-const SQUEEZE_PX = 12;
+const SQUEEZE_PX = 14;
 
-/** The copies of a twin stand closer than other neighbours. */
-const TWIN_GAP = { share: 0.5, mostPx: 96 };
+/** On a phone, lifelines under staggered heads may stand so close. */
+const STAGGERED_PX = 36;
+/** The distance of a twin's copies, in gaps. They are closer to each other than to the copy of a neighbour. */
+const TWIN_GAPS = 0.48;
 
 /** The names of phases get a margin only while lifelines stay so far apart. */
 const GAP_BESIDE_MARGIN_PX = 104;
@@ -40,43 +43,58 @@ const SPARE_PX = 36;
 const shiftFor = (wanted, room, count) => Math.max(Math.ceil((2 * count * wanted - room) / (2 * count - 1)), 0);
 
 /** @param {string[]} ids @param {number} width of what is in sight
- * @param {number} title width of the longest title @param {number} narrowest between neighbours
- * @param {number} nameRoom the room that the names of phases ask for
+ * @param {{narrowest?: number, nameRoom?: number, events?: import("../../types.js").WireEvent[]}} [needs]
+ *   `narrowest`: between neighbours, whose heads then stay in one row; `nameRoom`: what the names of phases ask for
  * @returns {Lanes} */
-export function placeLanes(ids, width, title = 80, narrowest = NARROWEST, nameRoom = 0) {
+export function placeLanes(ids, width, { narrowest, nameRoom = 0, events = [] } = {}) {
   const axis = width < PHONE_PX ? AXIS_PX.narrow : AXIS_PX.wide;
-  const twins = ids.filter(isSecondCopy).length;
-  const nodes = ids.length - twins;
-  const count = Math.max(nodes, 1);
-  const usual = Math.max((width - axis) / (count + twins * TWIN_GAP.share), narrowest - SQUEEZE_PX);
-  const twinGap = Math.min(Math.floor(usual * TWIN_GAP.share), TWIN_GAP.mostPx);
-  const whole = Math.max(width - axis - twins * twinGap, 0);
+  const nodes = ids.filter((id) => !isSecondCopy(id));
+  const count = Math.max(nodes.length, 1);
+  const whole = Math.max(width - axis, 0);
   const wished = Math.max(shiftFor(nameRoom, whole, count),
     Math.min(shiftFor(nameRoom + SPARE_PX, whole, count), whole - count * WIDE_HEADS_PX));
   const margin = nameRoom > 0 && width >= PHONE_PX && (whole - wished) / count >= GAP_BESIDE_MARGIN_PX;
   const shift = margin ? wished : 0;
-  const room = whole - shift;
+  const { gap, first, across, heads } = spread(count, whole - shift, width < PHONE_PX && !narrowest, narrowest);
+  const start = Math.round(axis + shift + first);
+  const aside = Math.floor((gap * TWIN_GAPS) / 2);
+  const twins = ids.filter(isSecondCopy).map(identity);
+  const column = new Map(ids.map((id) => [id, start + gap * nodes.indexOf(identity(id))]));
+  const x = new Map([...column].map(([id, at]) => [id, at + aside * (twins.includes(id) ? -1 : Number(isSecondCopy(id)))]));
+  const splitOf = splitFinder(events, twins);
+  return { ids, x, column, splitOf, axis, margin, start, gap, twinGap: 2 * aside, width: axis + shift + across, heads };
+}
+
+/** @param {number} count of columns @param {number} room px @param {boolean} mayStagger
+ * @returns {{gap: number, first: number, across: number, heads: Lanes["heads"]}} */
+function spread(count, room, mayStagger, narrowest = NARROWEST) {
   const even = Math.floor(room / count);
-  const gap = even >= narrowest - SQUEEZE_PX ? Math.min(even, WIDEST) : narrowest;
-  const across = Math.max(gap * nodes, room);
-  const start = Math.round(axis + shift + (across - gap * (nodes - 1)) / 2);
-  const x = new Map();
-  for (const [index, id] of ids.entries()) {
-    x.set(id, index === 0 ? start : x.get(ids[index - 1]) + (isSecondCopy(id) ? twinGap : gap));
-  }
-  return {
-    ids,
-    x,
-    axis,
-    margin,
-    start,
-    gap,
-    twinGap,
-    width: axis + shift + across + twins * twinGap,
-    heads: gap >= WIDE_HEADS_PX ? "wide" : "compact",
-    tight: title > gap,
+  const fits = even >= narrowest - SQUEEZE_PX;
+  // The first of the staggered heads reaches over the axis; the last needs half a gap more.
+  const close = Math.floor(room / (count + 0.5));
+  if (!fits && mayStagger && close >= STAGGERED_PX) return { gap: close, first: close / 2, across: room, heads: "staggered" };
+  const gap = fits ? Math.min(even, WIDEST) : narrowest;
+  const across = Math.max(gap * count, room);
+  return { gap, first: (across - gap * (count - 1)) / 2, across, heads: "row" };
+}
+
+/** @param {import("../../types.js").WireEvent[]} events which grow in place @param {string[]} twins
+ * @returns {Lanes["splitOf"]} */
+function splitFinder(events, twins) {
+  const splits = new Map();
+  let read = 0;
+  return (id) => {
+    for (; splits.size < twins.length && read < events.length; read += 1) {
+      const { node, sides, at } = events[read];
+      if (sides && !splits.has(node)) splits.set(node, at === 0 ? 0 : read);
+    }
+    return splits.get(identity(id)) ?? Infinity;
   };
 }
+
+/** Where a lifeline is at an event. Until a node becomes a twin, it is in the middle of its column.
+ * @param {Lanes} lanes @param {string | null | undefined} id @param {number | null} seq null: at the end */
+export const xAt = (lanes, id, seq) => (id ? ((seq ?? Infinity) < lanes.splitOf(id) ? lanes.column : lanes.x).get(id) : undefined);
 
 /** Lifelines strictly between two places.
  * @param {Lanes} lanes @param {number} a @param {number} b */
@@ -94,7 +112,7 @@ export const lifelinesOf = (lanes, id) => bothCopies(id).flatMap((copy) => lanes
 export const roomAt = (lanes, id) => (lifelinesOf(lanes, id).length > 1 ? lanes.twinGap : lanes.gap);
 
 /** The middle of the gap on the right of a node. @param {Lanes} lanes @param {string} id */
-export const gapAfter = (lanes, id) => (lifelinesOf(lanes, id).at(-1) ?? 0) + lanes.gap / 2;
+export const gapAfter = (lanes, id) => (lanes.column.get(id) ?? 0) + lanes.gap / 2;
 
 /** The lifelines of two nodes that are nearest to each other. @param {Lanes} lanes @param {string[]} link */
 export function facingLifelines(lanes, link) {
@@ -104,7 +122,7 @@ export function facingLifelines(lanes, link) {
 
 /** The wall of a single link stands in the gap beside its first node. @param {Lanes} lanes @param {string[]} link */
 export function linkWall(lanes, link) {
-  const [from, to] = facingLifelines(lanes, link);
+  const [from, to] = link.map((id) => lanes.column.get(id) ?? 0);
   return from + (Math.sign(to - from) * lanes.gap) / 2;
 }
 
@@ -115,6 +133,6 @@ export function partitionLines(lanes, groups) {
   const side = (/** @type {string} */ id) => groups.findIndex((group) => group.includes(identity(id)));
   return lanes.ids.slice(1).flatMap((id, index) => {
     const left = lanes.ids[index];
-    return side(left) === side(id) ? [] : [(lanes.x.get(left) ?? 0) + lanes.gap / 2];
+    return side(left) === side(id) ? [] : [gapAfter(lanes, left)];
   });
 }

@@ -6,7 +6,8 @@
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {{key: string, kind: string, y0: number, y1: number, text: string, seq: number,
  *   xs: number[], walls?: import("./walls.js").Wall[], sides?: import("./walls.js").Side[], links?: number[][],
- *   words?: Box, hasCells?: boolean}} Band xs: the lifelines that it concerns; links: the x of both ends of each
+ *   words?: Box, hasCells?: boolean, forks?: boolean}} Band forks: one lifeline becomes two;
+ *   xs: the lifelines that it concerns; links: the x of both ends of each
  *   link of a partial partition;
  *   words: where its text stands; hasCells: marked cells show where a violation is
  * @typedef {import("./boxes.js").Box} Box
@@ -16,8 +17,8 @@ import { wayOf } from "./arrows.js";
 import { box, crosses, meet } from "./boxes.js";
 import { isFolded } from "./folds.js";
 import { occupy, SMALLER } from "./label-placement.js";
-import { lifelinesOf } from "./lifelines.js";
-import { copyButtons, sideCaptions } from "./twins.js";
+import { lifelinesOf, xAt } from "./lifelines.js";
+import { sideCaptions } from "./twins.js";
 import { linkEnds, sidesOf, wallsOf, wallTexts } from "./walls.js";
 import { conflictingEvents } from "../../run/conflicting-events.js";
 import { bandAt, phasesOf } from "../../run/phases.js";
@@ -32,7 +33,7 @@ const INDENT_PX = 16;
 /** `clear`: between a plate and the lifeline beside it; `raised`: above its line. */
 const PLATE_PX = { height: 22, padding: 10, clear: 14, raised: 17 };
 /** The label of a partition stands so far above its first event, clear of the first cross. */
-const WALL_LABEL_RAISED_PX = 7;
+const WALL_LABEL_RAISED_PX = 9;
 
 /** @param {Marks} marks @param {string} text */
 const widthOf = ({ settings }, text) => settings.measure(text) * SMALLER;
@@ -42,7 +43,8 @@ const rightEdge = ({ lanes, settings }) => Math.min(lanes.width, settings.width)
 
 /** The first of the texts that fits the page, else the last one cut short.
  * @param {Marks} marks @param {string[]} texts @param {number} y */
-function caption(marks, texts, y, measure = (/** @type {string} */ text) => widthOf(marks, text)) {
+function caption(marks, texts, y) {
+  const measure = (/** @type {string} */ text) => widthOf(marks, text);
   const left = marks.lanes.axis + INDENT_PX;
   const room = rightEdge(marks) - left;
   const text = texts.find((one) => measure(one) <= room) ?? shorten(texts[texts.length - 1], room, measure);
@@ -79,13 +81,12 @@ const rounds = (marks, story) => unnamedRounds(marks, story).map(({ round, fromS
 /** The label at the top of a wall, or on the arc of a link. It gives way to the labels before it.
  * @param {Marks} marks @param {string[]} texts @param {number} x @param {number} y @param {Box[]} taken */
 function wallLabel(marks, texts, x, y, taken) {
-  // A hinted font is hardly narrower at the smaller size, and a long text would leave its plate.
-  const { text, words: line } = caption(marks, texts, y, marks.settings.measure);
-  const w = line.w + PLATE_PX.padding;
+  const { text, words: line } = caption(marks, texts, y);
+  const { w, h } = line;
   const right = x < rightEdge(marks) ? rightEdge(marks) : marks.lanes.width;
   const middle = Math.max(Math.min(x, right - w / 2 - 1), marks.lanes.axis + w / 2 + 1);
-  const words = box(middle, Math.max(y - WALL_LABEL_RAISED_PX, PLATE_PX.height / 2 + 1), w, PLATE_PX.height);
-  while (taken.some((other) => meet(other, words))) words.y += PLATE_PX.height + 2;
+  const words = box(middle, Math.max(y - WALL_LABEL_RAISED_PX, h / 2 + 1), w, h);
+  while (taken.some((other) => meet(other, words))) words.y += h + 2;
   taken.push(words);
   return { text, words };
 }
@@ -95,7 +96,7 @@ function wallLabel(marks, texts, x, y, taken) {
 function partitions(marks, story) {
   const { lanes, nodes } = marks;
   const title = (/** @type {string} */ id) => nodes.find((node) => node.id === id)?.title ?? id;
-  const taken = copyButtons(lanes);
+  const taken = twinSides(marks, story).flatMap(({ words }) => words ?? []);
   return story.partitions.flatMap((one) => {
     const [walls, links] = [wallsOf(lanes, one), linkEnds(lanes, one)];
     const band = { seq: one.fromSeq, xs: [], text: "", y0: placeOf(marks, one.fromSeq), y1: placeOf(marks, one.toSeq) };
@@ -118,10 +119,18 @@ const healings = (marks, story) => [...new Set(story.partitions.flatMap(({ toSeq
     return isShort ? [] : { key: `healed ${seq}`, kind: "cut-title", seq, xs: [], ...words, y0: y, y1: y };
   });
 
+/** A span moves aside with the lifeline of a node that becomes a twin. @param {Marks} marks @param {Story["spans"][number]} span */
+function atSplit({ lanes, events }, span) {
+  const seq = lanes.splitOf(span.node);
+  const lasts = span.fromSeq < seq && seq < (span.toSeq ?? Infinity);
+  return lasts ? [{ ...span, toSeq: seq }, { ...span, fromSeq: seq, fromAt: events[seq].at }] : [span];
+}
+
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
-const spans = (marks, story) => story.spans.map(({ node, type, fromSeq, fromAt, toSeq }) => ({
+const spans = (marks, story) => story.spans.flatMap((span) => atSplit(marks, span)).map(({ node, type, fromSeq, fromAt, toSeq }) => ({
   key: `${type} ${node} ${fromSeq}`, kind: type, text: "", seq: fromSeq,
-  xs: type === "twins" ? lifelinesOf(marks.lanes, node) : [marks.lanes.x.get(node) ?? 0],
+  xs: type === "twins" ? lifelinesOf(marks.lanes, node) : [xAt(marks.lanes, node, fromSeq) ?? 0],
+  forks: fromSeq === marks.lanes.splitOf(node),
   y0: (type === "traitor" || type === "twins") && fromAt === 0 ? 0 : placeOf(marks, fromSeq), y1: placeOf(marks, toSeq),
 }));
 
@@ -140,9 +149,9 @@ function twinSides(marks, story) {
 const violations = (marks, story) => story.violations.map(({ property, seq }) => {
   const text = violationTitle(marks.settings.description, property);
   const y = placeOf(marks, seq);
-  const lifelines = conflictingEvents(story, seq).flatMap((at) => marks.lanes.x.get(story.events[at].node ?? "") ?? []);
+  const lifelines = conflictingEvents(story, seq).flatMap((at) => xAt(marks.lanes, story.events[at].node, seq) ?? []);
   const cells = (story.events[seq].marks ?? []).toSorted((a, b) => a.seq - b.seq)
-    .flatMap((cell) => marks.lanes.x.get(story.events[cell.seq]?.node ?? "") ?? []);
+    .flatMap((cell) => xAt(marks.lanes, story.events[cell.seq]?.node, seq) ?? []);
   const xs = [...new Set(lifelines)].filter((x) => !cells.includes(x)).sort((a, b) => a - b);
   const passing = story.messages.filter(({ sent, end }) => sent < seq && end !== null && end > seq)
     .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
@@ -206,7 +215,6 @@ const headings = (marks, from, to) => marks.scale.headings.filter(({ y }) => fro
  * @param {Marks} marks @param {Story} story @param {number} fromSeq */
 export function reserveBandTexts(marks, story, fromSeq) {
   const { ground, scale } = marks;
-  if (fromSeq === 0) for (const covered of copyButtons(marks.lanes)) occupy(ground, covered);
   const from = scale.times[fromSeq - 1] ?? 0;
   for (const { words, seq, y0 } of bandsIn(marks, story, from, Infinity)) {
     if (words && (seq >= fromSeq || y0 > from)) occupy(ground, words);

@@ -7,6 +7,7 @@
  * @typedef {{period: Period, x: number, y0: number, y1: number}} Bar
  */
 
+import { xAt } from "./lifelines.js";
 import { bandOver } from "./folds.js";
 import { laneEnd } from "./rounds-and-faults.js";
 import { periodsOf } from "../../run/lasting-statuses.js";
@@ -25,17 +26,23 @@ export function barsIn(marks, from, to) {
   const endOf = (/** @type {Period} */ period) => y[period.to ?? -1] ?? laneEnd(marks);
   return periodsOf(events).filter((period) => y[period.from] <= to && endOf(period) >= from)
     .filter((period) => !bandOver(marks.scale, period.from, period.to ?? Infinity))
-    .map((period) => ({ period, x: lanes.x.get(period.node) ?? 0, y0: y[period.from], y1: endOf(period) }));
+    .map((period) => ({ period, x: xAt(lanes, period.node, period.from) ?? 0, y0: y[period.from], y1: endOf(period) }));
 }
 
 /** The pieces of a bar that have begun after `count` events: one for each colour of its status.
  * The list of events grows in place, so its latest ones may have no height yet.
  * @param {Marks} marks @param {Bar} bar @param {number} count */
-export function piecesOf({ scale }, bar, count) {
+export function piecesOf({ scale, lanes }, bar, count) {
   const { y } = scale;
   const starts = bar.period.changes.filter(({ seq, status }, n, all) =>
     seq < count && y[seq] !== undefined && (n === 0 || status.colour !== all[n - 1].status.colour));
+  const split = lanes.splitOf(bar.period.node);
+  const before = starts.findLastIndex(({ seq }) => seq <= split);
+  // The bar moves aside with the lifeline of a node that becomes a twin.
+  if (starts[before]?.seq < split && split < Math.min(count, y.length, bar.period.to ?? Infinity))
+    starts.splice(before + 1, 0, { ...starts[before], seq: split });
   return starts.map(({ seq, status }, n) =>
-    ({ ...bar, seq, status, y0: y[seq], y1: y[starts[n + 1]?.seq] ?? bar.y1, last: n === starts.length - 1 }))
+    ({ ...bar, seq, status, x: xAt(lanes, bar.period.node, seq) ?? bar.x,
+      y0: y[seq], y1: y[starts[n + 1]?.seq] ?? bar.y1, last: n === starts.length - 1 }))
     .filter(({ seq, y0, y1, last }) => last || y1 > y0 || !bandOver(scale, seq));
 }

@@ -6,7 +6,7 @@
 
 import { box } from "./boxes.js";
 import { TEXT_LINE_PX } from "./label-placement.js";
-import { lifelinesOf } from "./lifelines.js";
+import { lifelinesOf, PHONE_PX } from "./lifelines.js";
 import { bothCopies, isSecondCopy, partnersOf } from "../../run/twins.js";
 import { plural } from "../../text/format.js";
 import { sideText } from "../../text/twins.js";
@@ -14,14 +14,8 @@ import { sideText } from "../../text/twins.js";
 /** Between the words and a lifeline, or the edge of the paper. */
 const AWAY_PX = 10;
 
-/** How far the buttons of the copies reach below their head. */
-const BUTTONS_PX = 21;
-
-/** What these buttons cover at the top of the paper. @param {Marks["lanes"]} lanes */
-export const copyButtons = ({ x, gap, twinGap }) =>
-  [...x]
-    .filter(([id]) => isSecondCopy(id))
-    .map(([, at]) => box(at - twinGap / 2, BUTTONS_PX / 2, gap + twinGap, BUTTONS_PX));
+/** A lifeline forks so far above the event that makes its node a twin. */
+export const FORK_PX = 18;
 
 /** Each copy has its words on its outer side. Without room there, they stand below each other.
  * @param {Marks} marks @param {number} seq of the event that sets the sides
@@ -32,7 +26,10 @@ export function sideCaptions({ events, nodes, lanes, scale, settings: { measure,
   const title = (/** @type {string} */ id) => nodes.find((one) => one.id === id)?.title ?? id;
   const placed = bothCopies(node ?? "").map((copy, side) => {
     const partners = partnersOf(copy, twins, lanes.ids);
-    const named = sideText(title(copy), partners.map(title));
+    const outer =
+      side === 0 ? lanes.ids.slice(0, lanes.ids.indexOf(copy)) : lanes.ids.slice(lanes.ids.indexOf(copy) + 1);
+    const isThisSide = width >= PHONE_PX && outer.length > 1 && outer.join() === partners.join();
+    const named = sideText(title(copy), isThisSide ? ["this side"] : partners.map(title));
     const fits = measure(named) <= Math.min(right, width) - left;
     const text = fits ? named : sideText(title(copy), [plural(partners.length, "node")]);
     const w = measure(text);

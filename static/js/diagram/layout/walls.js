@@ -1,30 +1,24 @@
 /**
- * Places a partition in the diagram: its walls, the tint of its sides, and its words. A wall is solid only
+ * Places a partition in the diagram: its walls, the tint of its sides, and its words. A wall is `solid` only
  * if no message passes it.
  *
  * @typedef {import("../../types.js").Partition} Partition
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{x: number, look: "solid"|"leaky"|"holding"|"link"}} Wall `leaky`: some messages pass it;
  *   `link`: it stops the messages of one link only
- * @typedef {{left: number, right: number, group: number}} Side `group` tells sides apart that are not in one piece
+ * @typedef {{left: number, right: number, group: number}} Side `group` chooses its tint
  */
 
 import { facingLifelines, linkWall, partitionLines } from "./lifelines.js";
 import { isPartial, linksBetween, listedLinks, partitionText } from "../../run/cut-links.js";
 
-/** Between a wall, or the edge of the paper, and the tint of a side. */
-const GUTTER_PX = { wall: 10, edge: 6 };
-
 /** A message on a cut link ends just before its receiver, which shows the link.
  * @param {Lanes} lanes @param {number} from @param {number} to */
 export const linkStop = ({ gap }, from, to) => to - (Math.sign(to - from) * gap) / 5;
 
-/** Whether a group has nodes on both sides of another. @param {Lanes} lanes @param {string[][]} groups */
-const isScattered = (lanes, groups) => partitionLines(lanes, groups).length >= groups.length;
-
 /** The x of both ends of each link of a partial partition. @param {Lanes} lanes @param {Partition} partition */
 export const linkEnds = (lanes, { groups }) =>
-  listedLinks(groups, lanes.ids).map((link) => link.map((id) => lanes.x.get(id) ?? 0));
+  listedLinks(groups, lanes.ids).map((link) => link.map((id) => lanes.column.get(id) ?? 0));
 
 /** @param {Lanes} lanes @param {Partition} partition @returns {Wall[]} */
 export function wallsOf(lanes, partition) {
@@ -50,12 +44,11 @@ const linkWalls = (lanes, { kind, groups, oneway }) =>
 export function sidesOf(lanes, { groups, oneway }) {
   const walls = oneway ? [] : partitionLines(lanes, groups);
   if (walls.length === 0) return [];
-  const scattered = isScattered(lanes, groups);
-  const lefts = [lanes.axis + GUTTER_PX.edge, ...walls.map((x) => x + GUTTER_PX.wall)];
-  const rights = [...walls.map((x) => x - GUTTER_PX.wall), lanes.width - GUTTER_PX.edge];
+  const lefts = [lanes.axis, ...walls];
+  const rights = [...walls, lanes.width];
   return lefts.map((left, index) => {
     const first = lanes.ids.find((id) => (lanes.x.get(id) ?? 0) > left) ?? "";
-    return { left, right: rights[index], group: scattered ? groups.findIndex((group) => group.includes(first)) : 0 };
+    return { left, right: rights[index], group: groups.findIndex((group) => group.includes(first)) };
   });
 }
 
@@ -64,7 +57,7 @@ export function sidesOf(lanes, { groups, oneway }) {
  * @param {Lanes} lanes @param {Partition} partition @param {(id: string) => string} title */
 export function wallTexts(lanes, partition, title) {
   const { kind, groups, oneway } = partition;
-  if (kind === "hold") return ["Partition"]; // the legend says that the messages wait
+  if (kind === "hold") return ["partition: messages wait"];
   if (isPartial(groups, lanes.ids)) return [title, String].map((name) => partitionText(partition, lanes.ids, name));
-  return [oneway ? "One-way partition" : "Partition"];
+  return [oneway ? "one-way partition" : "partition"];
 }
