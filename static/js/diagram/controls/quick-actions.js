@@ -6,7 +6,7 @@
  * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { additionOf, liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
+import { additionOf, faultTick, liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
 import { nodesUpTo } from "../../interventions/partition-names.js";
 import { isSwitchedOn, stopLying, turnTo, undoLies } from "../../interventions/traitor/switch.js";
@@ -66,7 +66,10 @@ export function partitionControl(left, view) {
   const others = realNodes(view.trace.header)
     .slice(side.length)
     .map(({ id }) => id);
-  return withinLimit({ id: "cut", label: "Partition", change: additionOf(`cut:${side}/${others}@${view.next}`) }, view);
+  return withinLimit(
+    { id: "cut", label: "Partition", change: additionOf(`cut:${side}/${others}@${faultTick(view)}`) },
+    view,
+  );
 }
 
 /** @param {string} name @param {View} view @returns {Action | null} */
