@@ -63,10 +63,10 @@ def test_the_stage_fits_and_shows_the_verdicts_of_the_kernel(slug: str, stage: S
     shows_what_the_kernel_says(stage, [first, *others[-1:]])
 
 
-@pytest.mark.parametrize("thorough", [False, *in_soak(True)])
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", catalogue())
-def test_no_label_is_cut_or_covers_another(slug, thorough, ruler, published):
-    assert judged(ruler, slug, published, thorough=thorough) == []
+def test_no_label_is_cut_or_covers_another(slug, ruler, published):
+    assert judged(ruler, slug, published) == []
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,11 @@ DROP = """([name, type, content]) => {
     else dataTransfer.setData(type, new TextDecoder().decode(bytes));
     document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true}));
 }"""
+CLIPBOARD = """async () => {
+    const [item] = await navigator.clipboard.read();
+    const entry = async (type) => [type, await (await item.getType(type)).text()];
+    return Object.fromEntries(await Promise.all(item.types.map(entry)));
+}"""
 
 
 @pytest.fixture
@@ -101,6 +106,35 @@ def test_all_that_the_dialog_writes_opens_the_same_run_on_the_catalogue(page, ac
         with_public_address(page, "https://parley.example")
         drop(page, name, content)
         shows_the_run(page)
+
+
+def test_one_click_copies_the_picture_and_the_link(page):
+    Stage(page).open(f"/{RUN}#title=%3Cb%3EOurs")
+    with page.expect_request(re.compile(r"run\.png.*show=decisive")):
+        page.get_by_role("button", name="Copy picture and link").click()
+    expect(page.locator(".toast", has_text="link copied")).to_contain_text("only on this computer")
+    found = page.evaluate(CLIPBOARD)
+    assert found["image/png"][1:4] == "PNG"
+    assert f"/{RUN}#title=" in found["text/plain"]
+    assert re.search(r'<img src="data:image/png.*<a href=".*>&lt;b&gt;Ours', found["text/html"])
+
+
+def test_on_plain_http_it_copies_the_link_and_offers_the_picture(page, watch, accessible):
+    watch.allow("ERR_FAILED")
+    Stage(page).open(f"/{RUN}")
+    page.evaluate("window.kept = navigator.clipboard; delete Navigator.prototype.clipboard")
+    page.evaluate("kept.writeText('earlier')")
+    page.get_by_role("button", name="Copy picture and link").click()
+    expect(page.get_by_role("dialog", name="Link copied, without the picture")).to_be_visible()
+    assert RUN in page.evaluate("kept.readText()")
+    assert saved(page, "Save picture")[1].startswith(b"\x89PNG")
+    accessible(page, ".share-offer")
+    page.keyboard.press("Escape")
+
+    page.evaluate("document.execCommand = () => false")
+    page.route("**/run.png?*", lambda route: route.abort())
+    page.get_by_role("button", name="Copy picture and link").click()
+    expect(page.get_by_role("dialog", name="Nothing was copied")).to_contain_text("did not answer")
 
 
 def test_a_link_to_a_private_network_says_so_and_keeps_its_qr_code(page):

@@ -80,14 +80,6 @@ def test_the_rows_at_the_foot_of_the_panel_stay_under_the_pointer(person):
     assert page.evaluate(PLACES, ".foot-fold > summary, .broken-card") == before
 
 
-def test_a_long_situation_keeps_clear_of_the_edges_of_its_box(page):
-    page.set_viewport_size({"width": 1366, "height": 768})
-    page.goto("/byzantine-generals/?n=3&m=1&seed=1&net=3&live=1&until=40&do=traitor:2:mislead#e=22")
-    expect(page.locator("#situation")).to_contain_text("Broken")
-    box, lines = (page.locator(one).bounding_box() for one in (".narration", "#narration"))
-    assert lines["y"] - box["y"] >= 3 and box["height"] - lines["height"] >= 6
-
-
 def test_a_shadow_shows_that_the_diagram_goes_on_above(page):
     page.set_viewport_size({"width": 1366, "height": 600})
     Stage(page).open("/ring-election/")

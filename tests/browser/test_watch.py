@@ -5,6 +5,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.saved_pages import offline_page, page_of
+from tests.support.browser.stage import situation_of
 
 RUN = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
@@ -25,37 +26,35 @@ def watch_until(page: Page, text: str) -> None:
     card = page.locator("#watch-card")
     progress = card.locator(".watch-progress")
     expect(progress).to_contain_text("1 of")
-    for _ in range(progress.locator("i").count()):
+    for _ in range(int(progress.locator("progress").get_attribute("max"))):
         if text not in card.inner_text():
             page.keyboard.press("ArrowRight")
     expect(card).to_contain_text(text)
 
 
-def test_a_phone_shows_the_list_then_the_moments_then_now_you_try(person, accessible):
+def test_a_phone_shows_the_list_then_the_moments_then_the_stage(person, accessible):
     page = person(**PHONE)
     page.goto(f"/{LINK}")
     card, scrubber = page.locator("#watch-card"), page.locator("#scrubber")
-    expect(card.get_by_role("heading", name=TITLE)).to_be_visible()
+    expect(page.locator(".watch-head").get_by_role("heading", name=TITLE)).to_be_visible()
     expect(card.get_by_role("listitem").filter(has_text=NOTE)).to_contain_text("tick 30")
-    expect(card).to_contain_text("S5 still acts as the leader")
-    expect(page.locator("#map")).to_be_visible()
+    expect(page.locator(".watch-ending")).to_have_text(situation_of(RUN, int(END))["text"])
+    expect(page.locator("#diagram text", has_text="becomes").last).to_be_in_viewport()
     accessible(page)
 
-    press(page, "Watch")
+    press(page, "Play from the start")
     watch_until(page, NOTE)
-    expect(page.locator("#map")).to_be_hidden()
     assert page.locator("#diagram").bounding_box()["height"] > PHONE["viewport"]["height"] / 2
     accessible(page)
     press(page, "Next")
     expect(card).not_to_contain_text(NOTE)
     press(page, "Back")
     expect(card).to_contain_text(NOTE)
-    while card.locator(".watch-progress").count():
-        press(page, "Next")
-    expect(card.get_by_role("heading")).to_have_text("Now you try")
+    watch_until(page, "Take over at tick")
+    card.get_by_role("button", name="Take over").click()
     expect(scrubber).to_have_value(END)
 
-    press(page, "Heal the network")
+    page.get_by_role("button", name="Heal").first.click()
     expect(page).to_have_url(re.compile("do=heal@"))
     expect(card).to_be_hidden()
     press(page, "Back to the shared run")
@@ -65,7 +64,6 @@ def test_a_phone_shows_the_list_then_the_moments_then_now_you_try(person, access
 def test_watch_hides_what_comes_later_and_escape_returns(person):
     page = person(reduced_motion="no-preference")
     page.goto(f"/{LINK}")
-    expect(page.locator("#watch")).to_have_class(re.compile("button-main"))
     expect(page.locator("#watch-card")).to_be_hidden()
     page.locator("#watch").click()
     watch_until(page, NOTE)
@@ -75,6 +73,21 @@ def test_watch_hides_what_comes_later_and_escape_returns(person):
     page.keyboard.press("Escape")
     expect(page.locator("#scrubber")).to_have_value(END)
     expect(page.locator("#watch")).to_be_focused()
+    press(page, "Crash S2")
+    expect(page.locator("#watch")).to_be_hidden()
+
+
+def test_a_small_phone_scrolls_to_the_last_of_many_notes(person):
+    page = person(viewport={"width": 320, "height": 568})
+    page.goto(f"/{LINK}" + "".join(f"&note={tick}:{'long+' * 20}" for tick in range(50, 80, 5)))
+    notes = page.locator("#watch-card .senders-note")
+    expect(notes).to_have_count(7)
+    page.locator("#diagram").hover()
+    page.mouse.wheel(0, 5_000)
+    expect(notes.last).to_be_in_viewport(ratio=0.99)
+    page.get_by_role("button", name="Take over").click()
+    expect(page.locator("#scrubber")).to_have_value(END)
+    expect(page.locator("#share")).to_be_in_viewport()
 
 
 def test_a_phone_shows_no_list_for_a_challenge_or_ones_own_run(person):
@@ -82,28 +95,29 @@ def test_a_phone_shows_no_list_for_a_challenge_or_ones_own_run(person):
     for link in (f"/{RUN}#goal=election_safety&with=drop.1", "/coffee-shop/", "/raft/"):
         page.goto(link)
         expect(page.locator("#play")).to_be_visible()
-    press(page, "Crash S2")
+    page.locator('[aria-label*=", node s2"]').click()
+    page.get_by_role("button", name="Crash").first.click()
     expect(page).to_have_url(re.compile("do=crash:s2"))
     page.reload()
     expect(page.locator("#situation")).not_to_be_empty()
     expect(page.locator("#play")).to_be_visible()
 
 
-def test_an_embed_without_faults_ends_with_open_in_parley(page):
+def test_an_embed_without_faults_cannot_be_taken_over(page):
     page.goto(f"/embed/{LINK}")
     expect(page.get_by_role("heading", level=1)).to_contain_text(TITLE)
-    press(page, "Watch")
-    watch_until(page, "End of the run")
+    press(page, "Play from the start")
+    watch_until(page, "Go to tick")
+    page.keyboard.press("ArrowRight")
     with page.expect_popup() as opened:
-        press(page, "Open in Parley")
+        page.get_by_role("link", name="Open in Parley").click()
     expect(opened.value).to_have_url(re.compile(f"#title=Two.*&e={END}"))
 
 
-def test_a_recording_can_be_watched_again(browser, watch, tmp_path):
+def test_a_recording_can_be_watched(browser, watch, tmp_path):
     path = tmp_path / "run.html"
     path.write_text(page_of(LINK), "utf-8")
     with offline_page(browser, watch, tmp_path, viewport=PHONE["viewport"]) as page:
         page.goto(path.as_uri())
-        press(page, "Skip to the end")
-        press(page, "Watch again")
+        press(page, "Play from the start")
         watch_until(page, NOTE)

@@ -6,10 +6,10 @@ const HEIGHTS = { window: 618, whole: 6_000 };
 
 const load = (name) => import(`/js-as-it-is/${name}.js`);
 
-const box = (x, y, w, h, angle = 0) => ({ x, y, w, h, angle });
+export const box = (x, y, w, h, angle = 0) => ({ x, y, w, h, angle });
 
 /** By how much two boxes overlap at their least (separating axes). */
-function shared(one, other) {
+export function shared(one, other) {
   const reach = ({ w, h, angle }, ux, uy) => {
     const [c, s] = [Math.cos(angle), Math.sin(angle)];
     return (w / 2) * Math.abs(ux * c + uy * s) + (h / 2) * Math.abs(uy * c - ux * s);
@@ -54,8 +54,8 @@ function* onCrosses(things, crosses) {
 }
 
 /** Draws each run at each width. A preset is drawn whole, a live run as the window shows its end.
- * `everyScreen`: the playhead also goes through each run in the window. */
-export async function judge(runs, widths, styles, everyScreen) {
+ * The playhead also goes through each run in the window. */
+export async function judge(runs, widths, styles) {
   const [{ createDiagram }, { layout }, { readStory }, { applyTrace, emptyTrace }] = await Promise.all([
     "diagram/diagram", "diagram/layout/layout", "run/messages-and-faults", "run/trace"].map(load));
   if (document.adoptedStyleSheets.length === 0) document.adoptedStyleSheets = [await new CSSStyleSheet().replace(styles)];
@@ -81,7 +81,7 @@ export async function judge(runs, widths, styles, everyScreen) {
     for (const width of widths) {
       const stops = Array.from({ length: 11 }, (_, n) => Math.ceil((length * (n + 2)) / 12));
       const wrong = [...drawn(width, spoilers ? HEIGHTS.whole : HEIGHTS.window, [length]),
-        ...(everyScreen ? drawn(width, HEIGHTS.window, stops) : [])];
+        ...drawn(width, HEIGHTS.window, stops)];
       const arrows = [...layout(trace, story, { width, description }).byKey.values()]
         .filter(({ type, weight }) => type === "arrow" && weight !== "quiet");
       const shown = arrows.filter(({ label, inBand }) => inBand || (label && (!label.tight || label.shared))).length;
@@ -93,7 +93,7 @@ export async function judge(runs, widths, styles, everyScreen) {
 
 /** The ink of a text in the window, turned as it stands there. The height of `getBBox` would include
  * the empty space that a font asks for around its lines: 15 px in DejaVu Sans, 18 px in Noto Sans. */
-function boxInWindow(text, pen) {
+export function boxInWindow(text, pen) {
   const { x, width } = text.getBBox();
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
   pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;

@@ -53,11 +53,10 @@ def free_plays(slug: str) -> dict[str, str]:
     return links
 
 
-def judged(page: Page, slug: str, published: Path, *, thorough: bool = False) -> list[str]:
+def judged(page: Page, slug: str, published: Path) -> list[str]:
     """What is wrong with all that is written in any preset and in free play.
 
     The presets come from the recordings in the `published` folder.
-    `thorough`: also on a phone, and at many places of the playhead.
     """
     about = describe(slug)
     presets = {preset["name"]: preset["query"] for preset in about["presets"]}
@@ -65,10 +64,10 @@ def judged(page: Page, slug: str, published: Path, *, thorough: bool = False) ->
     frames |= {name: frame_of(link) for name, link in free_plays(slug).items()}
     runs = [{"name": name, "description": about, "frame": one} for name, one in frames.items()]
     styles = "".join((ROOT / f"static/css/{name}.css").read_text("utf-8") for name in STYLES)
-    widths = [LAPTOP_PX, PHONE_PX] if thorough else [LAPTOP_PX]
+    widths = [LAPTOP_PX, PHONE_PX]
     complaints = []
     # As one text: value by value they would take longer to get there than to be judged.
-    for found in page.evaluate(JUDGE, [json.dumps(runs), widths, styles, thorough]):
+    for found in page.evaluate(JUDGE, [json.dumps(runs), widths, styles]):
         where = f"{found['name']} at {found['width']} px"
         complaints += [f"{where}: {one}" for one in found["wrong"]]
         few = found["shown"] < LEAST_SHOWN * found["arrows"]
