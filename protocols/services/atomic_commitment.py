@@ -218,7 +218,8 @@ class Commitment(Protocol):
         for outcome, verb in VERB.items():
             if nodes := [one for one in decided if _outcome(one) == outcome]:
                 verbs = (f"has {outcome}", f"have {outcome}") if crashed else (f"{verb}s", verb)
-                said.append(f"{all_or_named(nodes, self.n + 1, 'node', *verbs)}.")
+                said.append(all_or_named(nodes, self.n + 1, "node", *verbs))
+        said = [f"{', but '.join(said)}."]
         if undecided := [one for one in view.up(Site) if not _outcome(one)]:
             said.append(f"{nodes_with_verb(undecided, 'is', 'are')} still undecided.")
         elif down := [one for one in sites if not _outcome(one)] or crashed:

@@ -223,7 +223,11 @@ class ElectionRing(Protocol):
         said = f"Election {members[0].instance} has stopped, and no running node knows its winner."
         if skip := _needless_skip(view, members):
             # No way out of its own: the Ack may be late in the next election too.
-            return Problem("Stuck", f"{said} {skip}", kind=("stopped", skip))
+            return Problem(
+                "Stuck",
+                f"Election {members[0].instance} has stopped. {skip}",
+                kind=("stopped", skip),
+            )
         if any(map(self.mutated, self.mutations)):
             way_out = None
         why = "A new election is needed." if self.skips() else "The numbers must pass every node."
@@ -238,7 +242,7 @@ class ElectionRing(Protocol):
             return None
         request = f"request:{starters[0].id}:elect_again"
         if repair := view.repair(needed, heal=True):
-            return WayOut(f"{repair.label}, then elect", (*repair.do, request))
+            return WayOut("Repair, then elect", (*repair.do, request))
         return WayOut("Elect a leader", (request,))
 
     @try_this("The leader crashes", "situation=Waiting", "situation~no longer leads", when="now")

@@ -13,6 +13,7 @@ from protocols.services.critical_section import (
     Requester,
     unfinished_requests,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 _R = TypeVar("_R", bound=Requester[Any])
@@ -35,24 +36,23 @@ def entry_situation(
         if cycle := _deadlocked(view, [one for one in waiting if not obstacle(view, one)]):
             return _deadlock(cycle)
         why, alike, others = found
-        nor = f" Nor can {others}." if others else ""
+        nor = f"Nor can {others}." if others else ""
         kind = tuple(f"{one.id} {clause}" for one in waiting if (clause := obstacle(view, one)))
-        return Problem("Stuck", f"{alike} cannot enter, because {why}.{nor}", kind=kind)
+        return Problem("Stuck", as_far_as_fits(f"{alike} cannot enter: {why}.", nor), kind=kind)
     if waiting and (view.idle or _is_held_up_by_pauses(view)):
         return _at_rest(view, waiting)
     if any(one.section != OUTSIDE for one in live):
         paused = [one for one in live if one.id in view.paused]
-        pause = f" {nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
-        return unfinished_requests(live) + pause
+        pause = f"{nodes_with_verb(paused, 'is', 'are')} paused." if paused else ""
+        return as_far_as_fits(unfinished_requests(live), pause)
     if found := _kept_out(view, live, obstacle):
-        return f"No node waits, but a new request could block: {found[0]}."
+        return f"A new request could block: {found[0]}."
     running = [one for one in live if one.id not in view.paused]
     apart = [one for one in running if view.blocked("", one, needs(one))]
-    result = str(nodes[0].protocol.result_of(view))
     if not apart:
-        return result
-    who = "Each node" if apart == running else named_or_counted(apart)
-    return f"{result} {who} would need a node that cannot answer in order to enter."
+        return str(nodes[0].protocol.result_of(view))
+    who = "each node" if apart == running else named_or_counted(apart)
+    return f"No node waits. To enter, {who} would need a node that cannot answer."
 
 
 def _kept_out(

@@ -8,6 +8,7 @@ from typing import Any, Final
 from protocols.kernel import FINAL, Cell, Message, NetworkView, Node, Problem, Step, WayOut
 from protocols.services import generals
 from protocols.services.generals import COMMANDER, GeneralsProtocol
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 _ORDINALS: Final = {2: "second", 3: "third", 4: "fourth", 5: "fifth"}
@@ -41,9 +42,7 @@ def situation_of_generals(
         return f"{result.removesuffix('.')}, although the commander {are}."
     crashed: list[Any] = [one for one in view.honest(Node) if one.id in view.faulty - {COMMANDER}]
     if forgetful := [one for one in crashed if not one.decision]:
-        return (
-            f"{result} Whether {named_or_counted(forgetful)} decided before a crash does not count."
-        )
+        return as_far_as_fits(result, _exempt(forgetful))
     return result
 
 
@@ -73,13 +72,13 @@ def _decisions(view: NetworkView) -> str:
     if view.faulty.isdisjoint(one.id for one in decided):
         return ""
     said = (
-        f"{nodes_with_verb(some)} decided to {order}"
+        nodes_with_verb(some, f"{order}s", order)
         for order in (generals.ATTACK, generals.RETREAT)
         if (some := [one for one in decided if one.decision == order])
     )
     loyal = {one.decision for one in decided if one.id not in view.faulty}
-    exempt = " Agreement does not cover a general who crashed."
-    return f"{', and '.join(said)}.{exempt if loyal != {one.decision for one in decided} else ''}"
+    exempt = "A crashed general does not count." * (loyal != {one.decision for one in decided})
+    return as_far_as_fits(f"{', and '.join(said)}.", exempt)
 
 
 def _violation(protocol: GeneralsProtocol, view: NetworkView) -> str:
@@ -93,10 +92,11 @@ def _violation(protocol: GeneralsProtocol, view: NetworkView) -> str:
     if len(said) < 2:
         return ""
     crashed = [one for one in lieutenants if one.id in view.faulty]
-    exempt = (
-        f" {nodes_with_verb(crashed, 'does', 'do')} not count after a crash." if crashed else ""
-    )
-    return f"{', but '.join(said)}.{exempt}"
+    return as_far_as_fits(f"{', but '.join(said)}.", _exempt(crashed) if crashed else "")
+
+
+def _exempt(crashed: list[Any]) -> str:
+    return f"{nodes_with_verb(crashed, 'does', 'do')} not count after a crash."
 
 
 def _broken(
@@ -115,7 +115,7 @@ def _enough(protocol: GeneralsProtocol, needed: int, relays: int) -> WayOut | No
     rounds = relays + 1  # as the diagram counts them, with that of the commander's order
     added = rounds - protocol.rounds()
     if needed > protocol.n:
-        label = f"Use {needed} generals" + (f" and {rounds} rounds" if added else "")
+        label = f"Use {needed} generals" + (f", {rounds} rounds" if added else "")
         return WayOut(label, parameters=f"n={needed}&m={relays}")
     label = f"Add a {_ORDINALS[rounds]} round" if added == 1 else f"Use {rounds} rounds"
     return WayOut(label, parameters=f"m={relays}") if added else None

@@ -9,15 +9,15 @@ from typing import Any
 from protocols.kernel import NetworkView, Node, Problem, listed
 
 _NAMED_MAX = 2  # more servers are counted
-_SITUATION_MAX_CHARS = 120
+_SITUATION_MAX_CHARS = 101  # leaves room for “Waiting: ”
 
 
 def as_far_as_fits(first: str, *remarks: str) -> str:
-    """The first sentence, and each remark for which a situation still has room."""
-    for remark in filter(None, remarks):
-        if len(first) + len(remark) < _SITUATION_MAX_CHARS:
-            first = f"{first} {remark}"
-    return first
+    """The first sentence, and a remark if it fits: a situation has room for two short sentences."""
+    if ". " in first:
+        return first
+    longer = (f"{first} {one.partition('. ')[0].removesuffix('.')}." for one in remarks if one)
+    return next((one for one in longer if len(one) <= _SITUATION_MAX_CHARS), first)
 
 
 def without_majority(
@@ -58,7 +58,7 @@ def endless_disruption(
     for rival in rivals:
         is_heard = any(view.reaches(rival, one) for one in able)
         if is_heard and not any(view.reaches(one, rival) for one in able):
-            attempts = "so it tries to lead after each timeout, which can depose a working leader"
+            attempts = "so it keeps trying to lead, which can depose a working leader"
             sentence = f"{view.name_of(rival)} cannot hear a leader, {attempts}."
             return Problem("Waiting", sentence, kind=f"disruption {rival}")
     return None

@@ -67,7 +67,10 @@ class RaftCluster(Generic[S]):
 
     def in_service(self, leader: S) -> str | Problem:
         """The situation while this leader reaches a majority."""
-        return as_far_as_fits(self.progress(leader), self.absent(leader))
+        progress = self.progress(leader)
+        if sum(one.role == LEADER for one in self._running) > 1:  # that matters more than the log
+            progress = f"{leader.title} leads term {leader.term}."
+        return as_far_as_fits(progress, self.absent(leader))
 
     # The situation
 

@@ -20,11 +20,9 @@ def blocked_by_network(
     cannot = f"{named_or_counted(waiting)} cannot {goal}"
     kind = (goal, *(one.id for one in waiting))
     if view.in_flight(Message):
-        held = f"{cannot} until the delayed messages arrive."
+        held = f"{cannot} until delayed messages arrive."
         is_certain = is_within_budget and not lost
         return Problem("Waiting", held, view.repair(heal=True), kind) if is_certain else None
     if not lost:
         return None
-    return Problem(
-        "Stuck", f"{cannot}: messages are missing, and none is ever sent again.", kind=kind
-    )
+    return Problem("Stuck", f"{cannot}: messages are missing, and none is ever resent.", kind=kind)

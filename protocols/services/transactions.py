@@ -119,7 +119,8 @@ class Transactions(Commitment):
         number = _latest(view)
         result = super().result_of(_informed(view, number))
         if unaware := [one for one in view.up(TransactionSite) if not _has_heard_of(one, number)]:
-            result += f" {nodes_with_verb(unaware)} not heard of the transaction."
+            decided = result.partition(". ")[0].removesuffix(".")
+            result = f"{decided}. {nodes_with_verb(unaware)} not heard of the transaction."
         return result if number == 1 else f"Transaction {number}: {result}"
 
 

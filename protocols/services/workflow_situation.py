@@ -12,6 +12,7 @@ from typing import Any, Final
 from protocols.kernel import Ledger, Message, NetworkView, Problem, Scene, View, WayOut
 from protocols.services import workflow_history
 from protocols.services._instances import tick_before, transfers_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.repeated_orders import view_of_order
 from protocols.services.workflow_history import Kind
@@ -27,7 +28,7 @@ from protocols.services.workflow_messages import (
 from protocols.services.workflow_orders import Client, Server, Service
 from protocols.services.workflow_view import history_ledger
 
-_USE_KEYS: Final = WayOut("Turn on “Idempotency keys”", parameters="keys=1")
+_USE_KEYS: Final = WayOut("Use idempotency keys", parameters="keys=1")
 _POLL: Final = WayOut("Let the Customer ask", parameters="poll=1")
 
 
@@ -90,12 +91,13 @@ def _quoted(activity: str) -> str:
 def _ended(view: NetworkView, server: Server) -> str:
     """The result, with a refusal or else with what had to be repeated."""
     result: str = server.protocol.result_of(view)
+    joined = result.replace(". The ", ", and the ").replace(" for this order", "")
     if refusal := _refusal(view, server):
-        return refusal + result
+        return as_far_as_fits(refusal.strip(), joined, result)
     if retried := next((one for one in server.history if one.attempt > 1), None):
-        return f"{result} {_quoted(retried.name)} took {retried.attempt} attempts."
+        return as_far_as_fits(joined, f"{_quoted(retried.name)} took {retried.attempt} attempts.")
     if any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
-        return f"{result} After a timeout, a replay continued the workflow."
+        return as_far_as_fits(joined, "A replay continued the workflow.")
     return result
 
 

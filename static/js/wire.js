@@ -313,7 +313,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
  * Where traitors have done no harm, `collusion` has interventions with which they do.
- * `find_harm`: the protocol does not tolerate the run's twins, but no property shows that yet.
  *
  * @typedef {object} Situation
  * @property {""|"Waiting"|"Stuck"|"Lost"|"Inconsistent"|"Broken"} word
@@ -322,7 +321,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} [kind]
  * @property {string[]} [broken]
  * @property {number} [asked]
- * @property {boolean} [find_harm]
  * @property {string[]} [collusion]
  * @property {ViewStop} [stopped]
  */

@@ -14,6 +14,8 @@ from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario.intervention import Heal, Request
 from protocols.kernel.simulation.event import channel_of
 from protocols.run import account_of
+from protocols.story.report.account import line_json
+from protocols.story.words.length import fits
 from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed, with_keys
 from tests.support.reference_client import accounts_of
@@ -118,7 +120,7 @@ def check_every_tick(run):
         told = account_of(shorter, len(shorter.events)).at(tick)
         title, lines = sent.get(max((at for at in sent if at <= tick), default=0), ("", []))
         assert title == told.title, tick
-        assert lines == [one._asdict() | {"changes": [*one.changes]} for one in told.lines], tick
+        assert lines == [*map(line_json, told.lines)], tick
         assert len(title) <= 70
         assert all(one["tick"] <= tick and one["seq"] < count for one in lines)
 
@@ -137,6 +139,7 @@ def check(run):
     if account.faults and (word := situations(run, now, now)[0]["word"]):
         assert account.groups[-1].episodes[-1].word == word
     check_every_tick(run)
+    assert not [one for one in situations(run, -1, now) if not fits(one["text"], one["word"])]
 
 
 @pytest.mark.parametrize("slug", SLUGS)

@@ -5,13 +5,13 @@ import pytest
 import protocols
 from protocols.kernel.authoring.try_this import TRIES_MAX, tries_of
 from protocols.search.analysis.conditions import unmet
+from protocols.story.words.length import fits
 from tests.support.library.optional_parts import has_part, slugs_with
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 
 SLUGS = protocols.catalogue()
 TRIES = [(slug, at) for slug in SLUGS for at, _ in enumerate(tries_of(protocols.get(slug)))]
-SENTENCE_MAX_CHARS = 130
 
 
 def works(player, slug):
@@ -47,7 +47,7 @@ def test_watch_request_break_repair_and_see_it_work_again(slug):
     player.wait(ticks)
     assert player.word == "", player
     works(player, slug)
-    assert max(len(text) for *_, text in player.situations()) <= SENTENCE_MAX_CHARS
+    assert not [text for _, word, text in player.situations() if not fits(text, word)]
 
 
 @pytest.mark.parametrize("slug", slugs_with("try this"))

@@ -168,7 +168,6 @@ class Situation(TypedDict):
 
     A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
     Where traitors have done no harm, `collusion` has interventions with which they do.
-    `find_harm`: the protocol does not tolerate the run's twins, but no property shows that yet.
     """
 
     word: Literal["", "Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
@@ -177,7 +176,6 @@ class Situation(TypedDict):
     kind: NotRequired[list[str]]
     broken: NotRequired[list[str]]
     asked: NotRequired[int]
-    find_harm: NotRequired[bool]
     collusion: NotRequired[list[str]]
     stopped: NotRequired[ViewStop]
 

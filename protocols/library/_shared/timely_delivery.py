@@ -6,6 +6,8 @@ from typing import Any
 
 from protocols.kernel import Message, NetworkView, Problem
 
+from .remarks import with_remark
+
 
 def with_assumption(said: str | Problem, view: NetworkView) -> str | Problem:
     """Names the assumption after a violation, if it has failed. More rounds would not help then.
@@ -18,5 +20,7 @@ def with_assumption(said: str | Problem, view: NetworkView) -> str | Problem:
     late = (one for one in view.in_flight(Message) if nodes[one.receiver].decision is not None)
     if all(view.faulty & {one.sender, one.receiver} for one in (*view.lost(Message), *late)):
         return said
-    sentence = f"{said.sentence} The algorithm assumes timely delivery."
+    sentence = with_remark(
+        said.sentence, "The algorithm assumes timely delivery.", "Messages were missing."
+    )
     return said._replace(sentence=sentence, way_out=None)

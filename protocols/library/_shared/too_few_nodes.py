@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from protocols.kernel import Budget, Problem, View, switch
 
+from .remarks import with_remark
+
 QUORUM_REMAINS = "If three nodes form two groups, one group still has a quorum of two."
 
 
@@ -25,10 +27,11 @@ def without_guarantee(budget: Budget, nodes: str) -> Budget:
 
 
 def with_warning(stated: str | Problem, budget: Budget, view: View) -> str | Problem:
-    """The kernel already warns of too many traitors, and of those that cause a problem."""
-    if not budget.nothing or len(view.traitors) > budget.nodes:
+    """With a traitor, the warning stands in its row of the account."""
+    if not budget.nothing or view.traitors:
         return stated
     if isinstance(stated, str):
-        return f"{stated} {budget.nothing}"
-    warned = stated._replace(sentence=f"{stated.sentence} {budget.nothing}")
-    return stated if view.traitors else warned
+        return with_remark(stated, budget.nothing)
+    return stated._replace(
+        sentence=with_remark(stated.sentence, budget.nothing, "Nothing is guaranteed.")
+    )

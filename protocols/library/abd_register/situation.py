@@ -8,6 +8,7 @@ from protocols.kernel import NetworkView, Problem, listed, quantity, situation, 
 from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
+from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import ASKING, Client
 
@@ -24,7 +25,7 @@ def how_things_stand(protocol: AbdRegister, view: NetworkView) -> str | Problem:
         return f"{listed(f'{one.title} {_does(one)}' for one in busy)} at the same time."
     if busy:
         return _phase(busy[0], f"{protocol.quorum} of {quantity(protocol.n, 'server')}")
-    return as_far_as_fits(result_of(protocol, view), _next_write(protocol, view))
+    return with_remark(result_of(protocol, view), _next_write(protocol, view))
 
 
 def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]) -> Problem | None:

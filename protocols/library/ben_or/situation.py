@@ -54,7 +54,7 @@ def _wrong_decisions(protocol: BenOr, view: NetworkView) -> str:
     said = [f"{nodes_with_verb(x, 'decides', 'decide')} {named(v)}" for v, x in sides.items()]
     if len(said) == 1 and "validity" in view.broken:
         said.append(f"no honest node began with {named(*sides)}")
-        said[-1] += ". A traitor's initial value does not count" if view.traitors else ""
+        said[-1] += ". A traitor's value does not count" if view.traitors else ""
     return f"{', but '.join(said)}." if said[1:] else ""
 
 
@@ -102,7 +102,7 @@ def _enough_nodes(protocol: BenOr, view: NetworkView) -> WayOut | None:
     if is_tolerated or n > NODES_MAX or view.partitioned or protocol.mutation in protocol.mutations:
         return None
     if lies:
-        return WayOut(f"Use {n} nodes against lies", parameters=f"n={n}&f={f}&against={LIES}")
+        return WayOut(f"Use {n} nodes, for lies", parameters=f"n={n}&f={f}&against={LIES}")
     return WayOut(f"Use {n} nodes and f = {f}", parameters=f"n={n}&f={f}")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .rules import Coordinator, Election, Peer
@@ -26,7 +27,7 @@ def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
     if highest in running and (apart := _apart(protocol, view, running)):
         who, needed = named_or_counted(apart), "an answer" if protocol.checks else "an announcement"
         said = f"{who} cannot get {needed} from {highest.title}, the highest running node."
-        said += " A missing answer starts a new election." if protocol.checks else ""
+        said = as_far_as_fits(said, "That starts an election." * protocol.checks)
         return Problem("Waiting", said, _election(view), ("apart", *(one.id for one in apart)))
     if progress := _election_progress(protocol, view, running):
         return progress
@@ -54,8 +55,8 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
     way_out = None if view.paused.intersection(one.id for one in leaders) else _election(view)
     if is_ending and top.id in view.faulty and not view.broken:
         return f"{lead}, until the announcement of {top.title} arrives."
-    lower, elected = named_or_counted(leaders[:-1]), "themselves" if leaders[2:] else "itself"
-    said = f"{lead}: {lower} heard from no higher node in time and elected {elected}."
+    lower = "the lower ones" if leaders[3:] else named_or_counted(leaders[:-1])
+    said = f"{lead}: {lower} heard from no higher node in time."
     kind = ("leaders", *(one.id for one in leaders[:-1]))
     if view.broken:
         return Problem("Broken", said, way_out, kind)
@@ -90,7 +91,7 @@ def _election(view: NetworkView) -> WayOut:
     starter = max(view.up(Peer), key=lambda one: (one.id not in view.paused, one.index))
     request = f"request:{starter.id}:elect"
     if view.partitioned:
-        return WayOut("Heal the network, then elect", ("heal", request))
+        return WayOut("Heal, then elect", ("heal", request))
     return WayOut("Elect a leader", (request,))
 
 

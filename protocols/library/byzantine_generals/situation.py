@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 TRAITORS_MAX: Final = 2
 """that the way out makes room for; three traitors take ten generals and 3,609 messages"""
 
+VIOLATION_MAX_CHARS = 102  # leaves room for “Broken: ”
+
 
 @situation
 def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Problem:
@@ -39,9 +41,9 @@ def _outvoted(protocol: ByzantineGenerals, view: NetworkView) -> str:
     odd = [one for one in view.correct(Lieutenant) if one.decision not in (None, protocol.order)]
     if len(odd) != 1 or COMMANDER in view.faulty:
         return ""
-    ordered = f"The loyal commander orders {protocol.order}"
     counted = values_and_majority(odd[0].votes((COMMANDER,)), str(odd[0].decision))
-    return f"{ordered}, but {odd[0].title} decides to {odd[0].decision}: {counted}."
+    said = f"{odd[0].title} disobeys a loyal commander: {counted}."
+    return said if len(said) <= VIOLATION_MAX_CHARS else ""
 
 
 def collusion(protocol: ByzantineGenerals, view: View) -> list[str]:

@@ -43,7 +43,7 @@ def _too_little_stake(protocol: CasperFfg, view: NetworkView) -> str | Problem |
     share = f"connected validators have a stake of only {stake} of {total}"
     absent = [me.stake_of([one]) for one in view.nodes if one not in near[me.id]]
     if protocol.leak and stake and max(absent) >= LEAK_DIVISOR:
-        return f"The {share}. In each epoch, the leak takes a quarter of the absent stake."
+        return f"The {share}. The leak drains the absent stake."
     said = f"The {share}. Finalising needs two thirds: {two_thirds_of(total)}."
     return Problem("Waiting", said, view.repair(view.nodes, heal=True))
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import result_of
@@ -16,7 +17,7 @@ if TYPE_CHECKING:
     from . import CausalBroadcast
 
 SLOW_TICKS = 12  # by which “Try this” delays a broadcast
-NO_REPAIR = "The protocol sends nothing again."
+NO_REPAIR = "Nothing is resent."
 
 
 @situation
@@ -77,7 +78,7 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
         for line, stamp in one.buffer.items():
             if stamp[author.index] >= number:
                 held = f"{one.title} holds back {quoted(line)} forever"
-                said = f"{held}: it {_lack(view, one, author)[0]}. {NO_REPAIR}"
+                said = as_far_as_fits(f"{held}: it {_lack(view, one, author)[0]}.", NO_REPAIR)
                 return Problem("Stuck", said, kind=held)
     for author in live:
         own = [line for line in author.delivered if author_of(line) == author.id]

@@ -104,7 +104,7 @@ def _new_snapshot(view: NetworkView, banks: list[Bank]) -> WayOut | None:
         return None
     request = f"request:{starter.id}:next_snapshot"
     if repair := view.repair(view.nodes, heal=True):
-        return WayOut(f"{repair.label}, then try again", (*repair.do, request))
+        return WayOut("Repair and try again", (*repair.do, request))
     return WayOut("Take a new snapshot", (request,))
 
 

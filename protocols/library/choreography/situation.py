@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
 from protocols.services.repeated_orders import view_of_order
 
+from .._shared.remarks import with_remark
 from .display import message_name
 from .rules import (
     CANCELLED,
@@ -55,8 +56,8 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     records = view_of_order(view, order)
     if customer.news:
         refusing = [one.title for one in view.each(Step) if one.refuses]
-        cause = f"{refusing[0]} refuses all orders. " if refusing else ""
-        return _contradiction(view, records, order) or cause + protocol.result_of(view)
+        cause = f"{refusing[0]} refuses all orders." if refusing else ""
+        return _contradiction(view, records, order) or with_remark(protocol.result_of(view), cause)
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)
     problem = _stopped(protocol, view, records, order)

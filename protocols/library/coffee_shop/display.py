@@ -90,7 +90,7 @@ def result_of(protocol: CoffeeShop, view: View) -> str:
     paid = payment_in_words(payment.charged, payment.refunded)
     said = view.get("server", Counter).order_in_words()
     discarded = view.get("barista", Barista).discarded
-    return f"{said} The coffee is discarded. {paid}" if discarded else f"{said} {paid}"
+    return f"{said[:-1]}; the coffee is discarded. {paid}" if discarded else f"{said} {paid}"
 
 
 @state_view("Was one coffee paid and served?")

@@ -196,8 +196,8 @@ class Crdt(Protocol, parts=(display, situation)):
         """Compares every two replicas."""
         for one, other in combinations(view.honest(Replica), 2):
             if one.seen == other.seen and one.value != other.value:
-                said = f"{one.title} and {other.title} have seen the same updates, but "
-                said += f"{one.title} shows {one.value} and {other.title} shows {other.value}."
+                said = f"{one.title} and {other.title} have the same updates, but "
+                said += f"one shows {one.value}, the other {other.value}."
                 cells = {(r.id, "value"): f"shows {r.value}" for r in (one, other)}
                 return Violation(said, f"{one.id}.value", f"{other.id}.value", cells=cells)
         return None

@@ -29,7 +29,10 @@ def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
         differing = (
             f"{one.id} {other.id}" for one, other in pairs if _stay_apart(view, one, other)
         )
-        said = as_far_as_fits("Some updates cannot reach every replica.", _values(live))
+        lead = "Inconsistent: "  # takes more room than the other words
+        said = as_far_as_fits(f"{lead}Some updates cannot spread.", _values(live)).removeprefix(
+            lead
+        )
         return Problem("Inconsistent", said, view.repair(heal=True), ("out of reach", *differing))
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)

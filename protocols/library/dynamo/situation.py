@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
 
+from .._shared.remarks import with_remark
 from .anomalies import has_read_stale, returned_items
 from .client import Client
 from .display import result_of
@@ -33,9 +33,7 @@ def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
         return problem
     if busy:
         return _running(protocol, view, busy[0])
-    return as_far_as_fits(
-        _settled(protocol, view, clients), _next_request(protocol, view, clients[0])
-    )
+    return with_remark(_settled(protocol, view, clients), _next_request(protocol, view, clients[0]))
 
 
 def _settled(protocol: Dynamo, view: NetworkView, clients: list[Client]) -> str:
@@ -88,7 +86,7 @@ def _blocked(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | N
         said += f", although the {kind} has reached its quorum"
     elif client.id not in view.paused and any(view.connected(client, one) for one in servers):
         whom = quantity(needed, "server" if protocol.sloppy else "home replica")
-        said += f": a retry needs a coordinator that hears from {whom}, counting itself"
+        said += f": a coordinator needs {whom}, counting itself"
     if client.id in view.paused:
         return Problem("Waiting", f"{said}.", kind=name)
     if _has_coordinator(protocol, view, client, kind) or _may_still_end(protocol, view, client):
@@ -138,15 +136,15 @@ def _stale_read(protocol: Dynamo, client: Client) -> Problem:
     n, r, w = protocol.n, protocol.r, protocol.w
     said = f"{client.title} has read cart {client.key} without its own confirmed put"
     if r + w <= n:
-        way_out = WayOut(f"Set the read quorum to {n - w + 1}", parameters=f"r={n - w + 1}")
+        way_out = WayOut(f"Set R to {n - w + 1}", parameters=f"r={n - w + 1}")
         said += f", because R + W ≤ N ({r} + {w} ≤ {n})."
         return Problem("Inconsistent", said, way_out, "stale read")
     if not protocol.sloppy:
         return Problem("Inconsistent", f"{said}.", kind="stale read")
-    said += ": sloppy quorums need not overlap, although R + W > N."
+    said += ": sloppy quorums need not overlap."
     # A strict put ends later, so the client may still be busy at the tick of the first get.
     again = (f"request:{client.id}:get:key={client.key}",)
-    way_out = WayOut("Use strict quorums, and get again", again, "sloppy=0")
+    way_out = WayOut("Use strict quorums", again, "sloppy=0")
     return Problem("Inconsistent", said, way_out, "stale read")
 
 

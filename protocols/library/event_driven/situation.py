@@ -8,18 +8,19 @@ from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, tr
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
 
+from .._shared.remarks import with_remark
 from .rules import POISON, Broker, Client, Owner, Subscriber, event_for
 
 if TYPE_CHECKING:
     from . import EventDriven
 
-USE_QUEUE: Final = WayOut("Set “Transport” to “queue”", parameters="mode=queue")
-USE_OUTBOX: Final = WayOut("Set “Producer” to “outbox”", parameters="write=outbox")
-ACK_LAST: Final = WayOut("Turn off “Acknowledge first”", parameters="ack_first=0")
-KEEP_DEAD: Final = WayOut("Turn on “Dead-letter queue”", parameters="dead_letters=1")
+USE_QUEUE: Final = WayOut("Use a queue", parameters="mode=queue")
+USE_OUTBOX: Final = WayOut("Use an outbox", parameters="write=outbox")
+ACK_LAST: Final = WayOut("Acknowledge last", parameters="ack_first=0")
+KEEP_DEAD: Final = WayOut("Keep dead letters", parameters="dead_letters=1")
 DEDUPLICATE: Final = WayOut("Turn on “Deduplication”", parameters="dedup=1")
 USE_TOMBSTONES: Final = WayOut("Turn on “Tombstones”", parameters="tombstones=1")
-NO_POISON: Final = WayOut("Create a valid user instead", parameters="story=user")
+NO_POISON: Final = WayOut("Create a valid user", parameters="story=user")
 
 
 @situation
@@ -42,7 +43,7 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
         said = f"Notes Service cannot process {_quoted(poisoned[0])}"
         said += ", which is now in the dead-letter queue."
         return Problem("Stuck", said, NO_POISON, "poison") if protocol.story == POISON else said
-    return _under_way(view) or protocol.result_of(view) + _next_sign_up(protocol, view)
+    return _under_way(view) or with_remark(protocol.result_of(view), _next_sign_up(protocol, view))
 
 
 def _quoted(name: str) -> str:
@@ -83,7 +84,7 @@ def _is_poison(subscriber: str, event: str) -> bool:
 
 def _dead_letter(view: NetworkView, subscriber: str, event: str) -> Problem:
     repair = view.repair(view.nodes, heal=True)
-    label = "Repair and deliver again" if repair else "Deliver the dead letters again"
+    label = "Repair and redeliver" if repair else "Deliver again"
     way_out = WayOut(label, (*(repair.do if repair else ()), "request:broker:redrive"))
     said = f"{_quoted(event)} is in the dead-letter queue: {view.name_of(subscriber)} has not"
     return Problem("Stuck", f"{said} acknowledged the event.", way_out, f"{subscriber} {event}")
@@ -149,16 +150,16 @@ def _no_answer(protocol: EventDriven, view: NetworkView) -> Problem | None:
 
 
 def _next_sign_up(protocol: EventDriven, view: NetworkView) -> str:
-    """A sentence with a leading space, if it would not succeed."""
+    """A sentence, if it would not succeed."""
     callers = [] if "client" in view.down | view.paused else ["client"]
     if view.blocked("", "users", callers):
-        return " A new sign-up would get no answer."
+        return "A new sign-up would get no answer."
     subscribers = protocol.subscribers_of("UserCreated")
     for name in subscribers if protocol.mode == QUEUE else ():
         if view.reaches("broker", name) and not view.reaches(name, "broker"):
-            return f" The Broker would get no Ack from {view.name_of(name)}."
+            return f"The Broker would get no Ack from {view.name_of(name)}."
     called = subscribers if protocol.mode == SYNC else []
-    return " A new sign-up would fail." if view.blocked("", "users", called) else ""
+    return "A new sign-up would fail." if view.blocked("", "users", called) else ""
 
 
 def _no_ack(view: NetworkView) -> Problem | None:

@@ -14,7 +14,7 @@ from .versions import age
 if TYPE_CHECKING:
     from . import Gossip
 
-GO_ON: Final = WayOut("Turn on “Endless rounds”", parameters="endless=1")
+GO_ON: Final = WayOut("Use endless rounds", parameters="endless=1")
 COMPARE: Final = WayOut("Use anti-entropy", parameters=f"mode={ANTI_ENTROPY}")
 NO_WRITES: Final = "Set “Spreading method” to “anti-entropy” first."
 NAMED_MAX: Final = 3  # nodes; a sentence only counts more
@@ -79,7 +79,7 @@ def _after_schedule(
         )
     repair = view.repair(people, heal=True)
     calls = [call for one in people for call in _missing_calls(one, people)]
-    label = "Repair and make the missing calls" if repair else "Make the missing calls"
+    label = "Repair and call" if repair else "Make the missing calls"
     way_out = WayOut(label, (*(repair.do if repair else ()), *calls))
     if protocol.schedule == BY_HAND:
         return Problem("Waiting", f"You make the calls, and {_lack(lacking)} a secret.", way_out)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.lagging_replicas import left_behind
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
 
@@ -66,10 +67,10 @@ def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, comma
         return f"{leads}, but is {state}, so {commands} must wait for a view timeout."
     if ahead.failed:
         needs = f"it takes {_leaders_needed(protocol)} working leaders in a row"
-        return f"A view has failed, so the commit of {commands} is delayed: {needs}."
+        return f"A failed view delays the commit of {commands}: {needs}."
     if 0 < previous.led == newest - 1:
-        leads = f"{previous.title} has proposed in view {previous.led}, and {leads}"
-    return f"The replicas wait for the commit of {commands}. {leads}."
+        leads = f"{previous.title} proposed in view {previous.led}; {leads}"
+    return as_far_as_fits(f"The commit of {commands} is pending.", f"{leads}.")
 
 
 def _at_rest(protocol: HotStuff, view: NetworkView, ahead: Replica) -> str:
@@ -135,7 +136,7 @@ def _too_few_leaders(protocol: HotStuff, view: NetworkView) -> Problem | None:
 
 
 def _needs_leaders(needed: int, which: str) -> str:
-    needs = f"chained HotStuff rotates the leader, and needs {needed} {which} leaders in a row"
+    needs = f"the leader rotates, and a commit needs {needed} {which} leaders in a row"
     return f"No further block is committed: {needs}."
 
 

@@ -8,6 +8,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, tr
 from protocols.services.leader_situation import absent_from, as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .controller import Controller
 from .display import most_repeated, result_of
 from .messages import CONTROLLER, PRODUCER
@@ -61,8 +62,7 @@ def _if_awaited(
         return problem and problem._replace(
             sentence=as_far_as_fits(problem.sentence, _waiting_record(protocol, view))
         )
-    confirmed = result_of(protocol, view).partition(". ")[0]
-    return as_far_as_fits(f"{confirmed}.", problem.sentence, "A new record would have to wait.")
+    return as_far_as_fits(problem.sentence, "A new record would have to wait.")
 
 
 def _waiting_record(protocol: Kafka, view: NetworkView) -> str:
@@ -81,22 +81,24 @@ def _safer_setting(protocol: Kafka) -> WayOut | None:
     if protocol.acks == "1":
         return WayOut("Confirm with acks=all", parameters="acks=all")
     if protocol.unclean:
-        return WayOut("Forbid unclean elections", parameters="unclean=0")
+        return WayOut("No unclean elections", parameters="unclean=0")
     return None if protocol.fsync else WayOut("Flush every record", parameters="fsync=1")
 
 
 def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     said = result_of(protocol, view)
     if waiting := view.get(PRODUCER, Producer).waiting:
-        leads = f"{leader.title} leads epoch {leader.leader_epoch}."
-        said = f"{leads} The Producer waits for the confirmation of {records_in_words(waiting)}."
-    if PRODUCER in view.down:
-        said += " The Producer is down."
+        said = f"The Producer waits for the confirmation of {records_in_words(waiting)}."
+        said += f" {leader.title} leads epoch {leader.leader_epoch}."
     if CONTROLLER in view.down | view.paused:
-        return f"{said} The Controller is {'down' if CONTROLLER in view.down else 'paused'}."
+        return with_remark(
+            said, f"The Controller is {'down' if CONTROLLER in view.down else 'paused'}."
+        )
+    if PRODUCER in view.down:
+        return with_remark(said, "The Producer is down.")
     if outside := [one.upper() for one in protocol.brokers if one not in leader.isr]:
-        return as_far_as_fits(said, f"{with_verb(outside, 'is', 'are')} not in the ISR.")
-    return as_far_as_fits(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
+        return with_remark(said, f"{with_verb(outside, 'is', 'are')} not in the ISR.")
+    return with_remark(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
 
 
 def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> str | Problem:

@@ -44,7 +44,7 @@ def _timestamp_that_never_comes(view: NetworkView, me: Peer) -> str:
         talking = any({me.id, node} == {*one[:2]} for one in view.in_flight(Message))
         may_release = other.place() and (view.in_flight(Message) or not view.idle)
         if not (talking or may_release):
-            return f"a later timestamp from {other.title} is missing, and no message is sent twice"
+            return f"a later timestamp from {other.title} is missing, and nothing is resent"
     return ""
 
 

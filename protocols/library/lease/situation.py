@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import (
     ASKING,
@@ -120,12 +121,13 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     if lock.holder in view.down:
         said.append(f"{view.name_of(lock.holder)} is down, and its lease has not expired.")
     elif lock.holder and view.get(lock.holder, Client).phase == ASKING:
-        said.append(f"The Lock Service has granted {view.name_of(lock.holder)} token {lock.last}.")
+        said.append(f"{view.name_of(lock.holder)} is granted token {lock.last}.")
     elif lock.holder and (busy or said):
-        said.append(f"{view.name_of(lock.holder)} has the lock with fencing token {lock.last}.")
+        held = "" if said else "the lock with fencing "
+        said.append(f"{view.name_of(lock.holder)} has {held}token {lock.last}.")
     if waiting := [one.title for one in busy if one.phase == ASKING and one.id != lock.holder]:
         said.append(f"{with_verb(waiting, 'waits', 'wait')} for the lock.")
-    return " ".join(said or [result_of(protocol, view), *([] if busy else _remarks(view))])
+    return with_remark(*said or [result_of(protocol, view), *([] if busy else _remarks(view))])
 
 
 def _remarks(view: NetworkView) -> Iterator[str]:

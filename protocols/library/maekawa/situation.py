@@ -33,7 +33,7 @@ def _unknown_request(view: NetworkView, me: Peer, owner: Peer) -> str:
     known = [request[1] for request in (owner.lent, *owner.queue) if request]
     if me.section != WAITING or me.id in known or is_on_its_way(view, Request, me.id, owner.id):
         return ""
-    return f"{owner.title} does not know the request, and no message is sent twice"
+    return f"{owner.title} does not know the request, and nothing is resent"
 
 
 def _lock_without_holder(view: NetworkView, owner: Peer) -> str:

@@ -140,12 +140,13 @@ def result_of(protocol: MultiPaxos, view: View) -> str:
     """Who leads, and which live replicas have executed the most commands."""
     up = view.up(Replica)
     leader = protocol.newest_leader(view)
-    leads = f"{leader.title if leader else 'No live replica'} leads."
+    leads = f"{leader.title if leader else 'No live replica'} leads"
     most = max((one.executed for one in up), key=len, default=[])
     if not most:
-        return f"{leads} No live replica has executed a command."
+        return f"{leads}, and no live replica has executed a command."
     who = all_or_named([one for one in up if one.executed == most], protocol.n, "replica")
-    return f"{leads} {who} executed {listed_or_counted(most, 'command')}."
+    who = who.replace("All ", "all ").replace("Both ", "both ")
+    return f"{leads}, and {who} executed {listed_or_counted(most, 'command')}."
 
 
 @state_view(

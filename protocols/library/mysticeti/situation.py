@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.finality import cut_in_halves, cut_off, has_stalled, nothing_final, until_repaired
 from .blocks import Decision, Rounds, count_authors, round_of, shown
@@ -59,7 +60,9 @@ def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
     if max(ahead.decided) > ahead.next_slot:
         return _undecided_in_words(ahead, ahead.next_slot)
     count = quantity(ahead.output_start - 1 + len(ahead.output), "block")
-    return f"{_decided_in_words(ahead, _latest_decided(ahead))} The order has {count}."
+    return as_far_as_fits(
+        _decided_in_words(ahead, _latest_decided(ahead)), f"The order has {count}."
+    )
 
 
 def _undecided_in_words(me: Validator, slot: int) -> str:

@@ -43,7 +43,7 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
         if _are_apart(view, one.id, two.id) and view.paused.isdisjoint((one.id, two.id)):
             tips = f"{view.name_of(one)} follows block {named(one.chain[-1])}"
             tips = f"{tips}, but {view.name_of(two)} follows block {named(two.chain[-1])}"
-            said = f"The chain has forked: {tips}. Miners need no quorum to add a block."
+            said = f"The chain has forked: {tips}."
             return Problem("Inconsistent", said, view.repair(heal=True))
     miners = [one for one in view.each(Miner) if protocol.odds(one.id)]
     # Blocks need to travel only towards the shop.

@@ -9,6 +9,7 @@ from protocols.services.circuit_breaker import CLOSED, OPEN
 from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING
 
 from .._shared.breaker_texts import open_breaker
+from .._shared.remarks import with_remark
 from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words
 from .names import key_of
 from .narration import step_in_words
@@ -17,11 +18,11 @@ from .rules import CENTS, GAVE_UP, Client, Order, Payment, Product, Reply
 if TYPE_CHECKING:
     from . import Orders
 
-USE_CONDITION = WayOut("Turn on “Conditional update”", parameters="conditional=1")
-USE_KEY = WayOut("Turn on “Idempotency key”", parameters="key=1")
+USE_CONDITION = WayOut("Update conditionally", parameters="conditional=1")
+USE_KEY = WayOut("Use idempotency keys", parameters="key=1")
 COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
 NO_PAYMENT = "“Payment” is turned off."
-FEW_CALLS = " After repeated timeouts, a circuit breaker allows only occasional test calls."
+FEW_CALLS = "A circuit breaker limits calls."
 
 
 @situation
@@ -30,7 +31,9 @@ def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
     if problem := _no_result(protocol, view) or _no_service(protocol, view):
         return problem
-    return _running(protocol, view) or _settled(protocol, view) + _next_order(protocol, view)
+    return _running(protocol, view) or with_remark(
+        _settled(protocol, view), _next_order(protocol, view)
+    )
 
 
 def _missing_precaution(protocol: Orders, view: NetworkView) -> WayOut | None:
@@ -80,24 +83,24 @@ def _no_service(protocol: Orders, view: NetworkView) -> Problem | None:
                 said = f"{name} has failed and cannot be undone without {view.name_of(service)}"
             if problem := view.blocked(said, orders, [service], kind=said):
                 breaker = "" if orders.breaker_of(service).state == CLOSED else FEW_CALLS
-                return problem._replace(sentence=problem.sentence + breaker)
+                return problem._replace(sentence=with_remark(problem.sentence, breaker))
     return None
 
 
 def _next_order(protocol: Orders, view: NetworkView) -> str:
-    """A sentence with a leading space, if it would not be confirmed."""
+    """A sentence, if it would not be confirmed."""
     orders = view.get("order", Order)
     clients = [one for one in view.up(Client) if one.id not in view.paused]
     is_cut_off = clients and view.blocked("", "gateway", clients, 1)
     if is_cut_off or not view.connected(orders, "gateway"):
-        return " A new order would get no result."
+        return "A new order would get no result."
     if open_breaker(orders):
-        return " A new order would fail without a call to that service."
+        return "An open circuit breaker would make a new order fail."
     if not all(view.connected(orders, orders.service(step)) for step in protocol.path):
-        return " A new order would not be confirmed."
+        return "A new order would not be confirmed."
     # A prepared run may end with an empty stock. That matters only to a user who keeps ordering.
     short = view.get("product", Product).short_items() if view.requested else []
-    return f" A new order would need a restock of item {short[0]}." if short else ""
+    return f"A new order would need a restock of item {short[0]}." if short else ""
 
 
 def _running(protocol: Orders, view: NetworkView) -> str:
@@ -128,7 +131,7 @@ def _compensation(view: NetworkView, order: str) -> str:
     if order in orders.calling:
         return f"Order Service undoes its steps: it asks {asks}."
     if orders.breaker_of(service).state == OPEN:
-        return f"A circuit breaker pauses the calls, so Order Service waits before it asks {asks}."
+        return f"A circuit breaker delays asking {asks}."
     return f"At its next attempt, Order Service will ask {asks}."
 
 

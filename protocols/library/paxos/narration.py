@@ -19,6 +19,8 @@ from protocols.services.paxos_acceptors import (
     why_abandon,
 )
 
+from .._shared.remarks import with_remark
+
 if TYPE_CHECKING:
     from . import Paxos
     from .quorum_sizes import QuorumSizes
@@ -44,13 +46,17 @@ def why_unsafe(sizes: QuorumSizes) -> str:
 
 
 def with_warning(sentence: str, sizes: QuorumSizes) -> str:
-    return f"{sentence} {why_unsafe(sizes)}".rstrip()
+    return sentence if sizes.intersect else with_remark(sentence, _unsafe(sizes))
+
+
+def _unsafe(sizes: QuorumSizes) -> str:
+    return f"Unsafe quorums: {_too_few(sizes)}."
 
 
 def with_cause(violation: str, sizes: QuorumSizes) -> str:
     if sizes.intersect:
         return violation
-    return f"{violation} Quorums can miss each other: {_too_few(sizes)}."
+    return f"{violation} Quorums can miss each other."
 
 
 def _too_few(sizes: QuorumSizes) -> str:

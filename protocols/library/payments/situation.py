@@ -9,6 +9,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, 
 from protocols.services.service_calls import GIVEN_UP
 
 from .._shared.breaker_texts import open_breaker
+from .._shared.remarks import with_remark
 from .constants import CALL
 from .display import payment_of, result_of
 from .messages import CAPTURED, FAILED, REFUND, REVIEW, SUCCEEDED, Answer, Result
@@ -19,8 +20,8 @@ from .rules import AT, Gateway
 if TYPE_CHECKING:
     from . import Payments
 
-USE_KEYS = WayOut("Turn on idempotency keys", parameters="keys=1")
-ASK_FIRST = WayOut("Set “Failover” to “query”", parameters="failover=query")
+USE_KEYS = WayOut("Use idempotency keys", parameters="keys=1")
+ASK_FIRST = WayOut("Query before failover", parameters="failover=query")
 RECORD_FIRST = WayOut("Turn on “Record first”", parameters="record=1")
 
 
@@ -32,7 +33,7 @@ def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     return (
         problem
         or _running(protocol, view)
-        or _settled(protocol, view) + _next_payment(protocol, view)
+        or with_remark(_settled(protocol, view), _next_payment(protocol, view))
     )
 
 
@@ -53,11 +54,11 @@ def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
     often = "twice" if times == 2 else "more than once"
     harm = f"{did} {often} for {payment_of(key)}" if times > 1 else ""
     if harm and not protocol.keys:
-        cause = "Without idempotency keys, a repeated request counts as a new one"
+        cause = "Without idempotency keys, a retry is a new request"
         return Problem("Broken", f"{cause}: {harm}.", USE_KEYS)
     if protocol.failover in ("naive", "unfenced") and view.get("p2", Provider).taken:
-        cause = "The Gateway turned to P2 without voiding the charge at P1"
-        return Problem("Broken", harm and f"{cause}, so {harm}.", ASK_FIRST)
+        cause = "The Gateway tried P2 without voiding P1's charge"
+        return Problem("Broken", harm and f"{cause}: {harm}.", ASK_FIRST)
     if not protocol.record and "gateway" in view.faulty:
         return Problem("Broken", way_out=RECORD_FIRST)
     return Problem("Broken")
@@ -140,7 +141,7 @@ def _running(protocol: Payments, view: NetworkView) -> str:
         again = " again" if gateway.tried + (not gateway.waiting) > 1 else ""
         asks = "will ask" if again and not gateway.waiting else "asks"
         said = f"The Gateway {asks} {provider}{again} to charge the card for {key}."
-        return f"{said}{open_breaker(gateway)}"
+        return with_remark(said, open_breaker(gateway))
     for one in view.up(Payer):
         if not one.told:
             what = "the refund of" if one.key.startswith(REFUND) else "the result for"
@@ -156,9 +157,9 @@ def _settled(protocol: Payments, view: NetworkView) -> str:
     if protocol.payments(view) > 1 and last.told == FAILED:
         return f"{said} The payment for {payment_of(last.key)} has failed."
     if last.told == GIVEN_UP:
-        return f"{said} {_subject(last)} has given up on {payment_of(last.key)}."
+        return with_remark(said, f"{_subject(last)} has given up on {payment_of(last.key)}.")
     gateway = view.get("gateway", Gateway)
-    return said + (open_breaker(gateway) or _use_of_keys(protocol, view, last.key))
+    return with_remark(said, open_breaker(gateway), _use_of_keys(protocol, view, last.key))
 
 
 def _use_of_keys(protocol: Payments, view: NetworkView, key: str) -> str:

@@ -23,7 +23,7 @@ from .rules import Replica
 if TYPE_CHECKING:
     from . import PBFT
 
-KEEP_RUNNING = WayOut("Let the nodes repeat and catch up", parameters="endless=1")
+KEEP_RUNNING = WayOut("Let the nodes retry", parameters="endless=1")
 
 
 @situation

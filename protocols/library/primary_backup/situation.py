@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import applied_in_words, value_of
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
 
@@ -49,8 +49,7 @@ def _split_brain(protocol: PrimaryBackup, view: NetworkView, serving: list[Serve
     )
     other = view.get(keeper.peer, Server)
     way_out = _as_backup(protocol, view, other) if confirmed <= {*keeper.log} else None
-    said = f"Split brain: after a timeout, {serving[0].title} and {serving[1].title} both "
-    said += "consider themselves the primary"
+    said = "Split brain: after a timeout, both servers act as the primary"
     if "kept" in view.broken:
         lacking = next((one for one in (other, keeper) if confirmed - {*one.log}), None)
         lacks = lacking and f"{said}, and {lacking.title} lacks a confirmed update."
@@ -63,8 +62,8 @@ def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> Wa
         return None
     restart = (f"crash:{server.id}", f"recover:{server.id}")
     if view.partitioned:
-        return WayOut(f"Heal, and restart {server.title} as backup", ("heal", *restart))
-    return WayOut(f"Restart {server.title} as backup", restart)
+        return WayOut(f"Heal, restart {server.title}", ("heal", *restart))
+    return WayOut(f"Restart {server.title}", restart)
 
 
 def _unanswered(
@@ -91,8 +90,9 @@ def _left_behind(
     if duties.keys() != {ALONE, BACKUP}:
         return None
     alone, backup = duties[ALONE], duties[BACKUP]
-    said = f"{alone.title} got no Ack in time and went on alone, so {backup.title} would miss "
-    said += "further updates although it is up."
+    said = (
+        f"{alone.title} timed out and went on alone. {backup.title} is up, but would miss updates."
+    )
     return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind")
 
 
@@ -133,12 +133,12 @@ def _settled(protocol: PrimaryBackup, view: NetworkView, with_log: list[Server])
     if not any(view.connected(one, server) for one in clients for server in with_log):
         return f"{applied} A new update would have to wait."
     if not serving:
-        return f"{applied} The primary has crashed, and the backup takes over at the next update."
+        return f"{applied} The backup takes over at the next update."
     if serving[0].id in view.paused:
         return f"{applied} {serving[0].title} is paused."
     backup = view.get(serving[0].peer, Server)
     is_empty = backup.duty == EMPTY and backup.id not in view.down
-    return as_far_as_fits(result_of(protocol, view), f"{backup.title} has no log." * is_empty)
+    return with_remark(result_of(protocol, view), f"{backup.title} has no log." * is_empty)
 
 
 def _pair(view: NetworkView) -> tuple[str, str] | None:

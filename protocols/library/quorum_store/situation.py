@@ -5,15 +5,17 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
+from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
 
 if TYPE_CHECKING:
     from . import QuorumStore
 
-REPEAT = WayOut("Let the Client repeat its request", parameters="retry=10")
+REPEAT = WayOut("Let the Client retry", parameters="retry=10")
 
 
 @situation
@@ -38,11 +40,13 @@ def _settled(protocol: QuorumStore, view: NetworkView, client: Client) -> str:
     if kind == "written" and version < client.version:
         said = f"The Client crashed during its last write. {said.partition('. ')[2]}"
     elif client.id in view.down:
-        return f"{said} The Client is down."
+        return with_remark(said, "The Client is down.")
     reached = sum(view.connected(client, one) for one in protocol.servers)
     if client.id in view.down or reached >= max(protocol.w, protocol.r):
         return said
-    return f"{said} A new {'write' if reached < protocol.w else 'read'} would have to wait."
+    return with_remark(
+        said, f"A new {'write' if reached < protocol.w else 'read'} would have to wait."
+    )
 
 
 def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
@@ -58,7 +62,7 @@ def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
     )
     said = f"A read returned the old value {old[2]} (version {old[1]}) instead of {new[2]} "
     said += f"(version {new[1]}), because R + W ≤ N ({r} + {w} ≤ {n})."
-    way_out = WayOut(f"Set the read quorum to {n - w + 1}", parameters=f"r={n - w + 1}")
+    way_out = WayOut(f"Set R to {n - w + 1}", parameters=f"r={n - w + 1}")
     return Problem("Broken", said, way_out)
 
 
@@ -73,10 +77,10 @@ def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) ->
         return Problem("Stuck", said, _repeat(view, silent))
     request = f"write of {client.wish}" if what == "write" else what
     reason = quorum_as_reason(view, client, protocol.servers, needed)
-    said = f"The Client's {request} cannot end{reason}."
+    said = f"The {request} cannot end{reason}."
     problem = view.blocked("", client, silent, missing, kind="no quorum")
     stored = result_of(protocol, view).partition(". ")[2] if what == "write" else ""
-    return problem and problem._replace(sentence=f"{said} {stored}".strip())
+    return problem and problem._replace(sentence=as_far_as_fits(said, stored))
 
 
 def _may_answer(view: NetworkView, client: Client) -> set[str]:
@@ -88,7 +92,7 @@ def _may_answer(view: NetworkView, client: Client) -> set[str]:
 
 def _repeat(view: NetworkView, silent: list[str]) -> WayOut:
     if repair := view.repair(silent, heal=True):
-        return repair._replace(label=f"{repair.label}, and retry", parameters=REPEAT.parameters)
+        return repair._replace(label="Repair and retry", parameters=REPEAT.parameters)
     return REPEAT
 
 

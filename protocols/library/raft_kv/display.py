@@ -192,8 +192,9 @@ def result_of(protocol: RaftKv, view: View) -> str:
     last = {operation.client: operation for operation in history_of(view)}.values()
     reads = (one for one in last if one.action == "read" and one.end is not None)
     results = ((one.client, "no value" if one.result is None else one.result) for one in reads)
-    said = (f"{client} has read {result}." for client, result in results)
-    return " ".join([f"{leads}. The store's only key has {value}.", *said])
+    if said := ", and ".join(f"{client} has read {result}" for client, result in results):
+        return f"{leads}, and the store has {value}. {said}."
+    return f"{leads}. The store's only key has {value}."
 
 
 def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:

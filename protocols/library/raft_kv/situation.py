@@ -11,6 +11,7 @@ from protocols.services.raft_core import LEADER, shown
 from protocols.services.raft_situation import RaftCluster
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .client import Client
 from .display import is_skipped_duplicate, result_of
 from .rules import Server
@@ -43,10 +44,11 @@ class _Store(RaftCluster[Server]):
         leads = f"{leader.title} leads term {leader.term}."
         busy = [one for one in self.view.up(Client) if one.operations]
         if busy:
-            return " ".join([leads, *(f"{one.title} {_operation(one)}." for one in busy)])
+            doing = ", and ".join(f"{one.title} {_operation(one)}" for one in busy)
+            return as_far_as_fits(leads, f"{doing}.")
         if leader.commit < leader.last_index():
             return super().progress(leader)
-        return as_far_as_fits(result_of(self.protocol, self.view), self.remark(leader))
+        return with_remark(result_of(self.protocol, self.view), self.remark(leader))
 
     def remark(self, leader: Server) -> str:
         """Restarted servers that lack committed entries, or else a duplicate that ends the log."""
@@ -76,8 +78,7 @@ class _Store(RaftCluster[Server]):
         transfer = f"request:{leader.id}:transfer:to={heir.id}"
         return Problem(
             "Inconsistent",
-            f"{have_lost} and cannot catch up, because {leader.title}, the leader, "
-            "never sends confirmed entries again.",
+            f"{have_lost} and cannot catch up: {leader.title} never resends confirmed entries.",
             WayOut(f"Make {heir.title} the leader", (transfer,)),
         )
 
@@ -121,7 +122,7 @@ def how_things_stand(protocol: RaftKv, view: NetworkView) -> str | Problem:
     if view.broken and any(map(protocol.mutated, protocol.mutations)):
         return Problem("Broken")
     if "durability" in view.broken and protocol.confirm == "leader":
-        repair = WayOut("Confirm after a majority", parameters="confirm=majority")
+        repair = WayOut("Wait for a majority", parameters="confirm=majority")
         return Problem("Broken", way_out=repair)
     if view.broken == {"linearizable"} and protocol.reads != "index":
         return Problem("Broken", way_out=WayOut("Read with ReadIndex", parameters="reads=index"))

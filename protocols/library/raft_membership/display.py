@@ -124,16 +124,17 @@ def result_of(protocol: RaftMembership, view: View) -> str:
     leader = newest_leader(view.up(Server))
     if leader is None:
         return "No live server is the leader."
-    leads = f"{leader.title} leads term {leader.term}. {voters_and_majority(leader)}"
-    return f"{leads} Executed commands: {leader.counter}."
+    executed = quantity(leader.counter, "command") if leader.counter else "no command"
+    leads = f"{leader.title} leads term {leader.term} and has executed {executed}."
+    return f"{leads} {voters_and_majority(leader)}"
 
 
 def voters_and_majority(server: Server) -> str:
-    """“Voters: S1, S2 and S3. Majority: 2.”, according to this server."""
+    """“Voters: S1, S2 and S3; majority: 2.”, according to this server."""
     sets = configuration_from(server.configuration).sets
     sizes = [quorums.majority(len(one)) for one in sets]
     needed = f"{sizes[0]} old and {sizes[1]} new" if sizes[1:] else sizes[0]
-    return f"Voters: {names(server, server.voters())}. Majority: {needed}."
+    return f"Voters: {names(server, server.voters())}; majority: {needed}."
 
 
 @state_view(

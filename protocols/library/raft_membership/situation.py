@@ -10,6 +10,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.raft_core import CANDIDATE, AppendEntries
 from protocols.services.raft_situation import RaftCluster
 
+from .._shared.remarks import with_remark
 from .configuration import configuration_from
 from .display import result_of, voters_and_majority
 from .narration import names
@@ -42,8 +43,8 @@ class _Cluster(RaftCluster[Server]):
         if self.leader or isinstance(said, Problem):
             return said
         opinions = {voters_and_majority(one) for one in self.view.up(Server) if one.may_stand()}
-        agreed = opinions.pop() if len(opinions) == 1 else "They disagree about the voters."
-        return as_far_as_fits(said, agreed)
+        agreed = opinions.pop() if len(opinions) == 1 else "The servers disagree about the voters."
+        return with_remark(said, agreed)
 
     def in_service(self, leader: Server) -> str | Problem:
         for learner in leader.learners():
@@ -51,7 +52,7 @@ class _Cluster(RaftCluster[Server]):
             consequence = f"{name} cannot catch up, so {leader.title} cannot add it"
             if problem := self.view.blocked(consequence, leader, [learner], kind=f"add {learner}"):
                 return problem
-        return super().in_service(leader)
+        return self._with_removed(leader, super().in_service(leader))
 
     def progress(self, leader: Server) -> str:
         leads = f"{leader.title} leads term {leader.term}"
@@ -79,12 +80,12 @@ class _Cluster(RaftCluster[Server]):
                 return f"{spare.title} did not catch up, so it was not added."
         return ""
 
-    def absent(self, leader: Server) -> str:
+    def _with_removed(self, leader: Server, said: str | Problem) -> str | Problem:
         """A leader does not tell a server that it has removed the server."""
         outside = (one for one in self.view.up(Server) if one.id not in leader.recipients())
         unaware = [one.title for one in outside if one.role == CANDIDATE]
         remark = f"{unaware[0]} is removed, but still asks for votes." if unaware else ""
-        return super().absent(leader) or remark
+        return with_remark(said, remark) if remark and isinstance(said, str) else said
 
 
 @situation

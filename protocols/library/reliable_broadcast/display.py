@@ -124,7 +124,7 @@ def joiners_in_words(protocol: ReliableBroadcast, view: View) -> str:
         return ""
     lacks = "had too few Echoes"
     if all(one.echoed == joined[0].echoed not in ("", one.ready) for one in joined):
-        lacks = f"got value {joined[0].echoed} from the sender"
+        lacks = f"got value {joined[0].echoed}"
     return f"{named_or_counted(joined)} {lacks}, but sent Ready after {_readies(protocol.f + 1)}."
 
 

@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.reliable_channels import blocked_by_network
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -40,11 +41,9 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
         if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
-            erased = (
-                f"Whether {named_or_counted(forgetful)} delivered before a crash does not count."
-            )
-            return f"{result_of(protocol, view)} {erased}"
-        return f"{result_of(protocol, view)} {joiners_in_words(protocol, view)}".strip()
+            exempt = f"{nodes_with_verb(forgetful, 'does', 'do')} not count after a crash."
+            return as_far_as_fits(result_of(protocol, view), exempt)
+        return as_far_as_fits(result_of(protocol, view), joiners_in_words(protocol, view))
     if not view.idle:
         if len(behind) < len(peers):
             return f"{result_of(protocol, view)} {nodes_with_verb(behind)} not delivered yet."

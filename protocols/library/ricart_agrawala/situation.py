@@ -38,7 +38,7 @@ def _reply_that_never_comes(view: NetworkView, me: Peer) -> str:
     if not silent:
         return ""
     replies = f"{'replies' if silent[1:] else 'reply'} of {nodes_with_verb(silent, 'is', 'are')}"
-    return f"the {replies} missing, and no message is sent twice"
+    return f"the {replies} missing, and nothing is resent"
 
 
 @try_this("A partition holds back a reply", "situation=Waiting", "situation~not been delivered")

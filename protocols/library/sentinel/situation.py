@@ -52,7 +52,7 @@ def _in_service(protocol: RedisSentinel, view: NetworkView, master: Server) -> s
     for client in view.up(Client):
         if values := client.unanswered + client.unsent:
             waits = f"{client.title} waits for the answer to {listed_or_counted(values, 'write')}."
-            return as_far_as_fits(f"{master.title} is master. {waits}", absent)
+            return f"{master.title} is master. {waits}"
     if not view.up(Client):
         down = with_verb((one.title for one in view.each(Client)), "is", "are")
         absent = f"{down} down. {absent}".strip()
@@ -153,13 +153,8 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
         repair = view.repair(protocol.sentinels, heal=True) if is_apart else None
         stored = set(master.data)
         if own := [value_of(write) for write in old.data if write not in stored]:
-            until, which = (
-                ("", ", the old one,")
-                if is_apart
-                else (f" until a Sentinel demotes {old.title}", "")
-            )
-            only = f"Only {old.title}{which} has {listed_or_counted(own, 'write')}."
-            return Problem("Inconsistent", f"{both}{until}. {only}", repair, "two masters")
+            only = f"Only {old.title}, the old one, has {listed_or_counted(own, 'write')}."
+            return Problem("Inconsistent", f"{both}. {only}", repair, "two masters")
         if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
             cause = f"no Sentinel can exchange messages with {old.title}"
             return Problem("Inconsistent", f"{both}, because {cause}.", repair, "two masters")
@@ -203,10 +198,10 @@ def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem
         return Problem("Lost", sentence, WayOut("Turn on persistence", parameters="persistence=1"))
     them = "it" if len(lost) == 1 else "them"
     cause = f"{master.title} became master without {them}"
-    sentence = f"{gone}, because {cause}. Sentinel's design allows this."
+    sentence = f"{gone}: {cause}. Sentinel's design allows this."
     if protocol.min_replicas or not _were_written_alone(protocol, view, lost):
         return Problem("Lost", sentence)
-    repair = WayOut("Refuse writes without a replica", parameters="min_replicas=1")
+    repair = WayOut("Require a replica", parameters="min_replicas=1")
     return Problem("Lost", sentence, repair)
 
 

@@ -52,7 +52,7 @@ def _until_next_request(protocol: SuzukiKasami, view: NetworkView) -> Problem | 
         is_ready = one.section == OUTSIDE and one.id not in view.faulty
         if is_open and is_ready and view.connected(one, holder) and view.reaches(one, me):
             until = f"{me.title} waits until another node asks for the token"
-            why = f"{holder.title} keeps the token, but {one.title} knows the request"
+            why = f"{holder.title} keeps it, but {one.title} knows the request"
             ask = WayOut(f"Let {one.title} ask", (f"request:{one.id}:want",))
             return Problem("Stuck", f"{until}: {why}.", ask, f"unheard {me.id}")
     return None

@@ -13,7 +13,7 @@ from .rules import Ack, Member
 if TYPE_CHECKING:
     from . import Swim
 
-REJOIN: Final = WayOut("Turn on “Members can rejoin”", parameters="rejoin=1")
+REJOIN: Final = WayOut("Let members rejoin", parameters="rejoin=1")
 NAMED_MAX: Final = 3  # members; a sentence only counts more
 
 

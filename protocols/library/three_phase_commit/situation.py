@@ -8,13 +8,14 @@ from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, t
 from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, WORKING
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
+from .._shared.remarks import with_remark
 from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 from .states import LOST, PRE
 
 if TYPE_CHECKING:
     from . import ThreePhaseCommit
 
-KEEP_ASKING = WayOut("Let restarted nodes keep asking", parameters="keep_asking=1")
+KEEP_ASKING = WayOut("Let nodes keep asking", parameters="keep_asking=1")
 
 
 @situation
@@ -25,7 +26,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         return Problem("Broken", f"{differ} {design}" if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
     if not undecided:
-        return f"{protocol.result_of(view)} {_why_aborted(view)}".strip()
+        return with_remark(protocol.result_of(view), _why_aborted(view))
     running = [one for one in undecided if one.id not in view.paused]
     if not running:
         said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."
@@ -123,7 +124,7 @@ def _blocking(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Probl
     if way_out is None:
         said = f"{what}: a restarted node asks only once."
         return Problem("Waiting", said, KEEP_ASKING, said)
-    label = f"{way_out.label} and keep asking"
+    label = "Repair and keep asking"
     return Problem("Waiting", f"{what}.", WayOut(label, way_out.do, KEEP_ASKING.parameters), what)
 
 

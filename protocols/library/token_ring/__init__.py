@@ -222,9 +222,9 @@ class TokenRing(Protocol, parts=(display, situation)):
         inside = [s for s in view.honest(Station) if s.section == INSIDE]
         if len(inside) < 2:
             return None
-        names = listed([f"{one.title} (token number {one.entries[-1]})" for one in inside])
+        names = listed([f"{one.title} (token {one.entries[-1]})" for one in inside])
         cells = {one.id: f"entered with token {one.entries[-1]}" for one in inside}
-        return Violation(f"{names} are in the critical section at the same time.", cells=cells)
+        return Violation(f"{names} are in the critical section together.", cells=cells)
 
     @safety(
         "The resource accepts writes only in the order of their token numbers",

@@ -183,9 +183,9 @@ def result_of(protocol: TokenRing, view: View) -> str:
         return "No node waits, and the Resource has received no write."
     many = len(writers) > NAMED_WRITERS_MAX
     order = f"the last from {writers[-1]}" if many else f"from {', then '.join(writers)}"
-    said = f"The Resource accepted {quantity(len(writers), 'write')}, {order}."
+    said = f"The Resource accepted {quantity(len(writers), 'write')}, {order}"
     rejected = len(resource.ledger) - len(writers)
-    return f"{said} It rejected {quantity(rejected, 'write')}." if rejected else said
+    return f"{said}, and rejected {rejected}." if rejected else f"{said}."
 
 
 @state_view("Who holds a token?", final="holds a token")

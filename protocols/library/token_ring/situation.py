@@ -9,6 +9,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.critical_section import WAITING, unfinished_requests
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
+from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import Ack, Member, Station, Token, number_parts
 
@@ -62,7 +63,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     if not places:
         return "The token is lost. The first node that times out will create a new one."
     progress = _rival_tokens(view) or _progress(protocol, view, places)
-    return f"{progress} {_resource_out_of_reach(view)}".strip() if has_fault else progress
+    return with_remark(progress, _resource_out_of_reach(view) if has_fault else "")
 
 
 def _rival_tokens(view: NetworkView) -> str:
@@ -93,7 +94,7 @@ def _with_regeneration(protocol: TokenRing, view: NetworkView) -> WayOut:
     stagger = min(max(protocol.stagger, protocol.longest + 1), STAGGER_MAX_TICKS)
     way_out = REGENERATE._replace(parameters=f"{REGENERATE.parameters}&stagger={stagger}")
     if repair := view.repair(view.nodes, heal=True):
-        return way_out._replace(label="Repair and regenerate the token", do=repair.do)
+        return way_out._replace(label="Repair and regenerate", do=repair.do)
     return way_out
 
 

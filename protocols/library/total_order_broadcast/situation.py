@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .account import DEPOSIT, INTEREST
 from .awaited import Awaited, awaited, in_words, on_their_way
 from .deliveries import find_disorder, find_divergence, not_delivered
@@ -19,7 +21,8 @@ from .sequencer import Sequencer
 if TYPE_CHECKING:
     from . import TotalOrderBroadcast
 
-USE_ISIS: Final = WayOut("Order the broadcasts with ISIS", parameters="ordering=isis")
+NO_REPAIR: Final = "Nothing is resent."
+USE_ISIS: Final = WayOut("Order with ISIS", parameters="ordering=isis")
 
 
 @situation
@@ -34,7 +37,9 @@ def how_things_stand(protocol: TotalOrderBroadcast, view: NetworkView) -> str | 
             arrives = f"{in_words(view, [one])} arrives at {view.name_of(one.receiver)}"
             said = f"{_consequence(view, one)} until {arrives}."
             return Problem("Waiting", said, view.repair(view.nodes, heal=True), arrives)
-    return _progress(view) or result_of(protocol, view) + _next_broadcast(protocol, view)
+    return _progress(view) or with_remark(
+        result_of(protocol, view), _next_broadcast(protocol, view)
+    )
 
 
 def _divergence(view: NetworkView) -> str:
@@ -72,20 +77,23 @@ def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: list[Awaited])
     if protocol.ordering == "sequencer" and protocol.sequencer_id in ids:
         return Problem("Lost", f"{name} never gets a sequence number: {cause}", kind=lacks)
     never = f"{with_verb(receivers, 'never delivers', 'never deliver')} {name}"
+    cause = f"{'they lack' if receivers[1:] else 'it lacks'} {in_words(view, gone)}."
     is_numbered = any(one.has_received(name) for one in view.each(Sequencer))
     if kind is Agreed or (is_numbered and not protocol.mutated("ignores-gaps")):
-        return Problem("Stuck", f"{never} or later broadcasts: {cause}", kind=lacks)
-    return Problem("Lost", f"{never}: {cause}", kind=lacks)
+        return Problem(
+            "Stuck", as_far_as_fits(f"{never} or later broadcasts: {cause}", NO_REPAIR), kind=lacks
+        )
+    return Problem("Lost", as_far_as_fits(f"{never}: {cause}", NO_REPAIR), kind=lacks)
 
 
 def _next_broadcast(protocol: TotalOrderBroadcast, view: NetworkView) -> str:
-    """A sentence with a leading space, if a crash or a partition would hold it up."""
+    """A sentence, if a crash or a partition would hold it up."""
     if view.down and protocol.ordering == "isis":
         down = listed(view.name_of(one) for one in view.nodes if one in view.down)
-        return f" A new broadcast would need a proposal from {down}."
+        return f"A new broadcast would need a proposal from {down}."
     if protocol.ordering == "sequencer" and protocol.sequencer_id in view.down:
-        return " A new broadcast would get no sequence number."
-    return " A new broadcast may never be delivered." * view.partitioned
+        return "A new broadcast would get no sequence number."
+    return "A new broadcast may never be delivered." * view.partitioned
 
 
 def _consequence(view: NetworkView, delayed: Awaited) -> str:

@@ -36,7 +36,7 @@ def _alone(protocol: TwoGenerals, bold: General, timid: General) -> str:
         level = f"{timid.title} has only level {timid.level}"
         return f"{bold.title} attacks alone: the key is {bold.key}, and {level}."
     lacks = f"{named(protocol.r)} did not reach {timid.title} in time"
-    return f"{bold.title} attacks alone: {lacks}. A longer chain has a last message too."
+    return f"{bold.title} attacks alone: {lacks}. Every chain has a last message."
 
 
 @try_this("The last message is lost", "situation=Broken", when="start")

@@ -13,7 +13,7 @@ from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Participant
 if TYPE_CHECKING:
     from . import TwoPhaseCommit
 
-KEEP_ASKING = WayOut("Let the sites keep asking", parameters=f"tries={UNLIMITED}")
+KEEP_ASKING = WayOut("Let sites keep asking", parameters=f"tries={UNLIMITED}")
 
 
 @situation
@@ -91,7 +91,7 @@ def _blocking(protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Partici
     problem = max(problems, key=lambda one: len(one.way_out.do) if one.way_out else 0)
     repeats_decision = COORDINATOR in view.down and not protocol.presume
     if problem.way_out and protocol.tries != UNLIMITED and not repeats_decision:
-        label = f"{problem.way_out.label} and keep asking"
+        label = "Repair and keep asking"
         return problem._replace(way_out=WayOut(label, problem.way_out.do, KEEP_ASKING.parameters))
     return problem
 

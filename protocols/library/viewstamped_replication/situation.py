@@ -7,13 +7,12 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import value_of
 from protocols.services.leader_situation import (
-    absent_from,
-    as_far_as_fits,
     partition_around,
     successors,
 )
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .client import Client
 from .display import result_of
 from .messages import RecoveryResponse, Reply
@@ -58,7 +57,9 @@ def _without_majority(
     elif primary is None or any(one.status == VIEW_CHANGE for one in view.up(Replica)):
         consequence, kind = "no view change can finish", "view change"
     else:
-        return f"{result_of(protocol, view)} A new operation would have to wait for a majority."
+        return with_remark(
+            result_of(protocol, view), "A new operation would have to wait for a majority."
+        )
     return view.blocked(consequence, primary, intact, protocol.majority, kind=kind)
 
 
@@ -75,8 +76,8 @@ def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Re
         waits = f"{client.title} waits for the reply to operation {value_of(client.pending[0])}."
         said = f"{primary.title} is the primary of view {primary.view}. {waits}"
     if recovering := [one.title for one in view.up(Replica) if one.status == RECOVERING]:
-        return as_far_as_fits(said, f"{with_verb(recovering, 'is', 'are')} recovering.")
-    return as_far_as_fits(said, absent_from(view, primary, list(view.each(Replica)), "replicas"))
+        return with_remark(said, f"{with_verb(recovering, 'is', 'are')} recovering.")
+    return said
 
 
 def _isolated_client(view: NetworkView, primary: Replica) -> Problem | None:

@@ -15,11 +15,12 @@ from protocols.services.leader_situation import (
 from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.remarks import with_remark
 from .display import result_of
 from .reads import Client
 from .rules import Propose, Server
 from .state import DISCOVERY, FOLLOWER, LEADER, LOOKING
-from .transactions import last_zxid, order, zxid_of
+from .transactions import order, zxid_of
 
 if TYPE_CHECKING:
     from . import Zab
@@ -35,10 +36,8 @@ def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
     if leader and sum(view.connected(leader, one) for one in running) >= majority:
         absent = absent_from(view, leader, list(view.each(Server)))
         progress = _progress(protocol, view, leader)
-        old = _old_proposal(view, leader)
-        if old and order(last_zxid(leader.history))[0] < leader.current_epoch:
-            progress = f"{leader.title} leads epoch {leader.current_epoch}."
-        return as_far_as_fits(progress, absent, old, _last_read(view))
+        said = with_remark(progress, _old_proposal(view, leader), _last_read(view))
+        return as_far_as_fits(said, absent)
     able = [view.get(one, Server) for one in successors(view, protocol.servers, majority)]
     if not able:
         return _without_majority(protocol, view, leader)
@@ -57,7 +56,9 @@ def _without_majority(
         consequence = f"{leader.title} cannot commit {listed_or_counted(proposed, 'transaction')}"
         return view.blocked(consequence, leader, servers, majority)
     if leader and not any(one.role == LOOKING for one in view.up(Server)):
-        return f"{result_of(protocol, view)} A new write would have to wait for a majority."
+        return with_remark(
+            result_of(protocol, view), "A new write would have to wait for a majority."
+        )
     consequence = f"no {'new ' if leader else ''}leader can be elected"
     return view.blocked(consequence, leader, servers, majority, kind="election")
 

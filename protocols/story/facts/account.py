@@ -139,7 +139,6 @@ class Row(NamedTuple):
     fault: int
     held: tuple[tuple[str, str], ...] = ()
     hit: tuple[Event, str] | None = None
-    has_more_hits: bool = False
     missed_at: int | None = None  # the first request that came while its node was down or paused
     no_effect: NoEffect | None = None
 

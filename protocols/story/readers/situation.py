@@ -27,7 +27,7 @@ from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.twin_situation import Outlook, twin_situation
-from protocols.story.words.tolerance import traitor_warning
+from protocols.story.words.length import first_sentence, followed_by
 
 Json = dict[str, Any]
 STARTING: Final = "The nodes start."
@@ -111,7 +111,6 @@ class SituationReader:
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
         self._declared = declared_in(type(self._protocol), DeclaredSituation)
-        self._budget = self._protocol.budget()
         self._state_warning = state_warning(self._protocol)
         self._violated: dict[str, Violated] = {}
         self._was_repaired = False  # whether the user's last change was a repair
@@ -175,8 +174,6 @@ class SituationReader:
         if isinstance(stated, str) and view.traitors and view.idle:
             lies = self._protocol._collusion(view)
             shown |= {"collusion": lies} if lies and not view.lost(Message) else {}
-        if moments.past.twins and not self._violated and self._may_do_harm(view):
-            shown |= {"find_harm": True}
         changed, self.shown = shown != self.shown, shown
         return shown if changed else None
 
@@ -192,6 +189,8 @@ class SituationReader:
         if view.broken:  # the protocol would blame a cause that it knows, and offer its remedy
             return Problem("Broken")
         first, second = (self._own(self._moments.with_one_copy(second=s)) for s in (False, True))
+        if isinstance(first, str) and isinstance(second, str) and first != second:
+            first, second = first_sentence(first), first_sentence(second)
         return first if first == second else None
 
     def _general(self, view: NetworkView, own: str | Problem | None) -> str | Problem:
@@ -248,22 +247,17 @@ class SituationReader:
         reason = next(iter(self._never_reached.values()))
         return own._replace(word="Broken") if explains else Problem("Broken", reason)
 
-    def _may_do_harm(self, view: NetworkView) -> bool:
-        has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)
-        warning = traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
-        return has_safety and bool(self._budget.nothing or warning)
-
     def _with_state_warning(self, stated: str | Problem) -> str | Problem:
         """Warns of a given state at the start, and with every violation."""
         warning = self._state_warning
         if warning is None:
             return stated
         if isinstance(stated, Problem):
-            warned = stated._replace(sentence=f"{stated.sentence} {warning.headline}")
+            warned = stated._replace(sentence=followed_by(stated.sentence, warning.headline))
             return warned if stated.word == "Broken" else stated
         if self._moments.now > 0:
             return stated
-        return str(warning) if warning.reason else f"{stated} {warning.headline}"
+        return str(warning) if warning.reason else followed_by(stated, warning.headline)
 
     def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
         """A run with an end says how long it was out of service, then what it has not reached."""
@@ -271,7 +265,7 @@ class SituationReader:
         if not self._moments.past.twins:  # periods know only the first copies
             sentence = protocol.outage_of(view, periods(protocol.places, events)) or sentence
         pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
-        return f"{sentence} {pending[0]} is not reached." if pending else sentence
+        return followed_by(sentence, f"{pending[0]} is not reached.") if pending else sentence
 
     def _ask(
         self, stated: str | Problem, broken: dict[str, str], number: int, *, is_idle: bool

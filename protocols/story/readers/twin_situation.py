@@ -13,17 +13,16 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
+from protocols.story.facts.guesses import is_office
 from protocols.story.readers.general_situation import unreached, waiting
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.repair_trial import trial_of
-from protocols.story.words.faults import nodes_named
-from protocols.views.past import Past
+from protocols.story.readers.steps import held_by
+from protocols.story.words.length import fits
 
 Stated = str | Problem | None
 RETRIAL_TICKS: Final = 16
 """until trials are repeated, doubling: the run has other luck, and a repair can come too late"""
-STATUSES_MAX: Final = 3
-"""that the situation has room for"""
 
 
 class Outlook(NamedTuple):
@@ -74,7 +73,7 @@ def twin_situation(
     # A sentence relies on safety: where all nodes must agree, it may read only one of them.
     if isinstance(agreed, str) and all(_is_safe(protocol, one) for one in copies):
         return agreed, known
-    return _missing(moments, view, views) if is_pending else _statuses(moments.past), known
+    return _missing(moments, view, views) if is_pending else _without_harm(moments, view), known
 
 
 def _outlook(
@@ -113,22 +112,23 @@ def _missing(moments: Moments, view: NetworkView, views: TwinViews) -> str:
     """What the honest nodes lack."""
     protocol = moments.past.machine.protocol
     first, second = (_failure(protocol, Nature.LIVENESS, v) for v in (views.first, views.second))
-    if first and first == second:
+    if first and first == second and fits(first, "Waiting"):
         return capitalised(first)
     if waits := next(waiting(moments, view), ""):
         return waits
     names = dict(unreached(moments, view))
-    unmet = [f"{one.title} is not reached." for one in protocol.properties if one.name in names]
-    return " ".join([*unmet[:1], _statuses(moments.past)])
+    unmet = next((one.title for one in protocol.properties if one.name in names), "")
+    return f"The honest nodes have not reached “{unmet}”." if unmet else "The nodes cannot go on."
 
 
-def _statuses(past: Past) -> str:
-    """Of the honest nodes: “S1: leader, term 2. S3 and S4: follower, term 2.”"""
-    groups: dict[str, list[str]] = {}
-    for node in past.machine.places:
-        if node not in past.traitors and (status := past.statuses[node]):
-            shown = ", ".join(filter(None, (status.name, status.detail)))
-            groups.setdefault(shown, []).append(node)
-    protocol = past.machine.protocol
-    parts = [f"{nodes_named(protocol, nodes)}: {shown}." for shown, nodes in groups.items()]
-    return " ".join(map(capitalised, parts[:STATUSES_MAX])) or "No property is violated now."
+def _without_harm(moments: Moments, view: NetworkView) -> str:
+    """While no property is violated or pending."""
+    if waits := next(waiting(moments, view), ""):
+        return waits
+    past = moments.past
+    running = (one for one in view.nodes if one not in view.down | view.traitors)
+    offices = [(one, held) for one in running if (held := held_by(past, one)) and is_office(held)]
+    said = "The honest nodes are idle." if view.idle else "The honest nodes keep running."
+    if len(offices) == 1:
+        said = f"{capitalised(view.name_of(offices[0][0]))} is the {offices[0][1]}."
+    return f"{said} No property is violated now."

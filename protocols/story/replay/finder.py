@@ -186,7 +186,7 @@ class Finder:
         row = row._replace(missed_at=history.missed_request(fault))
         if hit is None:
             return row
-        return row._replace(hit=(hit.event, hit.label), has_more_hits=len(history.hits[fault]) > 1)
+        return row._replace(hit=(hit.event, hit.label))
 
     def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
         """It is followed only to the end of the watched ticks in which it begins."""

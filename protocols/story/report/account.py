@@ -194,10 +194,11 @@ def _tick(told: Told) -> int:
 
 def _difference(before: Told, told: Told) -> Json:
     keep = sum(takewhile(bool, map(eq, before.lines, told.lines)))
-    return told._asdict() | {"keep": keep, "lines": [*map(_line_json, told.lines[keep:])]}
+    return told._asdict() | {"keep": keep, "lines": [*map(line_json, told.lines[keep:])]}
 
 
-def _line_json(line: Line) -> Json:
+def line_json(line: Line) -> Json:
+    """As the page gets it."""
     label = REPAIR_LABELS.get(line.repair.partition(":")[0])
     repair = label and {"label": label, "do": [line.repair]}
     made = line._asdict() | {"changes": list(line.changes), "repair": repair}

@@ -17,7 +17,7 @@ from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
-from protocols.story.words.tolerance import traitor_warning
+from protocols.story.words.tolerance import fault_warning
 
 INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
 
@@ -53,10 +53,11 @@ class Line(NamedTuple):
 def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
     """Its rows, then what has happened in the order of the events, then its verdict."""
     protocol, faults = scenario.protocol, account.faults
-    yield from (_row(scenario, account, one) for one in group.rows)
+    yield from (_row(scenario, account, group, one) for one in group.rows)
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
-    for step in group.reactions:
-        text = f"{step_clause(protocol, step)} (tick {step.at})."
+    for before, step in zip([None, *group.reactions], group.reactions, strict=False):
+        when = "" if before and before.at == step.at else f" (tick {step.at})"
+        text = f"{step_clause(protocol, step)}{when}."
         lines.append(Line("outcome", step.seq, step.at, text))
     lines.sort(key=lambda one: one.seq)
     yield from lines
@@ -80,8 +81,12 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
         yield "", f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
-    elif is_bare and group.acting and group is not account.groups[-1]:
-        yield "", "No problem followed.", ""  # or the next group's lines would seem to be its own
+    elif is_bare and group.acting and not (group.pending or group.blockers):
+        yield (
+            "",
+            "No problem so far." if group is account.groups[-1] else "No problem followed.",
+            "",
+        )
     if group.pending:
         name, reason = group.pending
         yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
@@ -116,9 +121,8 @@ def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> s
     if group.is_unchanged:
         parts = (part for one in group.rows for part in faults[one.fault].parts)
         other = "other " * any(hasattr(one, "node") for one in parts)
-        these = "these faults" if group.rows[1:] else "this fault"
         so_far = "" if group.goes_on else "so far, "
-        return capitalised(f"{so_far}the {other}nodes reach the same results as without {these}.")
+        return capitalised(f"{so_far}the {other}nodes reach the same results.")
     if step := group.progress:
         said = f"{step_clause(protocol, step)} (tick {step.at})."
         return said if group.is_survived else f"The run goes on: {said}"
@@ -156,7 +160,7 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
         yield Line("problem", one.latest_seq, at, "", word).with_causes(causes)
 
 
-def _row(scenario: Scenario, account: Account, row: Row) -> Line:
+def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     protocol, faults, fault = scenario.protocol, account.faults, account.faults[row.fault]
     details: list[str] = []
     if isinstance(fault, Setting):
@@ -164,20 +168,24 @@ def _row(scenario: Scenario, account: Account, row: Row) -> Line:
     else:
         text = _heading(protocol, fault, row)
         details += _circumstances(protocol, fault, row)
+    # The reactions to a single harmless fault say more than the first message that it met.
+    is_told = group.reactions and not (group.episodes or group.rows[1:])
+    is_traitor = any(isinstance(one, do.Traitor | do.Twin) for one in fault.parts)
     if row.no_effect:
         details.append(_no_effect(fault, row.no_effect))
-    elif row.hit:
-        details.append(_hit(protocol, fault, *row.hit, ", among others" * row.has_more_hits))
-    elif any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
+    elif row.hit and (is_traitor or not is_told):
+        details.append(_hit(protocol, fault, *row.hit))
+    elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
     if row.missed_at is not None:
-        details.append(f"It misses a request (tick {row.missed_at}).")
-    warning, before = (_warning(protocol, faults[:stop]) for stop in (row.fault + 1, row.fault))
-    detail = " ".join(filter(None, [*details, warning * (warning != before)]))
+        details.append("It misses a request.")
+    warning = fault_warning(protocol, faults[: row.fault + 1])
+    detail = " ".join(filter(None, [*details, warning]))
+    is_excess = bool(is_traitor and warning) and fault.until is None
     return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1)._replace(
         changes=[str(one) for one in fault.parts],
         repair=repair_for(protocol, fault),
-        find_harm=warning != before and fault.until is None and _may_find_harm(protocol, account),
+        find_harm=is_excess and _may_find_harm(protocol, account),
     )
 
 
@@ -190,8 +198,8 @@ def _circumstances(protocol: Protocol, fault: Incident, row: Row) -> Iterator[st
     match fault.parts[0], row.held:
         case do.Twin(), _:
             node, sides, at = [one for one in fault.parts if isinstance(one, do.Twin)][-1]
-            since = f"since tick {at}, " * (at > fault.onset.tick)
-            yield capitalised(f"{since}{sides_named(protocol, node, sides)}.")
+            if at > fault.onset.tick:
+                yield f"Since tick {at}, {sides_named(protocol, node, sides)}."
         case do.Cut(groups) | do.Hold(groups), [(holder, status)] if is_office(status):
             if holder in min(groups, key=len):
                 yield f"{capitalised(nodes_named(protocol, [holder]))} was the {status}."
@@ -209,18 +217,20 @@ def _place(fault: RunFault) -> tuple[int, int]:
     return fault.onset.event - is_delay, fault.onset.tick
 
 
-def _warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
-    turns = [p for one in faults for p in one.parts[:1] if isinstance(p, do.Traitor | do.Twin)]
-    twins = {one.node for one in turns if isinstance(one, do.Twin)}
-    return traitor_warning(protocol, {one.node for one in turns}, twins) if turns else ""
-
-
 def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
     at, until = fault.onset.tick, fault.until
     when = {None: f" since tick {at}", at: f", tick {at}"}.get(until, f", ticks {at}–{until}")
     match first := fault.parts[0]:
         case do.Drop() | do.Copy() | do.Delay() | do.Deliver() if row.hit:
             said = f"{_message(protocol, *row.hit)} was {FATES[type(first)]}"
+        case do.Crash(node) if isinstance(fault.parts[-1], do.Recover):
+            said = f"{nodes_named(protocol, [node])} was down"
+        case do.Twin(node):
+            said = f"{nodes_named(protocol, [node])} is a traitor with two copies"
+        case do.Cut([one, other], False) if len(one) + len(other) == len(protocol.places):
+            few = min(one, other, key=len)
+            verb = (("is", "are") if until is None else ("was", "were"))[len(few) > 1]
+            said = f"{nodes_named(protocol, few)} {verb} cut off"
         case _:
             said = clauses(protocol, [fault])[0]
     if isinstance(first, do.Delay):
@@ -251,11 +261,12 @@ def _quoted(event: Event, label: str) -> str:
 
 
 def _no_effect(fault: RunFault, found: NoEffect) -> str:
-    if found.until is not None:
-        return f"No effect up to tick {found.until}."
     said = "No effect." if found.is_final else "No effect so far."
-    reason = "The nodes had nothing left to do." if found.is_idle else _no_hit(fault)
-    return f"{said} {reason}".rstrip()
+    if found.until is not None:
+        said = f"No effect up to tick {found.until}."
+    if found.is_idle:
+        return f"{said} The nodes were idle."
+    return f"{said} {_no_hit(fault) or 'It changed no message.'}"
 
 
 def _no_hit(fault: RunFault) -> str:
@@ -270,21 +281,19 @@ def _no_hit(fault: RunFault) -> str:
             return ""
 
 
-def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str, more: str) -> str:
-    sender, receiver = (
-        nodes_named(protocol, [one or ""]) for one in (event.sender, event.receiver)
-    )
+def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
+    receiver = nodes_named(protocol, [event.receiver or ""])
     match fault.parts:
         case [do.Crash() | do.PowerLoss(), *_]:
-            said = f"It misses {_quoted(event, label)} from {sender}"
+            said = f"It misses {_quoted(event, label)}"
         case [do.Traitor() | do.Twin(), *_] if event.body is None:
             said = f"It withholds {_quoted(event, label)} from {receiver}"
         case [do.Traitor() | do.Twin(), *_]:
             said = f"It lies to {receiver}: {_quoted(event, label)}"
         case [do.Pause() | do.Hold(), *_]:
-            said = f"{_message(protocol, event, label)} has to wait"
+            said = f"{_quoted(event, label)} to {receiver} has to wait"
         case [do.Cut(), *_] | []:
-            said = f"{_message(protocol, event, label)} is lost"
+            said = f"{_quoted(event, label)} to {receiver} is lost"
         case _:
             return ""  # the heading names the message
-    return f"{said} (tick {event.at}){more}."
+    return f"{said}."

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Final
 
 from protocols.kernel.authoring.fault import (
@@ -11,12 +11,16 @@ from protocols.kernel.authoring.fault import (
     Fault,
     HardwareFault,
     Timing,
+    counted_nodes,
     excess_stake,
     for_faulty,
 )
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.validation import MENU
+from protocols.story.facts.faults import RunFault
 
 # Faults of messages, the worst first; with partitions, these are all faults of a network.
 MESSAGES: Final = {
@@ -84,6 +88,43 @@ def _messages(free: frozenset[AnyFault]) -> str:
     return f"{listed(words, 'or')} messages"
 
 
+def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
+    """A sentence if the last of these faults goes beyond what the protocol tolerates."""
+    budget, last = protocol.tolerates(), faults[-1]
+    kinds = [(one, MENU.get(do.kind_of(one.parts[0]))) for one in faults if one.parts]
+    if not last.parts or not (kind := kinds[-1][1]):
+        return ""
+    turns = [one.parts[0] for one, each in kinds if each is Fault.TRAITOR]
+    if kind is Fault.TRAITOR and (warning := _of_turns(protocol, turns)):
+        return "" if warning == _of_turns(protocol, turns[:-1]) else warning
+    if budget.nothing or kind in budget.free:
+        return ""
+    if kind not in budget.counting:
+        # A delay may be within the bound, and so may a timeout or a partition that only delays.
+        is_certain = isinstance(last.parts[0], do.Crash | do.Cut | do.Drop | do.Copy | do.Pause)
+        is_first = all(each is not kind for _, each in kinds[:-1])
+        return "The guarantees do not cover this." * (is_certain and is_first)
+    present = [
+        (str(one.parts[0][0]), each)
+        for one, each in kinds
+        if each and hasattr(one.parts[0], "node")
+        if each is Fault.TRAITOR or one is last or one.until is None or one.until > last.onset.tick
+    ]
+    faulty, before = counted_nodes(budget, present), counted_nodes(budget, present[:-1])
+    if faulty == before or len(faulty) <= for_faulty(budget, faulty).nodes:
+        return ""
+    if budget.stakes:
+        return f"Faulty nodes have {excess_stake(budget, faulty)}."
+    return f"{quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
+
+
+def _of_turns(protocol: Protocol, turns: Sequence[do.Intervention]) -> str:
+    traitors = {one.node for one in turns if isinstance(one, do.Traitor | do.Twin)}
+    return traitor_warning(
+        protocol, traitors, {one.node for one in turns if isinstance(one, do.Twin)}
+    )
+
+
 def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collection[str]) -> str:
     """A sentence if the guarantees do not cover these traitors, of which some are `twins`."""
     budget = for_faulty(protocol.budget(), traitors)
@@ -95,10 +136,12 @@ def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collec
         what = "crashes, not traitors" if has_crashes and not budget.nothing else "no traitors"
         return f"This protocol tolerates {what}."
     traitors = set(traitors) - budget.exempt
-    if len(traitors) <= budget.nodes or Fault.TRAITOR not in budget.counting:
+    if not traitors or Fault.TRAITOR not in budget.counting:
         return ""
     if nothing := protocol.tolerates().nothing:
         return nothing
+    if len(traitors) <= budget.nodes:
+        return ""
     if budget.stakes:
         return f"Traitors have {excess_stake(budget, traitors)}."
     count = quantity(len(traitors), "traitor")

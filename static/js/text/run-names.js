@@ -76,13 +76,26 @@ export function shortIntervention(text, titles = {}) {
   return SHORT[kind]?.(rest, at, titles) ?? text;
 }
 
+/** The same among the interventions of its run, where a traitor's new strategy may be a repair.
+ * @param {string} text @param {string[]} all @param {Titles} [titles] */
+function shortAmong(text, all, titles) {
+  const [kind, node, strategy, at = "0"] = text.split(/[:@]/);
+  const [before] = (kind === "traitor" ? all : [])
+    .filter((one) => one.startsWith(`traitor:${node}:`))
+    .map((one) => ({ strategy: one.split(/[:@]/)[2], tick: Number(one.split("@")[1] ?? 0) }))
+    .filter(({ tick }) => tick < Number(at))
+    .sort((a, b) => b.tick - a.tick);
+  const isRepair = strategy === "person" && before && before.strategy !== strategy;
+  return isRepair ? `${node} ${FAULT_WORDS.truthful.verb} at tick ${at}` : shortIntervention(text, titles);
+}
+
 /** All that a run has otherwise than the one it began from.
  * @param {string} text @param {string} root @param {Titles} [titles] @returns {string[]} */
 export function differences(text, root, titles) {
   const [mine, theirs] = [interventionsOf(text), interventionsOf(root)];
   const [inMine, inTheirs] = [new Set(mine), new Set(theirs)];
-  const more = mine.filter((one) => !inTheirs.has(one)).map((one) => shortIntervention(one, titles));
-  const less = theirs.filter((one) => !inMine.has(one)).map((one) => `no ${shortIntervention(one, titles)}`);
+  const more = mine.filter((one) => !inTheirs.has(one)).map((one) => shortAmong(one, mine, titles));
+  const less = theirs.filter((one) => !inMine.has(one)).map((one) => `no ${shortAmong(one, theirs, titles)}`);
   return [...more, ...less];
 }
 

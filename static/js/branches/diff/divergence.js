@@ -13,6 +13,7 @@
 import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { exactKind } from "../../run/hardware-faults.js";
+import { stopsLying } from "../../run/state.js";
 import { firstDifference, sameEvent, sameValue } from "./align.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
 
@@ -111,7 +112,9 @@ const missing = (event, now) => deed(event, now, 1) ?? `no longer “${plain(eve
 /** @param {WireEvent} event @param {Past} now @param {0 | 1} which */
 function deed(event, now, which) {
   const { node } = event;
-  const word = DEEDS[exactKind(event)]?.[which];
+  const turn = now.trace.events.findLast((one) => one.kind === event.kind && one.node === node && one.at < event.at);
+  const isRepair = event.kind === "node-turned" && stopsLying(turn?.strategy, event.strategy);
+  const word = (isRepair ? doneOrNot(FAULT_WORDS.truthful) : DEEDS[exactKind(event)])?.[which];
   return word && node ? `${nodeTitle(now.trace, node)} ${word}` : word;
 }
 
