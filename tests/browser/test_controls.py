@@ -34,6 +34,7 @@ def test_a_disabled_button_keeps_its_label_and_the_bar_its_height(page: Page, wi
     bar, main = page.locator("#transport"), page.locator("#usual-request")
     expect(main).to_be_disabled()
     expect(main).to_have_text("Send a command")
+    page.keyboard.press("r")
     expect(page.locator("#request-reason")).to_have_text("There is no leader.")
     height = bar.bounding_box()["height"]
     assert bar.evaluate(OVERFLOWING) == []

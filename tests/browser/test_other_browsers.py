@@ -123,13 +123,13 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, 
     driver.switch_to.default_content()
 
     visitor.open_raft()
-    button = find("#usual-request", "to S")
-    leader = button.get_property("textContent").partition("to S")[2][0]
+    button = find('#usual-request[title*="to S"]')
+    leader = button.get_property("title").partition("to S")[2][0]
     button.click()
     find('#state-views [aria-label*="index 1"]')
     find(f'#diagram .node-control[data-node="s{leader}"]', "Crash").click()
     find(f'#diagram .node-control[data-node="s{leader}"]', "Restart")
-    find("#usual-request", "to S")  # the others have elected a new leader
+    find('#usual-request[title*="to S"]')  # the others have elected a new leader
     assert "do=crash" in driver.current_url
     find("#undo").click()
     visitor.until(lambda: "do=crash" not in driver.current_url)

@@ -170,7 +170,7 @@ def test_warnings_and_free_play_follow_the_file(site, stage):
     page.locator("#free-play").click()
     expect(page.locator("#request-reason")).to_contain_text("has an error")
     site.save(WRONG_BUTTON.replace('["B"]', '["b"]'))
-    expect(page.locator("#usual-request")).to_contain_text("Greet at B")
+    expect(page.locator("#usual-request")).to_have_attribute("title", "Greet at B (R)")
     expect(warnings).not_to_contain_text("the button")
     expect(page).to_have_url(re.compile("live=1"))
 

@@ -163,7 +163,8 @@ def test_an_own_protocol_needs_no_declaration_and_keeps_its_names(own):
     run = play(own("    free_play: bool = switch(True)\n    usual_request = 1"), 9)
     assert list(map(str, run.scenario.do)) == ["request:a:put:value=x@0"]
     button = beside(run, "button")[-1]
-    assert (button["label"], button["do"][0]) == ("Set (B)", "request:b:put:value=y")
+    assert (button["label"], button["title"]) == ("Set", "Set (B)")
+    assert button["do"][0] == "request:b:put:value=y"
     assert beside(run, "countdown") == []
 
 

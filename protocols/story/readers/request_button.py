@@ -211,7 +211,7 @@ class RequestButton:
 
 
 class FurtherButton(RequestButton):
-    """Has room only for the short label. It skips the nodes and choices that would be ignored."""
+    """Its label may name an argument. It skips the nodes and choices that would be ignored."""
 
     def __init__(self, protocol: Protocol, usual: UsualRequest, trials: RequestTrials) -> None:
         super().__init__(protocol, usual)

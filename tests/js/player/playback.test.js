@@ -175,3 +175,14 @@ test("playing crosses a closed fold in one move only up to the count that was as
   };
   assert.deepEqual([0, 4, 6].map(countAfterPlaying), [2, 4, 5]);
 });
+
+test("a long time without events is cut short, unless a problem waits", () => {
+  const counts = ["", "Waiting"].map((word) => {
+    const { playback, run } = make();
+    playback.setTimes([0, 10], { open: true, live: [{ at: 0, situation: { word } }, { at: 40 }] });
+    playback.play();
+    run(9_000);
+    return playback.count;
+  });
+  assert.deepEqual(counts, [2, 1]);
+});

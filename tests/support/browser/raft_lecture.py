@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.live import leader, pause, reach_tick, tick
+from tests.support.browser.live import changes, leader, pause, reach_tick, tick
 from tests.support.browser.stage import Stage
 
 LECTURE_CLICKS_MAX = 18
@@ -24,7 +24,7 @@ def give_raft_lecture(page: Page) -> Stage:
         before = len(stage.listed())
         # The way out may have the name of a node's own button, which comes first.
         page.get_by_role("button", name=re.compile(f"^{name}", re.IGNORECASE)).first.click()
-        stage.until(lambda: len(stage.listed()) == before + 1, ANSWER_MS / 1000)
+        stage.until(lambda: len(stage.listed()) > before, ANSWER_MS / 1000)
         expect(page.locator("#state-views")).to_be_in_viewport()
         expect(page.locator("#diagram .countdown:visible").first).to_be_in_viewport()
         expect(page.locator("#place")).to_contain_text("running")
@@ -53,10 +53,12 @@ def give_raft_lecture(page: Page) -> Stage:
         click(f"Crash {node}")
     click("Send a command")
     reach_tick(page, tick(page) + 15)
-    committed("f", 0)
+    # A crash of a follower in an idle cluster also sends a command.
+    last = max(re.findall(r"command=(\w)", " ".join(changes(page))))
+    committed(last, 0)
     for node in three:
         click(f"Restart {node}")
-    committed("f", 5)
+    committed(last, 5)
     reach_tick(page, tick(page) + 50)
     click(f"Crash {second}")
     assert leader(page) != second

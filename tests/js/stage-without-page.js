@@ -2,13 +2,13 @@
 // tests/playground/test_consequences.py, which answers each line of the output with a line of frames.
 import { createInterface } from "node:readline";
 
-import { createPlayback } from "../../../static/js/player/playback.js";
-import { createRunCache } from "../../../static/js/player/run-cache.js";
-import { createSession, isAtEnd, viewOf } from "../../../static/js/player/session.js";
-import { createHistory, memoryHistory } from "../../../static/js/player/undo-history.js";
-import { initialState } from "../../../static/js/stage/initial-state.js";
-import { createStore } from "../../../static/js/store.js";
-import { interventionsOf } from "../../../static/js/text/run-names.js";
+import { createPlayback } from "../../static/js/player/playback.js";
+import { createRunCache } from "../../static/js/player/run-cache.js";
+import { createSession, isAtEnd, viewOf } from "../../static/js/player/session.js";
+import { createHistory, memoryHistory } from "../../static/js/player/undo-history.js";
+import { initialState } from "../../static/js/stage/initial-state.js";
+import { createStore } from "../../static/js/store.js";
+import { interventionsOf } from "../../static/js/text/run-names.js";
 
 const FRAME_MS = 100;
 const FRAMES_MAX = 3_000;

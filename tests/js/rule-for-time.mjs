@@ -1,9 +1,9 @@
 // For tests/playground/test_consequences.py: when an action plays, pauses, goes back and presses the main button.
 import assert from "node:assert/strict";
 
-import { liesStartNow } from "../../../static/js/interventions/intervention.js";
-import { usualSides } from "../../../static/js/interventions/traitor/twins.js";
-import { linesAt } from "../../../static/js/run/account.js";
+import { liesStartNow } from "../../static/js/interventions/intervention.js";
+import { usualSides } from "../../static/js/interventions/traitor/twins.js";
+import { linesAt } from "../../static/js/run/account.js";
 import { ask, openStage } from "./stage-without-page.js";
 
 async function pausedAt(tick, slug, options) {
@@ -17,11 +17,11 @@ const kinds = (stage) => stage.changes().map((one) => one.split(":")[0]);
 const verdict = (stage) => linesAt(stage.state().trace, stage.state().count).at(-1).word;
 
 async function oneUndoTakesBackTheFaultAndItsRequest() {
-  const stage = await pausedAt(9, "paxos");
-  click(stage, "crash:p2"); // whose turn it was
+  const stage = await pausedAt(20, "lamport-mutex");
+  click(stage, "crash:0"); // whose turn it was
   await stage.wait();
   const both = stage.changes();
-  assert.match(both.join(" "), /^crash:p2@5 request:p1:\S+@6$/);
+  assert.match(both.join(" "), /^crash:0@11 request:1:want@12$/);
   stage.undo();
   await stage.wait();
   assert.deepEqual([stage.changes(), stage.state().canUndo], [[], false]);
