@@ -91,6 +91,7 @@ const diagram = createDiagram(byId("diagram"), {
   onFold: (from) => fold(from),
 });
 diagram.update({ description, recorded: lacks("python") });
+if (isDemo) diagram.update({ faults: ["traitor", "drop", "partition"] }); // without Crash, the switch fits a phone
 if (!isCompact) {
   placeViews(byId("state-views"), store);
   afterFirstFrame(() => connectViews(store, diagram));

@@ -15,7 +15,11 @@ export function createNewestFault(store, buttonsOf) {
     fill(
       byId("newest-text"),
       ...(newest
-        ? [faultNumber(newest.row), el("span", {}, newest.row.text), el("span", {}, ...resultOf(newest))]
+        ? [
+            faultNumber(newest.row),
+            el("span", {}, newest.row.text),
+            el("span", { class: "newest-result" }, ...resultOf(newest)),
+          ]
         : []),
     );
   });

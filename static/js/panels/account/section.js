@@ -41,7 +41,7 @@ export function createAccountSection(store, hands) {
 
   /** @type {Hands["act"]} */
   function act(change) {
-    byId(list.offsetParent ? "account-heading" : "play").focus(); // the pressed button will be gone
+    byId(list.offsetParent ? "why-panel" : "play").focus(); // the pressed button will be gone
     hands.act(change);
   }
 
@@ -50,7 +50,7 @@ export function createAccountSection(store, hands) {
     createNewestFault(store, (row) => [buttonOf(row), copyButton(hands)]);
   byId("changes-open").addEventListener("click", () => set(byId("other-changes"), { open: true }));
   back.addEventListener("click", () => {
-    byId("account-heading").focus();
+    byId("why-panel").focus();
     hands.seek(left?.count ?? Infinity);
   });
   store.watch(["trace", "count", "account", "notes", "watchEnd"], (state) => {

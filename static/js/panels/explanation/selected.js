@@ -75,7 +75,7 @@ export function createSelectedPanel(store, hands) {
     };
     return [
       power && button({ class: "button", "data-key": "power" }, () => choose(power, {}), power.label),
-      traitor() && button({ class: "button", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
+      traitor() && button({ class: "button node-switch", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
       cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
       button({ class: "button", "data-key": "more" }, more, "More…"),
     ];
