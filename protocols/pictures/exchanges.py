@@ -8,7 +8,6 @@ from itertools import permutations
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.common.twins import identity
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.messages import Arrow
 from protocols.pictures.shared_labels import group_name
@@ -39,23 +38,28 @@ def find_exchanges(arrows: Iterable[Arrow], events: Sequence[Event]) -> list[lis
     ]
 
 
-def margin_label(protocol: Protocol, ordinary: list[Arrow]) -> MarginLabel | None:
-    """The label of most of these messages, or else that of each sender if they are short."""
+def margin_label(
+    protocol: Protocol, exchange: list[Arrow], ordinary: list[Arrow]
+) -> MarginLabel | None:
+    """The label of most `ordinary` messages, or else the short one of each sender's broadcast."""
     if not ordinary:
         return None
-    ((text, count),) = Counter(one.label for one in ordinary).most_common(1)
+    counts = Counter(one.label for one in ordinary)
+    ((text, count),) = counts.most_common(1)
     named = [one for one in ordinary if one.label == text]
     if 2 * count <= len(ordinary):
         named = sorted(ordinary, key=lambda one: protocol.places[one.sender].number)
         own = {one.sender: one.label for one in named}
         text = ", ".join(own.values())
-        is_clear = len({*own.values()}) == len(own) and len(text) <= JOINED_MAX_CHARS
+        is_clear = (
+            len(counts) == len(own) and min(counts.values()) > 1 and len(text) <= JOINED_MAX_CHARS
+        )
         if not is_clear or any(one.label != own[one.sender] for one in named):
             return None
     senders = {one.sender for one in named}
     if len(senders) < 2:
         return None
-    pairs = {(identity(one.sender), identity(one.receiver)) for one in named}
-    is_complete = pairs.issuperset(permutations({node for pair in pairs for node in pair}, 2))
+    nodes = senders | {one.receiver for one in exchange}
+    is_complete = {(one.sender, one.receiver) for one in named}.issuperset(permutations(nodes, 2))
     detail = "all to all" if is_complete else f"from {group_name(protocol, senders)}"
     return MarginLabel(text, detail, named)

@@ -372,7 +372,8 @@ class _Rows:
                 self._free_at_wall[arrow.sender] = self._free[node] + EVENT_STEP_PX + 2
         elif arrow := self._sends.get(number):
             # The arrows of a broadcast begin at one point and share a label.
-            sending = self._last[node] = f"send {arrow.label}"
+            is_apart = arrow.lie or arrow.copy or arrow.fate == "withheld" or not arrow.label
+            sending = self._last[node] = f"send {arrow.label if is_apart else arrow.look.label}"
             if last != sending and (last.startswith("send") or arrow.fate == "withheld"):
                 self._free[node] += LINE_HEIGHT_PX
             elif last == "arrival":

@@ -134,7 +134,7 @@ def _label_exchanges(timeline: Timeline) -> None:
     for group in find_exchanges(begun, run.events):
         timeline.exchanged |= {one.sent for one in group}
         ordinary = [one for one in group if not one.remarks and timeline.shared.get(one.sent) != ""]
-        if label := margin_label(run.scenario.protocol, ordinary):
+        if label := margin_label(run.scenario.protocol, group, ordinary):
             timeline.margin.setdefault(group[0].sent_at, []).append(label)
 
 

@@ -15,6 +15,8 @@ RUNS = (
     "pbft/?f=1",
     "pbft/?f=1&net=1-3&seed=2",
     "pbft/equivocate",
+    "casper-ffg/?net=1&until=8&do=traitor:v0:double_vote@0",
+    "mysticeti/?net=1&until=8",
     BLOCKED,
     "two-phase-commit/?do=drop:p1~c.Vote",
     "two-phase-commit/?net=1-4&seed=3",
@@ -40,8 +42,9 @@ def in_pictures(run):
     alone = {one["label"] for n in timeline.shown for one in run.beside(n).get("marks", ())}
     return {
         "bands": [[one.name, one.detail, one.start, one.end] for one in timeline.bands],
+        "exchanges": {one.text for labels in timeline.margin.values() for one in labels},
         "unlabelled": {sent for sent, label in timeline.shared.items() if not label},
-        "replies": set(filter(None, timeline.shared.values())),
+        "replies": {one for one in timeline.shared.values() if one and "· blocked" not in one},
         "marks": {note.text for note in notes if note.text and note.text not in alone},
     }
 

@@ -83,9 +83,10 @@ def test_a_withheld_message_is_drawn_unless_the_other_copy_sends_it():
 
 
 def test_a_changed_run_withholds_the_same_as_a_new_one():
-    changed = run_of(LATE).scenario.add("crash:s1@40")
-    run_of(LATE).beside(-1)
-    branch, common = run_of(LATE).branch(changed)
+    old = run_of("raft/?n=3&live=1&until=60&do=twin:s2:s1/s3@2")
+    old.beside(-1)
+    changed = old.scenario.add("crash:s1@50")
+    branch, common = old.branch(changed)
     one, other = (
         [run.beside(n).get("withheld") for n in range(len(run.finish().events))]
         for run in (branch, protocols.Run(changed))

@@ -390,6 +390,7 @@ class _Reader:
             sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
             arrow = message.drawn_as(sending)
             colour = str(arrow.colour or (message.kind if self._by_kind else ""))
+            colour = self._past.palette.name_of(colour)
             shown = self._arrows[key] = {
                 "label": str(arrow.label),
                 "colour": colour,
@@ -456,6 +457,7 @@ def _status(found: Status | None, old: Shown | None, now: int, palette: Palette)
     if found is None:
         return None
     shown = {**found._asdict(), "lasts": str(found.lasts or ""), "hue": palette[found.colour]}
+    shown["colour"] = palette.name_of(found.colour)
     goes_on = old is not None and all(old[key] == shown[key] for key in ("name", "lasts"))
     return {**shown, "since": old["since"] if old is not None and goes_on else now}
 
