@@ -14,6 +14,7 @@ FIXED_HUES: Final = {"attacker": 0, "in doubt": 0}
 """names that have the same hue in every run"""
 EXTENDS: Final = " ← "
 """in the colour of a block, between its parent and its own name"""
+BRANCH_HUES: Final = (1, 0, 2, 3)  # those that differ most, also as thin arrows
 BRANCH: Final = "branch of "
 
 
@@ -24,11 +25,13 @@ class Palette(dict[str, int | None]):
         super().__init__(hues)
         self._branches: dict[str, str] = {}  # by block
         self._tips: dict[str, str] = {}  # by branch
+        self._by_age: tuple[int | None, ...] = BRANCH_HUES  # that of the newest block is last
 
     def __copy__(self) -> Self:
         """A copy that can follow other blocks."""
         made = type(self)(self.items())
         made._branches, made._tips = dict(self._branches), dict(self._tips)
+        made._by_age = self._by_age
         return made
 
     def name_of(self, colour: str) -> str:
@@ -45,8 +48,8 @@ class Palette(dict[str, int | None]):
             self._branches[block], self._tips[branch] = branch, block
             if branch != old:
                 near = (self[old], *map(self.get, FIXED_HUES))
-                turn = HUES.index(self[branch])
-                self[branch] = next(one for one in HUES[turn:] + HUES if one not in near)
+                self[branch] = next(one for one in self._by_age if one not in near)
+            self._by_age = tuple(sorted(self._by_age, key=lambda one: one == self[branch]))
         return self._branches[block]
 
     def __missing__(self, name: str) -> int | None:

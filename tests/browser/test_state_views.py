@@ -9,7 +9,6 @@ from tests.browser.test_editor_page import TEMPLATE, opened, write
 from tests.own_file.test_dag_view import COMMIT_GRAPH
 from tests.support.browser.lesson import begin
 from tests.support.browser.stage import Stage, choose
-from tests.support.library.player import Player
 
 GENERALS = "/byzantine-generals/?n=4&m=1"
 LONG_LOG = "/raft/?n=3&do=fire:s1.election@1" + "".join(
@@ -18,7 +17,7 @@ LONG_LOG = "/raft/?n=3&do=fire:s1.election@1" + "".join(
 
 
 def cell(page, name):
-    return page.locator("#state-views").get_by_role("button", name=re.compile(name))
+    return page.locator("#state-views").get_by_role("option", name=re.compile(name))
 
 
 def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, accessible):
@@ -56,7 +55,7 @@ def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(per
     page.get_by_role("button", name="Close", exact=True).tap()
     cell(page, ", committed").first.tap()
     written = page.locator("#selected-kind").text_content()
-    cell(page, "Final at tick").tap()
+    page.get_by_role("button", name="Final at tick").tap()
     expect(page.locator("#selected-kind")).not_to_have_text(written)
     page.locator("#sheet-close").tap()
     page.get_by_role("button", name="State view").tap()
@@ -99,40 +98,33 @@ def test_a_visitors_view_is_text_and_its_mistake_does_not_stop_the_run(python_pa
     expect(page.locator("#situation[data-prefix]")).to_have_count(0)
 
 
-def test_the_side_panel_of_free_play_cuts_nothing_off(person):
-    page = person(viewport={"width": 1366, "height": 768})
-    player = Player("payments").wait(20).try_this(0).wait(40)
-    page.goto(f"/{player.scenario.text}#e={len(player.run.events)}")
-    expect(page.locator("#properties-title")).to_contain_text("broken")
-    expect(page.locator(".broken-card, #why h3").filter(visible=True)).to_have_count(0)
-    page.keyboard.press("ArrowLeft")
-    expect(page.locator("#overview")).to_have_attribute("data-stepping", "")
-    for part in (".state-view > svg", "#why", "#try-this", "#overview-foot"):
-        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
-
-
-def test_a_second_view_is_behind_a_switch_unless_both_fit(person):
+def test_the_title_chooses_the_view_and_nothing_moves(person):
     page = person(viewport={"width": 1366, "height": 768})
     Stage(page).open(LONG_LOG)
     first, second = (one.question for one in protocols.get("raft").state_views)
-    questions, switch = (
-        page.locator(".state-view > h2"),
-        page.get_by_role("button", name="Other table"),
-    )
-    expect(questions).to_have_text([first])
-    switch.press("Enter")
-    expect(questions).to_have_text([second])
-    expect(switch).to_be_focused()
-    page.set_viewport_size({"width": 1366, "height": 1200})
-    expect(questions).to_have_text([first, second])
-    expect(switch).to_have_count(0)
+    views = page.locator("#state-views")
+    expect(views.locator("h2")).to_have_text([first])
+    box = views.bounding_box()
+    views.get_by_role("combobox").press("ArrowDown")
+    expect(views.locator("h2")).to_have_text([second])
+    assert views.bounding_box() == box
+
+
+def test_a_low_view_shows_its_answer_and_slices_no_row(person):
+    page = person(viewport={"width": 1366, "height": 768})
+    Stage(page).open(GENERALS)
+    views = page.locator("#state-views")
+    views.evaluate("(box) => { box.style.maxHeight = '140px'; }")
+    expect(views.locator("text", has_text="3 to 0").first).to_be_in_viewport(ratio=0.9)
+    views.evaluate("(box) => { box.scrollTop = 34; }")
+    expect(views.locator("text", has_text="Commander")).to_have_css("opacity", "0")
 
 
 def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_page, accessible):
     page = opened(python_page, "/new/")
     write(page, COMMIT_GRAPH)
     view = page.locator('[data-view="graph"]')
-    expect(view).to_contain_text("Point at a block.")
+    expect(page.locator("#state-views[data-wide]")).to_be_visible()
     page.locator("#scrubber").press("End")
     names = view.locator('[data-group="related names"] text')
     lit = view.locator('[data-group^="cell"]:not([opacity]) > text:first-of-type')
@@ -152,7 +144,7 @@ def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_p
     page.mouse.move(0, 0)
     page.locator("#scrubber").fill("28")
     expect(names).to_have_text(["merges (2): a2, b1", "children: none"])
-    view.get_by_role("heading").click()
+    view.locator(".sv-foot > svg").click()
     expect(names).to_have_count(0)
 
 
@@ -164,7 +156,7 @@ def test_the_first_tap_on_a_block_shows_its_votes_and_the_second_selects(person)
     names = page.locator('[data-group="related names"] text')
     for part in (leader, names.filter(has_text="certificates (4)")):
         expect(part).to_be_in_viewport(ratio=0.9)
-    expect(cell(page, "Final at tick")).to_have_count(0)
+    expect(page.get_by_role("button", name="Final at tick")).to_have_count(0)
     expect(page.locator("#sheet-close")).to_be_hidden()
     leader.tap()
     expect(page.locator("#sheet-close")).to_be_visible()

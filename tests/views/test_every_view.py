@@ -17,7 +17,7 @@ from protocols.kernel import Grid, Intervals, Tally, Tree
 from protocols.story.readers import annotations
 from protocols.story.readers.annotations import Annotations
 from protocols.views.layout.parts import WIDTH_PX
-from protocols.views.layout.view_layout import lay_out
+from protocols.views.layout.view_layout import HEIGHT_PX, lay_out
 from protocols.views.past import Past
 from protocols.views.tracker import ViewTracker
 from tests.support.kernel.campaign import scenarios
@@ -52,6 +52,17 @@ def stops_of(run):
     return [one["stopped"] for one in (*changes_of(run), *buttons) if "stopped" in one]
 
 
+def texts_of(layout):
+    return [one for group in layout.groups.values() for one in group.shapes if type(one) is Text]
+
+
+def assert_whole(run):
+    """At the end of the run, no view has to scroll, and no text is shortened."""
+    for layout in map(lay_out, run.views_at(-1).values()):
+        cut = [one.text for one in texts_of(layout) if one.text[1:].endswith("…")]
+        assert (cut, max(layout.height, HEIGHT_PX)) == ([], HEIGHT_PX), run.scenario.text
+
+
 def text_boxes(layout):
     """Left, top, right and bottom of each text but the small badges on cells."""
     for group in layout.groups.values():
@@ -77,6 +88,7 @@ def assert_readable(run, number):
         link = f"{run.scenario.text}#e={number + 1}"
         assert (outside, overlapping) == ([], []), link
         assert [b[4] for b in boxes if re.fullmatch(".{0,2}…", b[4]) and b[4] != "…"] == [], link
+        assert min(one.size for one in texts_of(layout)) >= 12, link
         assert list(unreadable_cells(layout)) == [], link
     for view in views:
         assert list(samples_unlike_their_cells(view)) == [], run.scenario.text
@@ -127,11 +139,22 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
     assert_readable(player.run, len(player.run.events) - 1)
 
 
+def test_the_views_of_free_play_fit_with_a_twin_and_a_crash(slug):
+    player = Player(slug).wait(10)
+    first, twin, *others = player.run.machine.places
+    faults = f"&do=twin:{twin}:{first}/{','.join(others)}@2&do=crash:{first}@20"
+    player.request()
+    run = Run(protocols.parse(player.wait(20).scenario.text + faults)).finish()
+    assert_readable(run, len(run.events) - 1)
+    assert_whole(run)
+
+
 def test_the_presets_have_readable_views(slug):
     assert protocols.get(slug).state_views
     for run in annotated_presets(slug):
         msgspec.convert(changes_of(run), list[ViewChange])
         assert stops_of(run) == []
+        assert_whole(run)
         assert_readable(run, end_of_tick(run, min(EVENTS_MAX, len(run.events))) - 1)
 
 

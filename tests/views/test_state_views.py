@@ -126,6 +126,29 @@ def test_intervals_that_no_longer_overlap_are_not_marked_as_wrong_now():
     ]
 
 
+def test_empty_rows_are_left_out_only_if_the_view_would_scroll():
+    def shown(caption):
+        rows = {f"r{n}": {1: X} if n % 2 else {} for n in range(8)}
+        legend = {one: one * 7 for one in ("held", "final", "missing")}
+        run = run_with(lambda _: Grid(rows, caption=caption), **legend)
+        return sum(key.startswith("title") for key in lay_out(run.views_at(-1)["time"]).groups)
+
+    assert (shown(""), shown("A long caption. " * 14)) == (8, 4)
+
+
+def test_colours_follow_the_branches_in_the_view_and_on_the_arrows():
+    run = Run(protocols.parse("casper-ffg/?n=4&until=11&do=cut:v0,v1/v2,v3@3")).finish()
+    hues = {key: row.cells[""].hue for key, row in run.views_at(-1)["checkpoint_tree"].rows.items()}
+    assert hues["a1"] == hues["a2"] == hues["a2.3"] != hues["a1.2"] == hues["a3"]
+    arrows = {one["label"]: one["hue"] for one in found(run, "arrow")}
+    assert arrows["Block a3 after a1"] == arrows["Vote a1→a1 (epoch 2)"] == hues["a3"]
+
+
+def test_chains_and_dags_are_wide():
+    wide = {slug for slug in protocols.catalogue() if protocols.describe(slug)["views"][0]["wide"]}
+    assert wide == {"casper-ffg", "hotstuff", "mysticeti", "nakamoto", "streamlet"}
+
+
 def test_an_empty_log_has_numbered_slots():
     run = run_with(lambda _: Grid({"a": {}}, caption="Nothing yet."), columns="index")
     groups = lay_out(run.views_at(-1)["time"]).groups

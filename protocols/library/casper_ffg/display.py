@@ -52,6 +52,7 @@ if TYPE_CHECKING:
 TREE_EPOCHS = 4
 UNJUSTIFIED_EPOCHS = 2  # more would push the last final checkpoint out of the tree
 GRID_EPOCHS = 4
+GAP = Cell("…", state=MISSING, derived=True)
 Rows = dict[str, tuple[str | None, Cell]]
 
 
@@ -132,29 +133,24 @@ def witnesses(view: View) -> list[Validator]:
     )
 
 
-def _share(source: str, target: str, stake: int, total: int) -> str:
-    """The source is named only if the link skips an epoch."""
-    skips = height(target) > height(source) + 1
-    return f"{stake}/{total}" + f"; from {named(source)}" * skips
-
-
 def _support(validators: list[Validator], parents: Parents, target: str) -> str:
     """The link to the target, or else the valid votes with most stake that a validator has."""
     if me := next((one for one in validators if target in one.justified), None):
         source, stake, total = me.justified[target]
         if not me.leaked:  # so later votes can be added to those that made the link
             stake = max(stake, me.stake_of(me.votes.get((source, target), ())))
-        return _share(source, target, stake, total)
+        skips = height(target) > height(source) + 1
+        return f"{stake}/{total}" + f"; from {block_of(source)}" * skips
     counts = [
-        (source, one.stake_of(voters), one.total_stake)
+        (one.stake_of(voters), one.total_stake)
         for one in validators
         for (source, to), voters in one.votes.items()
         if to == target and leads_to(parents, source, target)
     ]
     if not counts:
         return ""
-    source, stake, total = max(counts, key=lambda count: count[1] / count[2])
-    return _share(source, target, stake, total)
+    stake, total = max(counts, key=lambda count: count[0] / count[1])
+    return f"{stake}/{total}"
 
 
 def _recent_checkpoints(
@@ -165,7 +161,9 @@ def _recent_checkpoints(
     settled = max(top, max(one.epoch for one in validators) - UNJUSTIFIED_EPOCHS)
     voted = {
         target
-        for source, target in {pair for one in validators for pair in one.votes}
+        for source, target in {
+            pair for one in validators for pair, by in one.votes.items() if one.id in by
+        }
         if height(target) > settled and leads_to(parents, source, target)
     }
     known = {*justified, *parents, *voted}
@@ -199,16 +197,25 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         elif all(are_conflicting(parents, one, end) for end in ends):
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
-        name = one
-        if one != block_of(one):
-            name, note = f"{block_of(one)} again", f"epoch {height(one)}; {note}".rstrip("; ")
+        name = one if one == block_of(one) else f"{block_of(one)} again"
         rows[one] = (
             parent,
             Cell(name, _colour(one, parents.get(one, "")), state, note, derived=True),
         )
     # After a conflict, the panel needs the room for the guilty validators.
     caption = "" if len(ends) > 1 else _tree_caption(validators[0], rows)
-    return Tree(_with_gaps(rows, parents), caption=caption)
+    rows = _with_gaps(rows, parents)
+    return Tree(rows, _epoch_headings(rows), caption=caption)
+
+
+def _epoch_headings(rows: Rows) -> list[str]:
+    """A level of the tree has none if its checkpoints are from different epochs."""
+    levels: dict[str | None, int] = {None: -1}
+    epochs: dict[int, set[str]] = {}
+    for one, (parent, cell) in rows.items():
+        levels[one] = levels[parent] + 1
+        epochs.setdefault(levels[one], set()).add("" if cell == GAP else f"epoch {height(one)}")
+    return [some.pop() if len(some) == 1 else "" for some in epochs.values()]
 
 
 def _with_gaps(rows: Rows, parents: Parents) -> Rows:
@@ -216,7 +223,7 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
     marked: Rows = {}
     for one, (lower, cell) in rows.items():
         if lower and block_of(lower) not in (block_of(one), parents.get(block_of(one))):
-            marked[gap := f"before {one}"] = (lower, Cell("…", state=MISSING, derived=True))
+            marked[gap := f"before {one}"] = (lower, GAP)
             marked[one] = (gap, cell)
         else:
             marked[one] = (lower, cell)

@@ -80,8 +80,7 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
     many_nodes = len(keys) > parts.ROWS_MAX and state.rows.keys() <= state.nodes.keys()
     if many_nodes and len(order) == 1 and fixed:
         return _tiles(state, order[0], room)
-    if room and len(keys) * parts.PITCH_MIN_PX > room - HEADINGS_PX:
-        keys = [k for k in keys if k in (FOLD, grid.result) or state.rows[k].cells] or keys
+    keys = _fitting_rows(state, grid, keys, room)
     rows = {key: state.rows[key] for key in keys if key is not FOLD}
     if (
         room
@@ -123,6 +122,13 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
         y += height
     width = RIGHT_PX if frame.beside else right
     return Body(groups, width, y)
+
+
+def _fitting_rows(state: ViewState, grid: Grid, keys: list[Any], room: int) -> list[Any]:
+    """Without the empty rows, if the view would otherwise have to scroll."""
+    if not room or len(keys) * parts.PITCH_MIN_PX <= room - HEADINGS_PX:
+        return keys
+    return [key for key in keys if key in (FOLD, grid.result) or state.rows[key].cells] or keys
 
 
 def _cells(rows: Mapping[Any, ShownRow]) -> Iterator[ShownCell]:

@@ -276,9 +276,13 @@ def titles_width(
 ) -> int:
     """The width of the column with the titles of these rows, and of the space after it."""
     rows = [state.rows[key] for key in keys if key is not FOLD]
-    notes = widest([row.note for row in rows]) if pitch > 2 * LINE_PX else 0
+    is_tall, titles = pitch > 2 * LINE_PX, list[str]()
+    for row in rows:
+        wraps = is_tall and not row.note and width_of(row.title, SMALL_PX, True) > TITLES_MAX_PX
+        titles += two_lines(row.title) if wraps else [row.title]
+    notes = widest(row.note for row in rows if is_tall and widest([row.note]) <= TITLES_MAX_PX)
     least = notes_min if rows and rows[0].key in state.nodes else 0
-    needed = max(widest([row.title for row in rows], bold=True), notes, least)
+    needed = max(widest(titles, bold=True), notes, least)
     return round(min(TITLES_MAX_PX, needed)) + 5
 
 
@@ -293,11 +297,12 @@ def _title_shapes(title: str, note: str, width: int, is_tall: bool) -> tuple[Sha
     fault = {"down": "muted", "paused": "muted", "traitor": "traitor"}.get(note)
     if fault and not is_tall and widest([f"{title} {note}"]) <= width:
         title = f"{title} {note}"
+    note = note if is_tall and widest([note]) <= width else ""
     lines_max = 2 if is_tall and not note else 1
     bold = len(wrap(title, width, SMALL_PX, True)) <= lines_max
     like = Text(0, 0, "", fault or "text", bold, "start")
     lines = wrap(title, width, SMALL_PX, bold, lines_max)
-    if not (is_tall and note):
+    if not note:
         return tuple(centred(lines, like))
-    under = small(0, 7, shorten(note, width, SMALL_PX), "start", fault or "muted")
+    under = small(0, 7, note, "start", fault or "muted")
     return (*stacked(lines, like._replace(y=-6)), under)

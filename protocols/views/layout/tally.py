@@ -29,6 +29,7 @@ COMPACT_SLOT_MAX_PX: Final = 26
 NAMED_SLOT_MIN_PX: Final = 21  # smaller slots have their count under them instead of names
 SURPLUS_PX: Final = 19  # after a phase, for “+1”
 SUBJECT_MAX_PX: Final = 64
+TWO_LINES_PITCH_PX: Final = 32
 HEADINGS_PX: Final = 2 * LINE_PX + 6
 
 
@@ -51,7 +52,9 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
         for phase, count in row.detail.items():
             needed[phase] = needed.get(phase, frozenset()) | {count}
     subjects = [row.cells[MAIN].text for row in rows if MAIN in row.cells]
-    subject = min(SUBJECT_MAX_PX, max(24, ceil(widest(subjects, SMALL_PX, True)) + 8))
+    if room and pitch >= TWO_LINES_PITCH_PX:
+        subjects = [line for one in subjects for line in parts.two_lines(one)]
+    subject = min(SUBJECT_MAX_PX, max(24, ceil(widest(subjects, bold=True)) + 4))
     titles = parts.titles_width(state, keys, pitch)
     slot_max = min(SLOT_MAX_PX, pitch - 3) if room else COMPACT_SLOT_MAX_PX
     columns, headings, right = _columns(
@@ -108,7 +111,7 @@ def _row(declared: StateView, row: ShownRow, columns: Columns, y: int, height: i
     named = columns.slot >= NAMED_SLOT_MIN_PX
     side = columns.slot - 1 - columns.slot // 30 if named else min(columns.slot - 1, 10)
     top = y + (height - (side if named else 24)) // 2
-    tall = max(22, min(side, height - 2))
+    tall = max(22, height - 2)
     box = (columns.left, y + (height - tall) // 2, columns.subject_width, tall)
     if subject := row.cells.get(MAIN):
         name = f"{row.title}, for {subject.text}{', a lie' * subject.lie}"

@@ -60,7 +60,7 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
     def width_of(level: Any) -> int:
         if level is FOLD:
             return FOLD_PX - 4
-        heading = ceil(widest(tree.headings[level : level + 1]))
+        heading = ceil(widest(tree.headings[level : level + 1])) - EDGE_PX + 4
         return max(heading, *(_width(row, height) for row in levels[level])) + EDGE_PX
 
     shown: list[Any] = list(range(len(levels)))
@@ -81,7 +81,11 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
 
     places = {**xs, len(levels): end}
     headings = [
-        small(places[at], 7, one, "start") for at, one in enumerate(tree.headings) if at in places
+        small(places[at] + (width_of(at) - EDGE_PX) / 2, 7, one)
+        if at in xs
+        else small(end, 7, one, "start")
+        for at, one in enumerate(tree.headings)
+        if at in places
     ]
     groups = {"headings": Group(0, 0, tuple(headings))}
     folds = [place for place, level in enumerate(shown) if level is FOLD]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import lru_cache
 from math import ceil
 from typing import Final, NamedTuple
@@ -66,8 +67,10 @@ def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
     room = 0 if whole else HEIGHT_PX - ceil(max(reserve, least))
     layout = _with_footer(state, body := lay_out_body(state, whole=whole, room=room))
     left = HEIGHT_PX - ceil(layout.height - body.height)
-    if layout.height > HEIGHT_PX and left < room:
-        return _with_footer(state, lay_out_body(state, room=max(left, HEIGHT_PX // 3)))
+    if layout.height > HEIGHT_PX and room > max(0, left):
+        layout = _with_footer(state, body := lay_out_body(state, room=max(left, HEIGHT_PX // 3)))
+    if room and layout.height > HEIGHT_PX and "marks" in layout.groups:  # these say more
+        return _with_footer(state._replace(content=replace(content, caption="")), body)
     return layout
 
 
