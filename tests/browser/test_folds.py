@@ -42,9 +42,9 @@ def test_quiet_ticks_unfold_and_fold_by_mouse_and_key(
     expect(hidden).to_have_count(1)
     expect(row).to_be_focused()
     page.keyboard.press("Enter")
-    page.get_by_role("button", name="Show all").click()
+    choose(page, "#show-all")
     expect(hidden).to_have_count(1)
-    page.get_by_role("button", name="Fold quiet ticks").click()
+    choose(page, "#show-all")
     expect(hidden).to_have_count(0)
 
 

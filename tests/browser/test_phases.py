@@ -11,9 +11,9 @@ from tests.support.browser.stage import Stage, choose
 
 LAPTOP = {"width": 1366, "height": 768}
 SHARE_ABOVE_NOW = """() => {
-    const [heads, now, key] = [".dg-heads", ".dg-now", ".dg-key"].map((one) =>
+    const [heads, now, all] = [".dg-heads", ".dg-now", ".dg-scroll"].map((one) =>
         document.querySelector(one).getBoundingClientRect());
-    return (now.top - heads.bottom) / (key.top - heads.bottom);
+    return (now.top - heads.bottom) / (all.bottom - heads.bottom);
 }"""
 
 
@@ -40,7 +40,7 @@ def test_an_operation_of_pbft_fits_a_laptop_and_raw_fields_come_on_request(stage
 def test_a_live_run_keeps_its_playhead_near_the_bottom(person: Callable[..., Page]):
     page = person(viewport=LAPTOP)
     play(page)
-    page.get_by_role("button", name="Show all").click()  # folded, the run would not fill the height
+    choose(page, "#show-all")  # folded, the run would not fill the height
     reach_tick(page, tick(page) + 45)
     pause(page)
     assert 0.8 < page.evaluate(SHARE_ABOVE_NOW) < 1

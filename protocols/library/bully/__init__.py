@@ -283,7 +283,7 @@ class Bully(Protocol, parts=(display, situation)):
         leaders = self.live_leaders(view)
         return _both(leaders) if len(leaders) > 1 else None
 
-    free_play = FreePlay("checks=1&do=request:2:elect@0")
+    free_play = FreePlay("checks=1&do=request:3:elect@0")
 
     presets = PRESETS
 

@@ -46,7 +46,7 @@ import { drawQuietNotice, listenToFolds } from "./draw/folds.js";
 import { currentEvent } from "./draw/highlights.js";
 import { createLayers } from "./draw/layers.js";
 import { placeOnHead, sizeHeads } from "./draw/lifeline-heads.js";
-import { listenToFaultNumbers } from "./draw/fault-numbers.js";
+import { drawFaultNumbers, listenToFaultNumbers } from "./draw/fault-numbers.js";
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
@@ -200,7 +200,8 @@ export function createDiagram(root, callbacks = {}) {
   }
 
   function slideNames() {
-    if (!marks.settings.printed) drawPhases(frame, marks, view, eye.wanted(), eye.sight().from);
+    if (marks.settings.printed) return;
+    for (const slide of [drawPhases, drawFaultNumbers]) slide(frame, marks, view, eye.wanted(), eye.sight().from);
   }
 
   function drawHeads() {

@@ -184,7 +184,7 @@ function caption({ x, y, caption: words }) {
   const side = Math.sign(box.x - x);
   return lines.map((line, index) => svg("text", {
     class: "dg-note", x: px(box.x - x - (side * box.w) / 2), dy: "0.34em",
-    y: box.y - y + (index - (lines.length - 1) / 2) * TEXT_LINE_PX, "text-anchor": side < 0 ? "end" : "start",
+    y: box.y - y + (index - (lines.length - 1) / 2) * TEXT_LINE_PX, "text-anchor": ["end", "middle", "start"][side + 1],
   }, [line]));
 }
 

@@ -22,7 +22,9 @@ export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view
     .map((row) => ({ row, y: scale.y[row.seq] }))
     .sort((a, b) => a.y - b.y);
   for (let at = 1; at < placed.length; at += 1) placed[at].y = Math.max(placed[at].y, placed[at - 1].y + STEP_PX);
-  const drawn = placed.filter((one) => one.y >= range.from && one.y <= range.to);
+  // A number that the heads would cut counts as scrolled away.
+  const edge = top + STEP_PX / 2;
+  const drawn = placed.filter((one) => one.y >= edge && one.y <= range.to);
   reconcile(
     faultNumbers,
     drawn,
@@ -35,7 +37,7 @@ export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view
     ({ row }) => signOf(row),
   );
   const above = placed
-    .filter((one) => one.y < top)
+    .filter((one) => one.y < edge)
     .slice(-1)
     .map(({ row }) => row);
   reconcile(

@@ -21,7 +21,7 @@ const AHEAD = 40;
 /** The share of its arrow at which a label stands best. */
 const WISH = { inFlight: 0.25, middle: 0.5, fan: 0.6 };
 /** How many arrows may cross a label, in each attempt. */
-const CROSSINGS = { usual: [0, 1], needed: [0, 1, 4] };
+const CROSSINGS = [0, 1, 4];
 /** If so many arrows of a fan have no room for the label, the others are not tried. */
 const TRIED_ARROWS = 4;
 /** The room for the tag “lie” at the end of a label. */
@@ -165,10 +165,11 @@ function labelOnArrow(marks, equal) {
 function attemptsOf(marks, arrow, forms) {
   const { printed } = marks.settings;
   if (printed || (isFault(marks, arrow) && arrow.message.fate !== "withheld")) {
-    return forms.flatMap((form) => CROSSINGS.needed.map((crossed) => ({ form, crossed })));
+    return forms.flatMap((form) => CROSSINGS.map((crossed) => ({ form, crossed })));
   }
-  const isOptional = arrow.weight === "quiet" || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
-  return (isOptional ? [0] : CROSSINGS.usual).flatMap((crossed) => forms.map((form) => ({ form, crossed })));
+  const isOptional = arrow.weight === "quiet" || arrow.message.fate === "withheld"
+    || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
+  return (isOptional ? [0] : CROSSINGS).flatMap((crossed) => forms.map((form) => ({ form, crossed })));
 }
 
 /** @param {Marks} marks @param {Arrow} arrow */

@@ -30,7 +30,10 @@ function apart(a, b, angle) {
 
 /** @param {Box} a @param {Box} b */
 export function meet(a, b) {
-  const far = a.w + a.h + b.w + b.h;
+  if (a.angle === 0 && b.angle === 0) {
+    return Math.abs(a.x - b.x) + TOUCH < (a.w + b.w) / 2 && Math.abs(a.y - b.y) + TOUCH < (a.h + b.h) / 2;
+  }
+  const far = (a.w + a.h + b.w + b.h) / 2;
   if (Math.abs(a.x - b.x) > far || Math.abs(a.y - b.y) > far) return false;
   const turns = a.angle === b.angle ? [a.angle] : [a.angle, b.angle];
   return !turns.some((angle) => apart(a, b, angle) || apart(a, b, angle + Math.PI / 2));
@@ -62,4 +65,4 @@ export function crosses(line, b) {
 }
 
 /** How high a box is once turned. @param {Box} b */
-export const height = (b) => 2 * reach(b, 0, 1);
+export const height = (b) => (b.angle === 0 ? b.h : 2 * reach(b, 0, 1));

@@ -24,7 +24,15 @@ const CHARS_PER_LINE = 10;
 const TRIED_MARKS = 2;
 const SHIFTS_PX = [0, -9, 9, -15, 15, -22, 22];
 /** `perPxPastNeighbour`: there the caption of one node seems to belong to the next lifeline. */
-const COST = { otherSide: 1, perLine: 5, perShiftedPx: 0.4, outOfSight: 200, inner: 3, perPxPastNeighbour: 1.5 };
+const COST = {
+  otherSide: 1,
+  onLifeline: 22,
+  perLine: 5,
+  perShiftedPx: 0.4,
+  outOfSight: 200,
+  inner: 3,
+  perPxPastNeighbour: 1.5,
+};
 
 /** @param {Marks["lanes"]} lanes @param {number} from the x of a lifeline @param {number} to */
 const pxPastNeighbour = (lanes, from, to) =>
@@ -36,37 +44,48 @@ function sidesFor(lanes, { twin, x }) {
   return lifelinesBetween(lanes, x, x + lanes.twinGap + 1).length > 0 ? [-1] : [1];
 }
 
+/** Beside a mark, or right below or above it, where the arrows to both sides leave room. The cheapest come first.
+ * @param {Marks} marks @param {Mark} mark @param {number} w @param {number} h @param {boolean} isShared */
+function placesAround({ lanes, settings }, mark, w, h, isShared) {
+  const away = (mark.y1 - mark.y0 + h) / 2 + 1;
+  const onLifeline = mark.twin || mark.x + w / 2 > settings.width ? [] : [away, -away, away + AWAY_PX];
+  const places = onLifeline.map((dy) => ({ box: box(mark.x, mark.y + dy, w, h), cost: COST.onLifeline }));
+  for (const side of sidesFor(lanes, mark)) {
+    const x = mark.x + side * ((mark.w + w) / 2 + AWAY_PX + (mark.cell?.broken ? AWAY_PX / 2 : 0));
+    const cost =
+      (side > 0 === Boolean(mark.cell) ? 0 : COST.otherSide) +
+      (x + w / 2 > settings.width ? COST.outOfSight : 0) +
+      (isShared ? 0 : pxPastNeighbour(lanes, mark.x, x + (side * w) / 2) * COST.perPxPastNeighbour);
+    for (const shift of SHIFTS_PX) {
+      places.push({ box: box(x, mark.y + shift, w, h), cost: cost + Math.abs(shift) * COST.perShiftedPx });
+    }
+  }
+  return places.sort((a, b) => a.cost - b.cost);
+}
+
 /** The best place for a text beside any of some marks.
  * @param {Marks} marks @param {Mark[]} beside @param {string} text @param {Ground} ground
  * @param {number} [mostCrossed] how many arrows may pass through it */
-function bestPlace({ settings, lanes }, beside, text, ground, mostCrossed = Infinity) {
+function bestPlace(marks, beside, text, ground, mostCrossed = Infinity) {
   if (!text.trim()) return undefined;
-  const measure = (/** @type {string} */ one) => settings.measure(one) * SMALLER;
-  const places = WRAPS.flatMap((share) => {
+  const measure = (/** @type {string} */ one) => marks.settings.measure(one) * SMALLER;
+  let found;
+  let lowest = Infinity;
+  for (const share of WRAPS) {
     const lines = wrap(text, measure(text) * share, measure);
-    if (lines.length > Math.max(2, text.length / CHARS_PER_LINE)) return [];
+    const wrapping = (lines.length - 1) * COST.perLine;
+    if (wrapping >= lowest || lines.length > Math.max(2, text.length / CHARS_PER_LINE)) break;
     const [w, h] = [Math.max(...lines.map(measure)), lines.length * TEXT_LINE_PX];
-    return beside.flatMap((mark, index) =>
-      sidesFor(lanes, mark).flatMap((side) => {
-        const x = mark.x + side * ((mark.w + w) / 2 + AWAY_PX + (mark.cell?.broken ? AWAY_PX / 2 : 0));
-        const cost =
-          (lines.length - 1) * COST.perLine +
-          (side > 0 === Boolean(mark.cell) ? 0 : COST.otherSide) +
-          (x + w / 2 > settings.width ? COST.outOfSight : 0) +
-          (beside.length === 1 ? pxPastNeighbour(lanes, mark.x, x + (side * w) / 2) * COST.perPxPastNeighbour : 0) +
-          (index > 0 && index < beside.length - 1 ? COST.inner : 0);
-        return SHIFTS_PX.map((shift) => ({
-          mark,
-          lines,
-          box: box(x, mark.y + shift, w, h),
-          cost: cost + Math.abs(shift) * COST.perShiftedPx,
-        }));
-      }),
-    );
-  }).sort((a, b) => a.cost - b.cost);
-  const best = cheapest(ground, places, null, mostCrossed);
-  const found = best.cost === Infinity ? undefined : places.find((place) => place.box === best.box);
-  return found && { mark: found.mark, caption: { lines: found.lines, box: found.box } };
+    for (const [index, mark] of beside.entries()) {
+      const least = wrapping + (index > 0 && index < beside.length - 1 ? COST.inner : 0);
+      if (least >= lowest) continue;
+      const best = cheapest(ground, placesAround(marks, mark, w, h, beside.length > 1), null, mostCrossed);
+      if (least + best.cost >= lowest) continue;
+      lowest = least + best.cost;
+      found = { mark, caption: { lines, box: best.box } };
+    }
+  }
+  return found;
 }
 
 /** Writes the first of the texts that has room beside a mark.

@@ -103,14 +103,15 @@ function places(way, lanes, w, wish, close) {
   const steep = Math.abs(angle) > STEEP;
   const run = way.x1 - way.x0;
   const sides = steep ? [0] : close ? [-1, 1] : [-1, 1, -FURTHER, FURTHER];
-  return spots(way, lanes, steep ? w : w * Math.cos(angle), wish).flatMap((x) => {
+  const all = [];
+  for (const x of spots(way, lanes, steep ? w : w * Math.cos(angle), wish)) {
     const t = run ? (x - way.x0) / run : 0.5;
-    return sides.map((side) => ({
-      box: beside(way, t, angle, side, w, steep),
-      cost: COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0)
-        + (Math.abs(side) > 1 ? COST.further : 0),
-    }));
-  }).sort((a, b) => a.cost - b.cost);
+    for (const side of sides) {
+      const cost = COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0) + (Math.abs(side) > 1 ? COST.further : 0);
+      all.push({ box: beside(way, t, angle, side, w, steep), cost });
+    }
+  }
+  return all.sort((a, b) => a.cost - b.cost);
 }
 
 /** @param {Way} way @param {number} t @param {number} angle @param {number} side
@@ -130,29 +131,33 @@ const foot = (b) => b.y + height(b) / 2;
 
 /** What a text costs at a place; infinite where it cannot stand.
  * @param {Ground} ground @param {Box} b @param {Way|null} own the arrow that the text belongs to
- * @param {number} [mostCrossed] */
-function costHere(ground, b, own, mostCrossed = MOST_CROSSED) {
+ * @param {number} mostCrossed */
+function costHere(ground, b, own, mostCrossed) {
   const half = (b.w / 2) * Math.cos(b.angle);
-  const inside = b.x - half >= ground.lanes.axis && b.x + half <= ground.lanes.width && top(b) >= 0;
-  if (!inside || !isFree(ground, b)) return Infinity;
+  const above = top(b);
+  const below = 2 * b.y - above;
+  if (b.x - half < ground.lanes.axis || b.x + half > ground.lanes.width || above < 0) return Infinity;
   let crossed = 0;
   const letters = lettersOf(b);
   const lines = ground.lines(b.y);
   for (let index = 0; index < Math.min(lines.length, MOST_LINES); index += 1) {
     const line = lines[index];
-    if (line !== own && crosses(line, letters)) crossed += line.faint ? FAINT_SHARE : 1;
+    if (line === own || line.y1 < above || line.y0 > below || !crosses(line, letters)) continue;
+    crossed += line.faint ? FAINT_SHARE : 1;
     if (crossed > mostCrossed) return Infinity;
   }
+  if (!isFree(ground, b)) return Infinity;
   return COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
 }
 
 /** @param {Ground} ground @param {Place[]} all @param {Way|null} own @param {number} [mostCrossed]
  * @returns {Place} */
-export function cheapest(ground, all, own, mostCrossed) {
+export function cheapest(ground, all, own, mostCrossed = MOST_CROSSED) {
   let best = { box: all[0].box, cost: Infinity };
   for (const place of all) {
     if (place.cost >= best.cost) break;
-    const cost = place.cost + costHere(ground, place.box, own, mostCrossed);
+    const affordable = Math.min(mostCrossed, (best.cost - place.cost) / COST.line);
+    const cost = place.cost + costHere(ground, place.box, own, affordable);
     if (cost < best.cost) best = { box: place.box, cost };
     if (best.cost <= GOOD) break;
   }

@@ -42,6 +42,7 @@ export { nowAt } from "./time-scale.js";
 /** A run of up to so many events is laid out once more when it is complete, so that its texts do not
  * depend on the frames in which it came. */
 const SHORT_RUN = 2_000;
+const FOLD_BUTTON_PX = 68;
 /** The room left of the first lifeline for the names of phases. It has only two sizes, because the
  * lifelines move when it changes. */
 const NAME_ROOM = { shortChars: 8, shortPx: 90, longPx: 168 };
@@ -83,6 +84,7 @@ export function layout(trace, story, view, previous) {
   // Each round of a fold needs a new layout, which would be slow with all of a hidden future.
   const last = opening?.hidesRest && opening.round.to < opening.fold.to ? opening.round.to : Infinity;
   const start = marks.marked;
+  reserveFoldButtons(marks);
   const added = addMarks(marks, story, fields, Math.min(whole, last));
   settle(marks, story, ended);
   addArrowsFromBands(marks, story, start, ended);
@@ -95,7 +97,7 @@ export function layout(trace, story, view, previous) {
     // A delayed message may arrive long after all that a live run knows.
     if (!arrow.label && (stopped || (trace.done && marks.delayed.has(arrow.message.name)))) queueLabel(marks, arrow);
   }
-  for (const mark of added) labelWithheld(marks, mark);
+  labelWithheld(marks, added);
   addLabels(marks, trace.done || stopped);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
@@ -181,6 +183,14 @@ function inheritedScale(previous, { events, header }, settings, folds) {
 function add(marks, thing) {
   marks.byKey.set(thing.key, thing);
   marks.shelves.add(thing, thing.y0, thing.y1);
+}
+
+/** Keeps texts off the buttons that fold ticks again. @param {Marks} marks */
+function reserveFoldButtons({ folds, settings, marked, ground, lanes, scale }) {
+  for (const { from } of folds.all) {
+    if (from < marked || !settings.unfolded?.has(from)) continue;
+    occupy(ground, box(lanes.axis + FOLD_BUTTON_PX / 2, scale.y[from], FOLD_BUTTON_PX, BAND_PX));
+  }
 }
 
 /** Whether the node of an event is such a traitor by then.

@@ -68,10 +68,9 @@ export function placeOnTickLine(scale, seq, extras) {
     scale.round = event.round ?? 0;
     placeAcross(scale, { above: ROUND_TITLE_PX, below: 0 });
   }
-  if (event.withheld?.some(({ arrow }) => arrow.weight !== "quiet")) return placeWithheld(scale, event, extras);
   if (event.kind === "message-sent") return placeSend(scale, event);
   if (event.kind === "message-duplicated") return placeSend(scale, event);
-  if (extras.chip || extras.cell || ARRIVALS.has(event.kind) || hasSymbol(event)) return placeStep(scale, event, extras);
+  if (extras.chip || extras.cell || ARRIVALS.has(event.kind) || hasSymbol(event) || withholds(event)) return placeStep(scale, event, extras);
   return latestStep(scale, event.node ?? "").y;
 }
 
@@ -133,12 +132,8 @@ function placeSend(scale, { node, from, to = "", message = "", arrow }) {
   return step.y;
 }
 
-/** What a twin withholds needs the room of an arrow. @param {Scale} scale @param {WireEvent} event @param {Extras} extras */
-function placeWithheld(scale, event, extras) {
-  const y = placeStep(scale, event, extras);
-  scale.line.sent.set(`withheld by ${event.node}`, y);
-  return y;
-}
+/** Whether a twin withholds a message that gets a label. @param {WireEvent} event */
+export const withholds = ({ withheld }) => withheld?.some(({ arrow }) => arrow.weight !== "quiet");
 
 /** @param {Line} line @param {import("../../wire.js").Phase} phase */
 function makeRoomForName(line, { name, detail }) {

@@ -16,7 +16,7 @@
 import { wayOf } from "./arrows.js";
 import { box, crosses, meet } from "./boxes.js";
 import { isFolded } from "./folds.js";
-import { occupy, SMALLER } from "./label-placement.js";
+import { addLine, occupy, SMALLER } from "./label-placement.js";
 import { lifelinesOf, xAt } from "./lifelines.js";
 import { sideCaptions } from "./twins.js";
 import { linkEnds, sidesOf, wallsOf, wallTexts } from "./walls.js";
@@ -73,9 +73,9 @@ const unnamedRounds = ({ events, scale }, story) =>
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
 const rounds = (marks, story) => unnamedRounds(marks, story).map(({ round, fromSeq, toSeq }) => ({
   key: `round ${fromSeq}`, kind: "round", seq: fromSeq, xs: [],
-  ...caption(marks, [roundWord(round, marks.rounds)], placeOf(marks, fromSeq) - 13),
-  y0: placeOf(marks, fromSeq) - 24,
-  y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - 28,
+  ...caption(marks, [roundWord(round, marks.rounds)], placeOf(marks, fromSeq) - 19),
+  y0: placeOf(marks, fromSeq) - 28,
+  y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - 31,
 }));
 
 /** The label at the top of a wall, or on the arc of a link. It gives way to the labels before it.
@@ -211,13 +211,14 @@ const headings = (marks, from, to) => marks.scale.headings.filter(({ y }) => fro
   return { key: `heading ${seq}`, kind: "heading", text, seq, xs: [], words, y0: y, y1: y };
 });
 
-/** Keeps labels off the texts of the bands from an event on.
+/** Keeps labels off the walls and the texts of the bands from an event on.
  * @param {Marks} marks @param {Story} story @param {number} fromSeq */
 export function reserveBandTexts(marks, story, fromSeq) {
   const { ground, scale } = marks;
   const from = scale.times[fromSeq - 1] ?? 0;
-  for (const { words, seq, y0 } of bandsIn(marks, story, from, Infinity)) {
+  for (const { words, seq, y0, y1, walls = [] } of bandsIn(marks, story, from, Infinity)) {
     if (words && (seq >= fromSeq || y0 > from)) occupy(ground, words);
+    if (y1 > from) for (const { x } of walls) addLine(marks.ways, { x0: x, y0: Math.max(y0, from), x1: x, y1 });
   }
 }
 

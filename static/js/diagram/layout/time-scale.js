@@ -8,7 +8,7 @@
  */
 
 import { placeOnOwnLine } from "./line-per-event.js";
-import { hasSymbol, lineAt, lookOf, placeOnTickLine, TOP } from "./line-per-tick.js";
+import { hasSymbol, lineAt, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
@@ -17,8 +17,8 @@ import { isBackground, isQuietTimer } from "../../run/quiet-messages.js";
 
 /** Numbers on the axis stand no closer than a line of text. */
 const LINE = 18;
-/** The playhead stands so far below a violation and below a mark, clear of their words. */
-const CLEAR_PX = { plate: 12, mark: 8 };
+/** The playhead stands so far below a violation, a mark and a withheld message, clear of their words. */
+const CLEAR_PX = { plate: 12, mark: 8, withheld: 30 };
 /** Room for the sentence about the end of the run. */
 const FOOT_PX = 32;
 /** Room above and below the rule of a heading. */
@@ -153,7 +153,8 @@ function place(scale, { kind, at }, seq, extras) {
   const y = rows === "ticks" ? placeOnTickLine(scale, seq, extras) : placeOnOwnLine(scale, seq, marked);
   scale.y.push(y);
   const hasWords = rows === "ticks" && (extras.cell || hasSymbol(events[seq]));
-  times.push(Math.max(from, y + (kind === "property-violated" ? CLEAR_PX.plate : hasWords ? CLEAR_PX.mark : 0)));
+  const clear = kind === "property-violated" ? CLEAR_PX.plate : hasWords ? CLEAR_PX.mark : 0;
+  times.push(Math.max(from, y + (rows === "ticks" && withholds(events[seq]) ? CLEAR_PX.withheld : clear)));
   // A run opens just before this event, and the playhead should cross nothing there.
   if (kind === "run-ended" && rows === "ticks" && events[seq - 1]?.at === at) times[seq - 1] = times[seq];
   note(scale, seq, y, from);

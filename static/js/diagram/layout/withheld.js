@@ -69,9 +69,17 @@ export function withheldMarks(marks, seq, x, y) {
   });
 }
 
-/** @param {Marks} marks @param {Mark} mark */
-export function labelWithheld({ ground, settings }, { withheld, text }) {
-  if (!withheld) return;
+/** Equal messages of one tick share a label. @param {Marks} marks @param {Mark[]} added */
+export function labelWithheld(marks, added) {
+  const all = added.filter(({ withheld }) => withheld);
+  for (const equal of groupBy(all, ({ seq, x, text }) => `${marks.events[seq].at} ${x} ${text}`).values()) {
+    equal.some((mark) => addLabel(marks, mark));
+  }
+}
+
+/** @param {Marks} marks @param {Mark} mark @returns {boolean} whether it has room */
+function addLabel({ ground, settings }, { withheld, text }) {
+  if (!withheld) return false;
   for (const form of [
     { text, word: "withheld" },
     { text: "withheld", word: "" },
@@ -81,7 +89,8 @@ export function labelWithheld({ ground, settings }, { withheld, text }) {
       const label = placeLabel(line, form.text, width, 0.5, ground, 1);
       if (label.tight) continue;
       withheld.label = { ...label, ...form };
-      return;
+      return true;
     }
   }
+  return false;
 }

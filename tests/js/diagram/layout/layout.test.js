@@ -100,13 +100,14 @@ test("an idle stretch is cut short, and says how long it was", () => {
   assert.equal(quiet(40).y[2], quiet(4000).y[2]);
 });
 
-test("a message that met a partition ends at the wall", () => {
+test("a message that met a partition ends on its sender's side of the wall, and says so", () => {
   const trace = traceOf([{ kind: "network-cut", groups: [["1"], ["2", "3"]] }, sent("1~3.A", 1),
     dropped("1~3.A", 3, "partition")]);
   const marks = lay(trace, 900);
   const { x } = marks.lanes;
   const wall = (x.get("1") + x.get("2")) / 2;
-  assert.ok(Math.abs(marks.byKey.get("message 1~3.A").way.x1 - wall) < 5);
+  const { way, label } = marks.byKey.get("message 1~3.A");
+  assert.deepEqual([wall - way.x1, label.word], [9, "blocked"]);
 });
 
 test("a cut link has no wall, and its message ends just before the receiver", () => {
@@ -199,12 +200,12 @@ test("a message that arrives in the tick of its send arrives below the send", ()
   assert.ok(y[1] > y[0]);
 });
 
-test("equal messages of one sender share a label, but not on paper", () => {
+test("equal messages of one tick share a label, but not on paper", () => {
   const names = [..."1234"].flatMap((from) => [..."1234"].filter((to) => to !== from).map((to) => `${from}~${to}.RequestVote`));
   const trace = traceOf([...names.map((one) => sent(one, 0)), ...names.map((one) => delivered(one, 1))], 4);
   const arrows = arrowsOf(layout({ ...trace, done: true }, readStory(trace), { width: 600 }));
   assert.ok(arrows.some(({ label }) => label.shared));
-  assert.equal(new Set(arrows.filter(({ label }) => !label.tight).map(({ message }) => message.from)).size, 4);
+  assert.equal(new Set(arrows.filter(({ label }) => !label.tight).map(({ message }) => message.from)).size, 1);
   const printed = layout({ ...trace, done: true }, readStory(trace), { width: 600, printed: true });
   assert.ok(arrowsOf(printed).every(({ label }) => !label.shared));
 });

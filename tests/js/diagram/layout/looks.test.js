@@ -3,6 +3,8 @@ import { test } from "node:test";
 
 import { positionAt } from "../../../../static/js/diagram/draw/playhead-animation.js";
 import { distance } from "../../../../static/js/diagram/layout/arrows.js";
+import { box, crosses } from "../../../../static/js/diagram/layout/boxes.js";
+import { platesFor } from "../../../../static/js/diagram/layout/plates.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { bandsIn, laneEnd } from "../../../../static/js/diagram/layout/rounds-and-faults.js";
 import { visibleLabels } from "../../../../static/js/diagram/layout/visible-labels.js";
@@ -19,8 +21,9 @@ const broadcast = (more) => [
   delivered("1~3.Ask", 1),
 ];
 
-function lay(events, width = 900) {
+function lay(events, width = 900, header = {}) {
   const trace = traceOf(events);
+  Object.assign(trace.header, header);
   const story = readStory(trace);
   const marks = layout(trace, story, { width });
   const arrows = [...marks.byKey.values()].filter(({ type }) => type === "arrow");
@@ -64,12 +67,12 @@ test("a lie keeps its hue and does not share the label of an honest message", ()
   assert.deepEqual([arrows[1].hue, labels().length], [1, 2]);
 });
 
-test("quiet messages have short rows, and a label only under the pointer", () => {
+test("quiet messages have short rows, and after the first a label only under the pointer", () => {
   const [quiet, loud] = [lay(broadcast({ weight: "quiet" })), lay(broadcast())];
   const fall = ({ arrows: [{ y0, y1 }] }) => y1 - y0;
   assert.ok(fall(quiet) < fall(loud) / 2);
-  assert.deepEqual(quiet.labels(), []);
-  assert.equal(quiet.labels({ pointedAt: ["1~2.Ask"] }).length, 1);
+  assert.equal(quiet.labels().length, 1);
+  assert.equal(quiet.labels({ pointedAt: ["1~3.Ask"] }).length, 2);
 });
 
 test("a label moves to the visible part of its arrow", () => {
@@ -181,4 +184,43 @@ test("a broken cell replaces an equal one of another event of its node and tick"
     { kind: "property-violated", property: "agreement", at: 2, marks: [{ ...broken[0], seq: 2 }] },
   ]);
   assert.deepEqual(captions(marks, 4, false), ["lost"]);
+});
+
+test("a delayed message says so, also before a live run knows its arrival", () => {
+  const header = { live: true, do: [{ text: "delay:1~3.Ask:30" }] };
+  const words = (events) =>
+    lay(events, 900, header)
+      .labels()
+      .map(({ word }) => word);
+  assert.deepEqual([broadcast(), broadcast().slice(0, 3)].map(words), [
+    ["", "delayed"],
+    ["", "delayed"],
+  ]);
+});
+
+test("what a twin withholds stops between its lifelines, unless the other copy sends it", () => {
+  const nodes = ["1", "2", "2_b", "3"].map((id) => ({ id, title: id }));
+  const events = [
+    { kind: "node-turned", node: "2", sides: [["1"], ["3"]] },
+    { kind: "timer-fired", node: "2", at: 1, withheld: [{ to: "3", ...look() }] },
+  ];
+  const withheldIn = ({ marks }) => [...marks.byKey.values()].flatMap(({ withheld }) => withheld ?? []);
+  const laid = lay(events, 900, { nodes });
+  const [{ stub, label }] = withheldIn(laid);
+  assert.ok(laid.marks.lanes.x.get("2") < stub.x1 && stub.x1 < laid.marks.lanes.x.get("2_b"));
+  assert.deepEqual([label.text, label.word], ["Vote", "withheld"]);
+  assert.deepEqual(withheldIn(lay([...events, sent("2_b~3.Ask", 1, look())], 900, { nodes })), []);
+});
+
+test("only a text that another arrow crosses gets a plate", () => {
+  const { arrows } = lay([sent("1~2.Ask", 0), delivered("1~2.Ask", 1)]);
+  const [crossed, free] = [0, 40].map((dy) => box(arrows[0].way.x1, arrows[0].y1 + dy, 50, 15));
+  assert.deepEqual(platesFor([{ box: crossed }, { box: free }, { box: crossed, own: arrows[0] }], arrows), [crossed]);
+});
+
+test("the label of a violation avoids a late message", () => {
+  const late = [sent("1~3.Ask", 0), delivered("1~3.Ask", 9)];
+  const { marks, story, arrows } = lay([late[0], ...MARKED.slice(1), late[1]]);
+  const { words } = bandsIn(marks, story, 0, SIGHT.to).find(({ kind }) => kind === "violation");
+  assert.ok(!crosses(arrows[0].way, words));
 });

@@ -217,3 +217,30 @@ test("hidden quiet messages and their timers take no room, unless the user has d
     1,
   );
 });
+
+/** The labels of a tick in which each of four nodes sends to all others. */
+function exchange(lookOf) {
+  const ends = [..."1234"].flatMap((from) => [..."1234".replace(from, "")].map((to) => [from, to]));
+  const { marks } = lay(inOrder(...ends.map(([from, to]) => hop(`${from}~${to}.Vote`, 0, 1, lookOf(from)))));
+  return visibleLabels(marks, [...marks.byKey.values()], SIGHT, Infinity, []).map(({ label: { text, margin } }) =>
+    margin ? `margin: ${margin.text} ${margin.detail}` : text,
+  );
+}
+
+test("an exchange has one label in the margin, and only lies and exceptions have their own", () => {
+  const withLast = (last) => exchange((from) => (from === "4" ? last : look("a")));
+  assert.deepEqual(withLast(look("a")), ["margin: a all to all"]);
+  assert.deepEqual(withLast(look("b")), ["margin: a from 3 nodes", "b"]);
+  assert.deepEqual(withLast({ ...look("a"), honest: {} }), ["margin: a from 3 nodes", "a"]);
+});
+
+test("an exchange without a majority lists its texts only if each sender has its own", () => {
+  assert.deepEqual(
+    exchange((from) => look(from)),
+    ["margin: 1, 2, 3, 4 all to all"],
+  );
+  assert.deepEqual(
+    exchange((from) => look(from < "3" ? "a" : "b")),
+    ["a", "b"],
+  );
+});
