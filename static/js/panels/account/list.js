@@ -53,7 +53,10 @@ export function newestOf(lines) {
   if (!found) return null;
   const places = [...found.faults, ...found.shared];
   const shared = found.shared.map((place) => lines[place]);
-  const result = shared.find(({ sort }) => sort === "violation") ?? shared.find(({ word }) => word) ?? shared.at(-1);
+  const result =
+    shared.find(({ sort }) => sort === "violation") ??
+    shared.find(({ word }) => word) ??
+    shared.findLast(({ seq }) => seq >= row.seq);
   return { row, group: lines.slice(places[0], Math.max(...places) + 1), result };
 }
 
