@@ -125,9 +125,9 @@ SHOW_ALL = """async ([presets, promises, patience]) => {
         address: location.pathname.slice(1) + decodeURI(location.search),
         chosen: all("#presets a[aria-current=true]").map((it) => it.dataset.preset),
         place: text("#place"),
-        verdicts: all("#properties .property, #broken .broken-card").map((it) =>
+        verdicts: all("#properties .property").map((it) =>
             `${it.querySelector(".property-name").textContent}: `
-            + (it.querySelector(".verdict")?.textContent ?? "broken")).sort(),
+            + it.querySelector(".verdict").textContent).sort(),
         changes: new Set(all("#account [data-changes]")
             .flatMap((it) => it.dataset.changes.split(" "))).size,
         told: text("#transcript-range").replace(/^.* of /, ""),

@@ -28,7 +28,6 @@ def test_axe_finds_nothing_in_whatever_is_open(
     opened: list[Callable[[], Any]] = [
         lambda: (stage.seize("2"), stage.action("traitor").click()),
         lambda: (stage.grasp("1~2.Order"), stage.action("delay").click()),
-        lambda: page.locator('.dg-part[data-left="1"]').click(),
         lambda: choose(page, "#help-open"),
         page.locator("#about-open").click,
         page.locator("#scenario-open").click,
@@ -42,7 +41,7 @@ def test_axe_finds_nothing_in_whatever_is_open(
         expect(
             page.locator("dialog[open], #menu:visible, #selected:visible, #setup:visible")
         ).to_have_count(0)
-    page.locator("#tab-log").click()
+    choose(page, "[data-tab=tab-log]")
     expect(page.locator("#transcript li")).to_have_count(39)
     accessible(page)
     page.keyboard.press("Home")

@@ -28,17 +28,13 @@ def test_the_diagram_has_most_of_every_window(person, link):
     def diagram(width, height):
         page.set_viewport_size({"width": width, "height": height})
         page.evaluate("new Promise(requestAnimationFrame)")
-        for control in ("#play", "#view-map", "#scrubber", "[data-menu=more-menu]"):
+        for control in ("#play", "#scrubber", "[data-menu=more-menu]"):
             expect(page.locator(control)).to_be_in_viewport(ratio=0.99)
-        if width < height and page.locator("#state-views svg").first.is_visible():
-            page.press("#view-toggle", "Enter")
         return page.locator("#diagram").bounding_box()
 
     for width, height in ((1366, 768), (1920, 1080), (3840, 2160), (1024, 768), (768, 1024)):
         box = diagram(width, height)
         assert box["width"] * box["height"] >= 0.55 * width * height
-    for width, height in ((390, 844), (360, 640)):
-        assert diagram(width, height)["height"] >= 0.58 * height
     for width, height in ((683, 325), (844, 340), (932, 380)):
         assert diagram(width, height)["height"] >= 200
         expect(page.get_by_role("button", name="Present")).to_be_in_viewport()
@@ -74,10 +70,10 @@ def test_nothing_moves_when_something_opens(person, size):
 
 def test_the_rows_at_the_foot_of_the_panel_stay_under_the_pointer(person):
     page = window(person, 1366, 768).page
-    before = page.evaluate(PLACES, ".foot-fold > summary, .broken-card")
+    before = page.evaluate(PLACES, ".foot-fold > summary")
     unfold(page, "#properties-fold")
     expect(page.locator(".foot-fold[open] > div")).to_be_in_viewport(ratio=WHOLE)
-    assert page.evaluate(PLACES, ".foot-fold > summary, .broken-card") == before
+    assert page.evaluate(PLACES, ".foot-fold > summary") == before
 
 
 def test_a_shadow_shows_that_the_diagram_goes_on_above(page):

@@ -1,5 +1,6 @@
 // The contents of a link's first screen, and of the card at each stop of “Play from the start”.
 import { drawAccount, sendersNote, wordAndText } from "../panels/account/list.js";
+import { withFaultNumbers } from "../panels/account/number.js";
 import { writeSentence } from "../panels/situation.js";
 import { accountAt, isFault, linesAt } from "../run/account.js";
 import { explainedAt } from "../run/latest-annotation.js";
@@ -52,6 +53,7 @@ export function listCard(state, { moments, end, origin }, { go, leave }) {
  * @param {{back: () => void, next: () => void}} hands @returns {Card} */
 export function momentCard(state, { moments, end }, { index, arrived }, { back, next }) {
   const moment = moments[index];
+  const detail = withFaultNumbers(moment.parts ?? [moment.detail]);
   const note = state.notes.get(moment.key);
   return {
     text: [
@@ -66,7 +68,7 @@ export function momentCard(state, { moments, end }, { index, arrived }, { back, 
         {},
         el("h2", {}, ...wordAndText(moment)),
         // It has its room during the move, so the card keeps its height.
-        moment.detail ? el("p", { class: "watch-detail", "data-early": !arrived }, moment.detail) : null,
+        moment.detail ? el("p", { class: "watch-detail", "data-early": !arrived }, ...detail) : null,
       ),
       note ? sendersNote(note) : null,
     ],

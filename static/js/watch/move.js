@@ -2,6 +2,7 @@
 // and has a longest duration. It goes by the heights in the diagram, so a folded band takes almost no time.
 import { countAt, fractionAt, frameAfter, PACE } from "../player/playback.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
+import { scrollToPlayhead } from "../ui/scroll-to-playhead.js";
 
 const LONGEST_MOVE_MS = 3_000;
 /** Places on the axis in a millisecond, if the move is short enough for that. */
@@ -18,8 +19,8 @@ export function positionAfter(times, from, to, elapsedMs) {
   return { count, fraction: fractionAt(times, count, start + travelled) };
 }
 
-/** @param {Pick<import("./types.js").Parts, "session" | "playback" | "diagram">} parts */
-export function createMover({ session, playback, diagram }) {
+/** @param {import("./types.js").Parts} parts */
+export function createMover({ store, session, playback, diagram }) {
   let stop = () => {};
   let isSeeking = false;
 
@@ -34,6 +35,7 @@ export function createMover({ session, playback, diagram }) {
   function jump(count) {
     stop();
     asOwn(() => session.seek(count));
+    scrollToPlayhead({ store, diagram }); // or a jump back would leave mostly the hidden future in sight
   }
 
   /** @param {number} from @param {number} to @param {() => void} arrived */

@@ -19,7 +19,15 @@ LAPTOP_PX, PHONE_PX = 1046, 390
 JUDGE = """async ([runs, ...more]) =>
     (await import("/js-as-it-is/geometry.js")).judge(JSON.parse(runs), ...more)"""
 # A constructed style sheet ignores @import, so this also names what diagram.css imports.
-STYLES = ("tokens", "base", "diagram-walls", "diagram-twins", "diagram", "diagram-playhead")
+STYLES = (
+    "tokens",
+    "base",
+    "diagram-heads",
+    "diagram-walls",
+    "diagram-twins",
+    "diagram",
+    "diagram-playhead",
+)
 STEP_TICKS = 16  # between two actions in free play
 LEAST_SHOWN = 0.5  # of the labels of a run that is no thicket
 THICKET = 60  # arrows
