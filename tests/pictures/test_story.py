@@ -68,7 +68,7 @@ def test_every_format_has_the_account(name, capsys):
 
 def test_a_broadcast_ends_in_one_cross_at_the_wall():
     run = run_of(PARTITION)
-    assert "3 \N{MULTIPLICATION SIGN} heartbeat dropped" in texts(pictures.svg(run))
+    assert "heartbeat · blocked" in texts(pictures.svg(run))
     before, _, after = pictures.text(run).partition("A network partition")
     assert WALL not in before and WALL in after and "(to s1, s2, s3)" in after
     mermaid = pictures.mermaid(run)
@@ -159,7 +159,7 @@ def test_a_healed_wall_stops_no_message_in_a_preview():
     faults = "do=crash:s1@40&do=cut:s2,s3/s1,s4,s5,s6,s7@50&do=heal@90"
     found = fault_map(run_of(f"raft/?n=7&net=1-4&live=1&until=120&{faults}"))
     shapes = list(draw_map(found))
-    (wall,) = [one.x for one in shapes if "14 12" in one]
+    (wall,) = [one.x for one in shapes if "22 12" in one]
     crosses = [one.x for one in shapes if CROSS in one]
     assert found.wall == "Partition, healed" and crosses and wall not in crosses
 
