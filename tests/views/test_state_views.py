@@ -137,7 +137,9 @@ def test_empty_rows_are_left_out_only_if_the_view_would_scroll():
 
 
 def test_colours_follow_the_branches_in_the_view_and_on_the_arrows():
-    run = Run(protocols.parse("casper-ffg/?n=4&until=11&do=cut:v0,v1/v2,v3@3")).finish()
+    run = Run(
+        protocols.parse("casper-ffg/?n=4&epoch_ticks=4&first=0&until=11&do=cut:v0,v1/v2,v3@3")
+    ).finish()
     hues = {key: row.cells[""].hue for key, row in run.views_at(-1)["checkpoint_tree"].rows.items()}
     assert hues["a1"] == hues["a2"] == hues["a2.3"] != hues["a1.2"] == hues["a3"]
     arrows = {one["label"]: one["hue"] for one in found(run, "arrow")}

@@ -8,7 +8,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, 
 from protocols.services.shortened_lists import named_or_counted
 
 from .._shared.finality import cut_off, has_stalled, nothing_final, until_repaired
-from .checkpoints import GENESIS, height
+from .checkpoints import GENESIS, height, named
 from .display import highest_justified, last_final, result_of, witnesses
 from .rules import LEAK_DIVISOR, Validator, two_thirds_of
 from .slashing import convicted
@@ -69,9 +69,9 @@ def _progress(protocol: CasperFfg, view: NetworkView) -> str:
     source = ahead.justified[highest][0]
     skipped = height(highest) - height(source) - 1
     if skipped and (source == GENESIS or source != last_final(ahead)):
-        gap = f"its link from {source} skips {quantity(skipped, 'epoch')}"
-        return f"Checkpoint {highest} is justified, but {gap} and finalises nothing."
-    return f"{final} Checkpoint {highest} is justified, but not final."
+        gap = f"its link from {named(source)} skips {quantity(skipped, 'epoch')}"
+        return f"Checkpoint {named(highest)} is justified, but {gap} and finalises nothing."
+    return f"{final} Checkpoint {named(highest)} is justified, but not final."
 
 
 def _with_over_a_third(protocol: CasperFfg) -> list[str]:

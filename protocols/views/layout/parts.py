@@ -125,7 +125,7 @@ def cell_shapes(
     radius = min(radius, height / 4) if height < LINE_PX and radius < y else radius
     boxes = [Box(x, y, width, height, fill, stroke, 0, radius, 2 if is_traitors else 1, dashes)]
     words, size, bold = _fitted(look.text, width - 3, height, size, look.state != MISSING)
-    texts = centred(words, Text(x, y, "", ink, bold, size=size), size)
+    texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)
     free = (widest(words, size, bold) + 4, len(words) * (size + 1) + 2) if words else (0, 0)
     lines = _strike(width, height, *free) if look.state == GONE else []
     if look.broken:
