@@ -12,6 +12,7 @@ from tests.support.library.progress import progress_of
 
 SLUGS = protocols.catalogue()
 TRIES = [(slug, at) for slug in SLUGS for at, _ in enumerate(tries_of(protocols.get(slug)))]
+SAVED_MAX_CHARS = 130
 
 
 def works(player, slug):
@@ -91,6 +92,6 @@ def test_a_fault_has_its_declared_outcome_and_its_way_out_helps(slug, number, re
             assert declared.saved in (one.get("survived") for one in lines)
         else:
             assert player.survived == declared.saved
-        assert len(declared.saved) <= SENTENCE_MAX_CHARS
+        assert len(declared.saved) <= SAVED_MAX_CHARS
     if player.word:
         assert player.way_out().wait(ticks).word == "", player
