@@ -52,7 +52,9 @@ def margin_label(
         own = {one.sender: one.label for one in named}
         text = ", ".join(own.values())
         is_clear = (
-            len(counts) == len(own) and min(counts.values()) > 1 and len(text) <= JOINED_MAX_CHARS
+            len(counts) == len(own) >= NODES_MIN
+            and min(counts.values()) > 1
+            and len(text) <= JOINED_MAX_CHARS
         )
         if not is_clear or any(one.label != own[one.sender] for one in named):
             return None
