@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.stage import LONGEST_S, Stage, promised
+from tests.support.browser.stage import LONGEST_S, Stage, choose, promised
 
 RUN = "token-ring/?n=5&do=request:2:want@120"
 
@@ -14,7 +14,7 @@ RUN = "token-ring/?n=5&do=request:2:want@120"
 @pytest.fixture
 def stage(page: Page) -> Stage:
     stage = Stage(page).open(f"/{RUN}")
-    stage.page.get_by_role("tab", name="Log").click()
+    choose(page, "[data-tab=tab-log]")
     return stage
 
 

@@ -66,7 +66,7 @@ import { flagOf, shiftOf } from "../run/causal-steps.js";
 import { ALL_FOLDS, rangeAt } from "../run/folds.js";
 import { stateAt } from "../run/messages-and-faults.js";
 import { isBackground } from "../run/quiet-messages.js";
-import { setAttributes, textMeasure } from "../ui/svg.js";
+import { textMeasure } from "../ui/svg.js";
 
 /** As diagram.css draws the label of a request. */
 const LABEL_STYLE = "600 13px";

@@ -45,6 +45,7 @@ export function summaryOf(marks, exchange) {
   const [text, arrows] = most ?? [byText.map(([one]) => one).join(", "), ordinary];
   const senders = nodesAt(arrows, "from");
   const isList =
+    senders.size >= LEAST_NODES &&
     byText.length === senders.size &&
     text.length <= LIST_MAX_CHARS &&
     byText.every(([, equal]) => equal.length > 1 && nodesAt(equal, "from").size === 1);
