@@ -32,16 +32,10 @@ def test_partition_by_the_gap_and_heal(opened: Callable[[str], Stage]):
     stage = opened(BULLY)
     page = stage.page
     page.keyboard.press("Home")
-    page.locator('.dg-part[data-left="3"]').click()
-    menu = page.get_by_role("dialog", name="Network")
-    menu.get_by_role("button", name="Options").click()
-    boxes = menu.get_by_role("checkbox")
-    expect(boxes).to_have_count(5)
-    assert [box.is_checked() for box in boxes.all()] == [True, True, True, False, False]
-    stage.after(menu.locator("[type=submit]").click)
+    stage.after(lambda: stage.gap("3").press("Enter"))
     made(stage, "cut:1,2,3/4,5@0")
     assert promised(stage.text()).report()["counts"]["dropped"] > 0
-    expect(page.locator(".dg-wall-words")).to_have_text("Partition")
+    expect(page.locator(".dg-words")).to_have_text("partition")
 
     stage.seek(len(promised(stage.text()).events) // 2)
     stage.seize("4")

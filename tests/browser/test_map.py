@@ -59,6 +59,8 @@ def test_the_keyboard_goes_through_nodes_and_messages_under_way(stage: Stage):
     page.keyboard.press("ArrowDown")
     expect(page.locator('.mp-node[data-id="1"]')).to_be_focused()
     page.keyboard.press("Tab")
+    expect(page.get_by_role("button", name="Crash Lieutenant 1")).to_be_focused()
+    page.keyboard.press("Tab")
     expect(page.get_by_role("switch", name="Traitor: Lieutenant 1")).to_be_focused()
     page.keyboard.press("Tab")
     dots = page.locator(".mp-dot")
@@ -100,7 +102,7 @@ def test_a_large_run_opens_on_the_map_and_fills_the_informed_nodes(page: Page):
 
 FILLS = "discs => discs.map((disc) => getComputedStyle(disc).background)"
 FAULTS = """map => {
-    const parts = ".mp-plate, .mp-caption > *, .node-control, .mp-disc, .mp-key > *";
+    const parts = ".mp-plate, .mp-caption > *, .node-controls, .mp-disc, .mp-part";
     const shown = [...map.querySelectorAll(parts)].filter((one) => one.offsetWidth > 0);
     const overlap = (a, b, from, to) => Math.min(a[to], b[to]) - Math.max(a[from], b[from]) > 1;
     const meet = (a, b) => overlap(a, b, "left", "right") && overlap(a, b, "top", "bottom");

@@ -1,9 +1,9 @@
-"""The cards above the lifelines: their buttons need no first tap, and nothing hides them."""
+"""The cards above the lifelines: nothing hides their buttons or cuts their texts."""
 
 import pytest
 from playwright.sync_api import expect
 
-from protocols import catalogue
+from protocols import catalogue, describe
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage
 from tests.support.variants import in_soak
@@ -13,7 +13,7 @@ LAPTOP = {"viewport": {"width": 1366, "height": 768}}
 CUT = """all => all
     .filter(it => it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 2)
     .map(it => it.textContent)"""
-USUAL = ("byzantine-generals", "raft")
+USUAL = ("choreography", "raft")
 SLUGS = [*USUAL, *in_soak(*(slug for slug in catalogue() if slug not in USUAL))]
 
 
@@ -22,23 +22,20 @@ def opened(person, device, link):
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-def test_a_phone_shows_each_nodes_control_without_a_tap(person, slug):
-    page = opened(person, PHONE, f"/{slug}/").page
-    controls = page.locator("#diagram .node-control:not([hidden])")
-    expect(controls.filter(visible=True)).to_have_count(controls.count())
-    if slug in USUAL:
-        expect(controls.first).to_be_in_viewport(ratio=WHOLE)
+def test_a_phone_shows_every_head_as_one_button(person, slug):
+    page = opened(person, PHONE, f"/{describe(slug)['free_play']}#e=20").page
+    expect(page.locator("#diagram .node-controls:visible")).to_have_count(0)
+    for head in page.locator(".dg-node").all():
+        expect(head).to_be_in_viewport(ratio=WHOLE)
 
 
-@pytest.mark.parametrize("button", ['.node-control[data-node="s2"]', '[data-action="crash"]'])
-def test_on_a_phone_an_action_closes_the_sheet_and_shows_now(person, button):
+def test_on_a_phone_an_action_closes_the_sheet_and_shows_now(person):
     stage = opened(person, PHONE, "/raft/?live=1&until=60#e=70")
     page = stage.page
-    page.locator("#sheet-open").tap()
     stage.head("s2").tap()
     expect(page.locator("#selected")).to_be_visible()
-    stage.after(page.locator(button).tap)
-    expect(page.locator("#side-panel")).to_be_hidden()
+    stage.after(page.locator("#selected").get_by_role("button", name="Crash").tap)
+    expect(page.locator("#selected")).to_be_hidden()
     expect(stage.head("s2")).to_contain_text("down")
     expect(page.locator(".dg-pointer")).to_be_in_viewport(ratio=WHOLE)
 
@@ -54,7 +51,7 @@ def test_a_card_with_a_ring_keeps_its_crash_button(person):
 @pytest.mark.parametrize("link", ["raft/?n=5", *in_soak("pbft/?f=1")])
 def test_a_ring_cuts_no_text_of_its_card(person, link):
     stage = opened(person, LAPTOP, f"/{link}&live=1&until=40#e=0")
-    texts = stage.page.locator(".dg-title, .dg-status, .dg-status > span")
+    texts = stage.page.locator(".dg-node")
     for count in range(5, 40, 5):
         stage.seek(count)
         assert texts.evaluate_all(CUT) == []

@@ -1,4 +1,4 @@
-"""Two clicks make a partition where the user points, and it is drawn as a wall."""
+"""One click makes a partition where the user points, and it is drawn as a wall."""
 
 from collections.abc import Callable
 
@@ -22,16 +22,19 @@ def between_lifelines(page: Page, right: int) -> tuple[float, float]:
     return (one["x"] + one["width"] + other["x"]) / 2, one["y"] + one["height"] + 60
 
 
-def test_two_clicks_make_a_wall_at_the_place_and_tick_of_the_first(page: Page):
+def test_pointing_between_lifelines_offers_a_partition_and_then_its_healing(page: Page):
     stage = Stage(page).open(f"/{FIRST_ELECTION_AT_20}")
     stage.seek(0)
-    page.mouse.click(*between_lifelines(page, 1))
-    stage.after(partition_button(page).click)
-    sides, _, tick = stage.changes()[0].partition("@")
-    assert sides == "cut:s1/s2,s3"
-    assert 0 < int(tick) < 20
-    page.keyboard.press("End")
-    expect(page.locator(".dg-head-wall")).to_have_attribute("data-look", "solid")
+    expect(stage.gap("s1")).to_have_css("opacity", "0")
+    place = between_lifelines(page, 1)
+    page.mouse.move(*place)
+    expect(stage.gap("s1")).to_have_css("opacity", "1")
+    stage.after(lambda: page.mouse.click(*place))
+    assert stage.changes() == ["cut:s1/s2,s3@0"]
+    stage.seek(10)
+    expect(stage.gap("s1")).to_have_text("Heal")
+    stage.after(lambda: stage.gap("s1").press("Enter"))
+    assert stage.changes()[1].startswith("heal@")
 
 
 def test_pointing_at_a_cross_shows_the_receivers_of_a_broadcast(page: Page):
@@ -47,17 +50,8 @@ def test_two_taps_make_a_partition(person: Callable[..., Page]):
     stage = Stage(page).open(f"/{FIRST_ELECTION_AT_20}")
     stage.seek(0)
     page.touchscreen.tap(*between_lifelines(page, 2))
-    stage.after(partition_button(page).tap)
+    stage.after(stage.gap("s2").tap)
     assert stage.changes()[0].startswith("cut:s1,s2/s3@")
-
-
-def test_two_keys_make_a_partition(page: Page):
-    stage = Stage(page).open(f"/{S1_LEADS}")
-    stage.seek(0)
-    page.locator('.dg-part[data-left="s2"]').press("Enter")
-    expect(partition_button(page)).to_be_focused()
-    stage.after(lambda: page.keyboard.press("Enter"))
-    assert "cut:s1,s2/s3@0" in stage.changes()
 
 
 def test_two_clicks_make_a_partition_on_the_map(page: Page):
@@ -70,8 +64,7 @@ def test_two_clicks_make_a_partition_on_the_map(page: Page):
     expect(page.locator(".mp-wall")).to_have_attribute("data-look", "solid")
 
 
-def test_two_clicks_make_a_partition_in_an_embed(page: Page):
+def test_one_key_makes_a_partition_in_an_embed(page: Page):
     page.goto(f"/embed/{S1_LEADS}#e=0&faults=1")
-    page.locator('.dg-part[data-left="s1"]').click()
-    partition_button(page).click()
+    page.locator('.dg-part[data-left="s1"]').press("Enter")
     expect(page.locator(".dg-wall")).to_have_attribute("data-look", "solid")

@@ -156,8 +156,7 @@ def test_the_rings_of_five_presented_servers_keep_their_numbers(person: Callable
     page.add_init_script(REFUSE_FULL_SCREEN)
     page.goto("/raft/?n=5&seed=8&live=1&until=40#e=60")
     present(page)
-    expect(page.locator("#diagram")).to_have_attribute("data-controls", "below")
     expect(page.locator("#diagram .countdown span:visible")).to_have_count(4)
     ring = page.locator("#diagram .countdown:visible").first.bounding_box()
     crash = page.locator("#diagram .node-control").first.bounding_box()
-    assert ring["x"] + ring["width"] < crash["x"]
+    assert ring["y"] + ring["height"] < crash["y"]

@@ -74,14 +74,14 @@ def test_idempotency_keys_make_a_lost_answer_harmless(stage: Stage):
 def test_more_generals_and_rounds_make_two_traitors_harmless(stage: Stage):
     page = free_play(stage, "byzantine-generals")
     for node in "23":
-        stage.after(page.locator(f'#diagram .node-control[data-node="{node}"]').click)
+        stage.after(page.locator(f'#diagram .node-switch[data-node="{node}"]').click)
     traitors = stage.changes()
     page.keyboard.press("End")
     expect(page.locator("#narration")).to_contain_text("Broken")
     change(stage, "n", "7")
     change(stage, "m", "2")
     expect(page.locator("#narration")).to_contain_text("attack")
-    expect(page.locator('#diagram .node-control[aria-checked="true"]')).to_have_count(2)
+    expect(page.locator('#diagram .node-switch[aria-checked="true"]')).to_have_count(2)
     still_applies(stage, *traitors)
 
 
@@ -149,7 +149,7 @@ def test_a_class_sees_the_hosts_fault_under_the_new_parameter(profile: Profile):
     host = Stage(profile(reduced_motion="reduce").new_page())
     lesson = Class(profile, host, start_free_play(host.page, "Byzantine generals"))
     phone = lesson.phone()
-    host.page.locator('#diagram .node-control[data-node="2"]').click()
+    host.page.locator('#diagram .node-switch[data-node="2"]').click()
     expect(phone.rows()).to_have_count(1)
     fill_in(host.page, "n", "5")
     expect(phone.head("4")).to_be_attached()

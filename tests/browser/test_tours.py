@@ -123,7 +123,6 @@ def cut(stage: Stage, sides: str) -> None:
     if "," in sides:
         handle = stage.page.locator(".dg-part").nth(sides.partition("/")[0].count(","))
         click_in_sight(handle)
-        click_in_sight(stage.page.locator('#menu [data-action="cut"]'))
     else:
         arrows = stage.page.locator(f'.dg-arrow[data-name^="{sides.replace("/", "~")}."]')
         arrows.first.press("Enter")

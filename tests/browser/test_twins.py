@@ -11,20 +11,20 @@ def test_the_switch_makes_two_copies_and_takes_them_back(page: Page):
     stage = Stage(page).open("/raft/?n=3&until=12#e=6")
     captions, copies = page.locator(".dg-twin-side"), page.locator(".dg-copy")
 
-    page.get_by_role("button", name="More faults of S2").press("Enter")
-    expect(page.locator(".node-menu")).to_contain_text("One talks to S1, the other to S3.")
-    page.keyboard.press("ArrowUp")
-    stage.after(lambda: page.keyboard.press("Enter"))
     switch = page.get_by_role("switch", name="Traitor: S2")
+    heads = [one.bounding_box() for one in page.locator(".dg-node").all()]
+    stage.after(lambda: switch.press("Enter"))
+    assert [one.bounding_box() for one in page.locator(".dg-node").all()] == heads
     expect(switch).to_be_focused()
     expect(stage.head("s2")).to_contain_text("traitor: runs as two copies")
     expect(captions).to_have_text(["S2 talks only to S1", f"{SECOND} talks only to S3"])
 
+    stage.seize("s2")
     copies.last.click()
     stage.after(page.get_by_role("button", name="Trigger the election timeout now").click)
     expect(stage.arrow("s2_b~s3.RequestVote")).to_be_attached()
 
-    copies.first.click()
+    stage.seize("s2")
     stage.action("twin").click()
     page.get_by_role("checkbox", name="S1").check()
     stage.after(lambda: page.keyboard.press("Enter"))

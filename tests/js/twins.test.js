@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { actionView, nodeControl, traitorSwitch } from "../../static/js/diagram/controls/quick-actions.js";
+import { actionView, traitorSwitch } from "../../static/js/diagram/controls/quick-actions.js";
 import { meet } from "../../static/js/diagram/layout/boxes.js";
 import { layout } from "../../static/js/diagram/layout/layout.js";
-import { partitionLines, placeLanes } from "../../static/js/diagram/layout/lifelines.js";
+import { partitionLines, placeLanes, xAt } from "../../static/js/diagram/layout/lifelines.js";
 import { bandsIn } from "../../static/js/diagram/layout/rounds-and-faults.js";
 import { repliesLabels } from "../../static/js/diagram/layout/shared-labels.js";
-import { copyButtons } from "../../static/js/diagram/layout/twins.js";
 import { blankView } from "../../static/js/diagram/layout/view.js";
 import { actionsFor } from "../../static/js/interventions/actions.js";
 import { firstValues } from "../../static/js/interventions/intervention.js";
@@ -63,7 +62,7 @@ test("no twins are offered where a challenge, a game or the drawn diagram rules 
   for (const more of [{ faults: ["crash"] }, { hidesTwins: true }, { description: { ...description, drawn: true } }]) {
     assert.equal(switched("a", { ...view, ...more }), undefined);
   }
-  assert.equal(nodeControl("a", actionView({ ...view, faults: ["twin"] })).checked, false);
+  assert.equal(traitorSwitch("a", actionView({ ...view, faults: ["twin"] })).checked, false);
 });
 
 test("what names the second copy goes with the twin", () => {
@@ -86,11 +85,11 @@ test("a fault of the second copy or of its link names the node", () => {
 test("the second copy and the switch appear with the twin's event", () => {
   const shown = (count) => [
     nodesAt(LATE.trace.header, stateAt(LATE.trace, count)).length,
-    nodeControl("s2", actionView({ ...LATE, count })).id,
+    traitorSwitch("s2", actionView({ ...LATE, count })).checked,
   ];
   assert.deepEqual([2, 3].map(shown), [
-    [3, "crash"],
-    [4, "traitor"],
+    [3, false],
+    [4, true],
   ]);
 });
 
@@ -119,14 +118,15 @@ test("where the sides of two twins differ, most nodes decide which copies talk",
 
 test("a wall stands beyond both copies", () => {
   const lanes = placeLanes(["a", "a_b", "c"], 900);
-  assert.deepEqual(partitionLines(lanes, [["a"], ["c"]]), [(lanes.x.get("a_b") + lanes.x.get("c")) / 2]);
+  assert.deepEqual(partitionLines(lanes, [["a"], ["c"]]), [(lanes.column.get("a") + lanes.x.get("c")) / 2]);
 });
 
-test("the buttons of the copies do not cover the label of a cut at tick 0", () => {
-  const { trace, story } = viewOf("a b b_b c", [{ kind: "network-cut", groups: [["a"], ["c"]] }, turned("b", "a/c")]);
-  const marks = layout(trace, story, { width: 1000 });
-  const { words } = bandsIn(marks, story, 0, Infinity).find(({ kind }) => kind === "cut");
-  assert.equal(meet(words, copyButtons(marks.lanes)[0]), false);
+test("a twin moves no lifeline, until its own forks within its column", () => {
+  const { x, gap } = placeLanes(["s1", "s2", "s3"], 900);
+  const { lanes } = layout(LATE.trace, LATE.story, { width: 900 });
+  for (const [id, before] of x) assert.equal(xAt(lanes, id, 1), before);
+  const [left, right] = ["s2", "s2_b"].map((id) => xAt(lanes, id, 2) - x.get("s2"));
+  assert.ok(left === -right && right > 0 && right < gap / 2);
 });
 
 test("a shared label counts a twin once", () => {

@@ -29,7 +29,7 @@ import { nearest, nodePositions, shapeFor } from "./node-positions.js";
 
 const SMALLEST_EM_PX = 12;
 /** The largest type is this share of the map's width or height. Each try is smaller by `SHRINK`. */
-const LARGEST_EM = { width: 1 / 30, height: 1 / 34 };
+const LARGEST_EM = { width: 1 / 30, height: 1 / 27, heightWithControls: 1 / 34 };
 const SHRINK = 0.92;
 /** Radii to try, in em. */
 const RADII_EM = [2.4, 1.6];
@@ -54,7 +54,8 @@ const SIDES = [1, 0, -1].flatMap((across) => [0, 1, -1].map((down) => [across, d
 /** @param {Needs} needs @param {{width: number, height: number}} size px @returns {Places} */
 export function arrange(needs, size) {
   const { shape } = shapeFor(needs.layout, needs.nodes);
-  const largest = Math.max(Math.min(size.width * LARGEST_EM.width, size.height * LARGEST_EM.height), SMALLEST_EM_PX);
+  const share = needs.controls ? LARGEST_EM.heightWithControls : LARGEST_EM.height;
+  const largest = Math.max(Math.min(size.width * LARGEST_EM.width, size.height * share), SMALLEST_EM_PX);
   /** @type {ReturnType<typeof withCaptions>[number] | undefined} */
   let best;
   for (let em = Math.floor(largest); em >= SMALLEST_EM_PX; em = Math.floor(em * SHRINK)) {

@@ -63,7 +63,7 @@ export function partitionLine(places, groups) {
 
 /** One path for lines that touch, so that its dashes and corners are even. @param {string[][]} lines as their two ends */
 function joined(lines) {
-  const left = [...lines];
+  const left = lines.filter(([a, b]) => a !== b);
   /** @param {string[]} chain grows at its end */
   function extend(chain) {
     for (;;) {

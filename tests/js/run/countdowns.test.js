@@ -21,11 +21,8 @@ test("a node shows its earliest deadline, whatever firing is scripted", () => {
   ]);
   const countdowns = countdownsOf(stateAt(trace, 4));
   assert.deepEqual(
-    countdowns.map(({ timer, next }) => [timer, next]),
-    [
-      ["1.b", true],
-      ["2.a", false],
-    ],
+    countdowns.map(({ timer }) => timer),
+    ["1.b", "2.a"],
   );
   assert.deepEqual(timeLeft(countdowns[0], 9.5), { ticks: 3, share: 0.125 });
   assert.deepEqual(timeLeft(countdowns[0], 13), { ticks: 0, share: 0 });

@@ -29,11 +29,12 @@ const HEAD_PX = { apart: 3, narrow: 140, share: 0.75, most: 260, padding: 4 };
 const CONTROL_PX = { words: 48, switch: 60, roomy: 72 };
 /** What a ring takes on both sides of the text, which stays above its lifeline. */
 const RING_PX = { large: 29, small: 15 };
-/** A narrower head leaves out the detail of a status. */
-const DETAIL_PX = 72;
+/** Where lifelines are closer, a head leaves out the detail of a status. */
+const DETAIL_PX = 75;
 /** See diagram-heads.css. */
 const FONTS = { large: "650 13px", bold: "650 12px", plain: "400 12px", tight: "400 12px" };
-const TIGHT_PX_PER_LETTER = 0.7;
+/** Tight type may also reach up to the border. */
+const TIGHT_PX = { perLetter: 0.7, padding: 2 };
 
 /** @type {{[type: string]: (text: string) => number}} */
 const measures = {};
@@ -41,7 +42,7 @@ const measures = {};
 /** @type {import("../layout/head-texts.js").Measure} */
 function measure(text, type) {
   measures[type] ??= textMeasure(`${FONTS[type]} ${getComputedStyle(document.body).fontFamily}`);
-  return measures[type](text) - (type === "tight" ? TIGHT_PX_PER_LETTER * text.length : 0);
+  return measures[type](text) - (type === "tight" ? TIGHT_PX.perLetter * text.length + TIGHT_PX.padding : 0);
 }
 
 /** @param {Lanes} lanes */
@@ -142,7 +143,8 @@ function fitBelow(head, title, whole, brief) {
   const width = room.width - 2 * RING_PX.large;
   const beside = head.timed && !brief && title.width <= width && fitStatus(texts, { ...room, width });
   if (beside && beside.lines.join(" ") === status.lines.join(" ")) return { status: beside, ring: "large" };
-  return { status, ring: title.width + 2 * RING_PX.small <= room.width ? "small" : "corner" };
+  const besideSmall = Math.max(title.width, status.lines.length === room.lines ? status.width : 0);
+  return { status, ring: besideSmall + 2 * RING_PX.small <= room.width ? "small" : "corner" };
 }
 
 /** @param {Element} element @param {Head} head @param {{title: Fitted, status: Fitted, ring: string}} fitted */
@@ -187,7 +189,7 @@ export function drawHeads({ root, nodes, copies }, all, lanes, chosen) {
     if (isDrawn(element, lanes, room.lines, JSON.stringify(head))) return;
     titles ??= fitTitles(heads, room);
     const title = titles[heads.indexOf(head)];
-    shapeHead(element, head, { title, ...fitBelow(head, title, room, headWidth(lanes) < DETAIL_PX) });
+    shapeHead(element, head, { title, ...fitBelow(head, title, room, lanes.gap < DETAIL_PX) });
     placeOnHead(element, head.id, lanes);
   });
 }

@@ -35,7 +35,7 @@ import { markedCells } from "../../run/marked-cells.js";
 import { phasesOf } from "../../run/phases.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
-import { identity } from "../../run/twins.js";
+import { identity, realNodes } from "../../run/twins.js";
 
 export { nowAt } from "./time-scale.js";
 
@@ -137,8 +137,9 @@ function nameRoomOf({ events, header }) {
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
 /** @param {Trace} trace @param {Settings} settings */
-export function lanesOf(trace, { width, narrowest }) {
-  return placeLanes(idsOf(trace), width, { narrowest, nameRoom: nameRoomOf(trace), events: trace.events });
+export function lanesOf(trace, { measure, width, narrowest }) {
+  const word = Math.max(0, ...realNodes(trace.header).flatMap(({ title = "" }) => title.split(" ")).map(measure));
+  return placeLanes(idsOf(trace), width, { narrowest, word, nameRoom: nameRoomOf(trace), events: trace.events });
 }
 
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds

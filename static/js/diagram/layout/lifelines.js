@@ -30,6 +30,8 @@ const SQUEEZE_PX = 14;
 
 /** On a phone, lifelines under staggered heads may stand so close. */
 const STAGGERED_PX = 36;
+/** The gap that a word needs in a head's tightest type, against its width as a label. */
+const HEAD_PER_WORD = 0.85;
 /** The distance of a twin's copies, in gaps. They are closer to each other than to the copy of a neighbour. */
 const TWIN_GAPS = 0.48;
 
@@ -43,10 +45,11 @@ const SPARE_PX = 36;
 const shiftFor = (wanted, room, count) => Math.max(Math.ceil((2 * count * wanted - room) / (2 * count - 1)), 0);
 
 /** @param {string[]} ids @param {number} width of what is in sight
- * @param {{narrowest?: number, nameRoom?: number, events?: import("../../types.js").WireEvent[]}} [needs]
- *   `narrowest`: between neighbours, whose heads then stay in one row; `nameRoom`: what the names of phases ask for
+ * @param {{narrowest?: number, nameRoom?: number, word?: number, events?: import("../../types.js").WireEvent[]}} [needs]
+ *   `narrowest`: between neighbours, whose heads then stay in one row; `nameRoom`: what the names of phases ask for;
+ *   `word`: the width of the longest word in a title, as a label
  * @returns {Lanes} */
-export function placeLanes(ids, width, { narrowest, nameRoom = 0, events = [] } = {}) {
+export function placeLanes(ids, width, { narrowest, nameRoom = 0, word = 0, events = [] } = {}) {
   const axis = width < PHONE_PX ? AXIS_PX.narrow : AXIS_PX.wide;
   const nodes = ids.filter((id) => !isSecondCopy(id));
   const count = Math.max(nodes.length, 1);
@@ -55,7 +58,8 @@ export function placeLanes(ids, width, { narrowest, nameRoom = 0, events = [] } 
     Math.min(shiftFor(nameRoom + SPARE_PX, whole, count), whole - count * WIDE_HEADS_PX));
   const margin = nameRoom > 0 && width >= PHONE_PX && (whole - wished) / count >= GAP_BESIDE_MARGIN_PX;
   const shift = margin ? wished : 0;
-  const { gap, first, across, heads } = spread(count, whole - shift, width < PHONE_PX && !narrowest, narrowest);
+  const isCrowded = whole / count < Math.max(NARROWEST - SQUEEZE_PX, word * HEAD_PER_WORD);
+  const { gap, first, across, heads } = spread(count, whole - shift, isCrowded && width < PHONE_PX && !narrowest, narrowest);
   const start = Math.round(axis + shift + first);
   const aside = Math.floor((gap * TWIN_GAPS) / 2);
   const twins = ids.filter(isSecondCopy).map(identity);
@@ -71,8 +75,8 @@ function spread(count, room, mayStagger, narrowest = NARROWEST) {
   const even = Math.floor(room / count);
   const fits = even >= narrowest - SQUEEZE_PX;
   // The first of the staggered heads reaches over the axis; the last needs half a gap more.
-  const close = Math.floor(room / (count + 0.5));
-  if (!fits && mayStagger && close >= STAGGERED_PX) return { gap: close, first: close / 2, across: room, heads: "staggered" };
+  const close = Math.min(Math.floor(room / (count + 0.5)), 2 * AXIS_PX.narrow);
+  if (mayStagger && close >= STAGGERED_PX) return { gap: close, first: close / 2, across: room, heads: "staggered" };
   const gap = fits ? Math.min(even, WIDEST) : narrowest;
   const across = Math.max(gap * count, room);
   return { gap, first: (across - gap * (count - 1)) / 2, across, heads: "row" };

@@ -7,7 +7,7 @@
 import { box } from "./boxes.js";
 import { TEXT_LINE_PX } from "./label-placement.js";
 import { lifelinesOf, PHONE_PX } from "./lifelines.js";
-import { bothCopies, isSecondCopy, partnersOf } from "../../run/twins.js";
+import { bothCopies, partnersOf } from "../../run/twins.js";
 import { plural } from "../../text/format.js";
 import { sideText } from "../../text/twins.js";
 

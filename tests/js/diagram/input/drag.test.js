@@ -5,7 +5,7 @@ import { IDLE, step } from "../../../../static/js/diagram/input/drag-state.js";
 import {
   aboveOrBelow, dropStrips, heightOfTick, isLost, scrollSpeed,
 } from "../../../../static/js/diagram/input/drop-zones.js";
-import { pointedTick, tickAt } from "../../../../static/js/diagram/input/pointed-tick.js";
+import { tickAt } from "../../../../static/js/diagram/input/pointed-tick.js";
 import { dragAction } from "../../../../static/js/interventions/drag-actions.js";
 import { bandActions } from "../../../../static/js/interventions/partition-actions.js";
 import { readStory } from "../../../../static/js/run/messages-and-faults.js";
@@ -67,13 +67,6 @@ test("every height has its tick, and a tick the place that is nearest", () => {
   for (let tick = 0; tick < 30; tick += 1) {
     assert.equal(tickAt(SCALE, heightOfTick(SCALE, tick, 77)), tick);
   }
-});
-
-test("a click points at a tick only where the run is shown", () => {
-  assert.equal(pointedTick(SCALE, { count: 0, spoilers: true }, 40), 2);
-  assert.equal(pointedTick(SCALE, { count: 1, spoilers: false }, 140), undefined);
-  assert.equal(pointedTick(SCALE, { count: 0, spoilers: true }, 900), undefined);
-  assert.equal(pointedTick(SCALE, { count: 0, spoilers: true }), undefined);
 });
 
 test("an edge loses, the lower one does not; near an end the paper moves", () => {

@@ -55,11 +55,11 @@ test("lifelines between two places", () => {
   assert.deepEqual(lifelinesBetween(lanes, x("b") + 3, x("c") - 3), []);
 });
 
-test("titles that do not fit a compact head are set tight", () => {
-  const ids = Array.from({ length: 10 }, (_, n) => `${n}`);
-  const { heads, tight } = placeLanes(ids, 885, 90);
-  assert.deepEqual([heads, tight], ["compact", true]);
-  assert.equal(placeLanes(ids, 885, 60).tight, false);
+test("seven nodes fit a phone, with their heads in two rows", () => {
+  const placed = (ids, width, word) => placeLanes([...ids], width, { word });
+  for (const width of [320, 390]) assert.equal(placed("abcdefg", width).width, width);
+  const rows = [placed("abcde", 390), placed("abcdef", 390), placed("abcde", 390, 90)];
+  assert.deepEqual(rows.map(({ heads }) => heads), ["row", "staggered", "staggered"]);
 });
 
 test("a partition runs wherever neighbours are parted", () => {

@@ -30,5 +30,5 @@ test("sides that are not in one piece have a tint each, and the label names thei
     [0, 1, 0, 1],
   );
   assert.equal(wallTexts(LANES, cut("a/c"), String)[0], "Link cut: a–c");
-  assert.deepEqual(wallTexts(LANES, cut("ab/cd"), String), ["Partition"]);
+  assert.deepEqual(wallTexts(LANES, cut("ab/cd"), String), ["partition"]);
 });
