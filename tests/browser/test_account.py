@@ -111,7 +111,7 @@ def test_the_first_screen_of_a_phone_waits_for_the_account(person):
     expect(page.get_by_text("Loading what happened")).to_be_visible()
     release()
     shows_the_account(page.locator("#watch-card"))
-    expect(page.locator("#watch-card h2")).to_have_text(account_of(RUN)["title"])
+    expect(page.locator(".watch-head h2")).to_have_text(account_of(RUN)["title"])
 
 
 def test_share_follows_an_account_that_comes_late(page: Page):

@@ -128,7 +128,7 @@ def test_raft_has_few_controls_and_half_the_height_for_its_diagram(person, windo
     stage, player = stage_in(person, window), Player("raft").wait(11)
     for link in (link_of(player), link_of(player.do("crash:s5").wait(12))):
         screen = measured(stage, link)
-        assert len(screen.controls) <= RAFT_CONTROLS_MAX[window], screen.controls
+        assert len(screen.controls) <= RAFT_CONTROLS_MAX[window], " | ".join(screen.controls)
         assert screen.diagram_share >= 0.5
 
 

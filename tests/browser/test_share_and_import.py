@@ -5,6 +5,7 @@ import re
 import subprocess
 import sys
 from base64 import b64encode
+from urllib.parse import unquote
 
 import pytest
 from playwright.sync_api import expect
@@ -115,7 +116,7 @@ def test_one_click_copies_the_picture_and_the_link(page):
     expect(page.locator(".toast", has_text="link copied")).to_contain_text("only on this computer")
     found = page.evaluate(CLIPBOARD)
     assert found["image/png"][1:4] == "PNG"
-    assert f"/{RUN}#title=" in found["text/plain"]
+    assert f"/{RUN}#title=" in unquote(found["text/plain"])
     assert re.search(r'<img src="data:image/png.*<a href=".*>&lt;b&gt;Ours', found["text/html"])
 
 
@@ -126,7 +127,7 @@ def test_on_plain_http_it_copies_the_link_and_offers_the_picture(page, watch, ac
     page.evaluate("kept.writeText('earlier')")
     page.get_by_role("button", name="Copy picture and link").click()
     expect(page.get_by_role("dialog", name="Link copied, without the picture")).to_be_visible()
-    assert RUN in page.evaluate("kept.readText()")
+    assert RUN in unquote(page.evaluate("kept.readText()"))
     assert saved(page, "Save picture")[1].startswith(b"\x89PNG")
     accessible(page, ".share-offer")
     page.keyboard.press("Escape")

@@ -54,7 +54,7 @@ def test_a_phone_shows_the_list_then_the_moments_then_the_stage(person, accessib
     card.get_by_role("button", name="Take over").click()
     expect(scrubber).to_have_value(END)
 
-    page.get_by_role("button", name="Heal").first.click()
+    page.locator("#transport").get_by_role("button", name="Heal").first.click()
     expect(page).to_have_url(re.compile("do=heal@"))
     expect(card).to_be_hidden()
     press(page, "Back to the shared run")

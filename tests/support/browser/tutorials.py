@@ -62,7 +62,7 @@ def first_ten_minutes(reader: Reader) -> None:
     page = reader.new_page(viewport=LAPTOP)
     page.goto(link[link.index("/raft/") :])
     reader.see(page, note)
-    reader.press(page, "Watch")
+    reader.press(page, "Play from the start")
     reader.see(page, "Next")
 
 
