@@ -80,7 +80,7 @@ def test_an_endless_link_plays_on_and_the_way_to_its_end_can_be_stopped(page: Pa
     expect(page.locator(".toast")).to_contain_text(re.compile(r"Simulating a long run: tick \d"))
     page.get_by_role("button", name="Stop here").click()
     expect(page.locator(".toast")).to_have_count(0)
-    expect(page.locator("#state-views svg")).to_be_visible()
+    expect(page.locator("#state-views svg").first).to_be_visible()
     stage.until(lambda: stage.last().get("partial"))
     assert first < tick(page) < 20_000
     stage.until(lambda: stage.place() == (ENDLESS, f"e={stage.at()}"))

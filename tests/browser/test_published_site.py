@@ -86,7 +86,10 @@ def test_the_front_page_filters_by_name_and_plays_its_demo_without_python(
 
 def test_a_long_link_has_its_state_view_far_from_where_it_opened(folder_page: Page):
     page, text = folder_page, free_play("nakamoto").extended(1_100).text
-    length, view = len(promised(text).events), page.locator("#state-views:not([aria-busy]) svg")
+    length, view = (
+        len(promised(text).events),
+        page.locator("#state-views:not([aria-busy]) .state-view > svg"),
+    )
     page.goto(f"{text}#e={length - 20}")
     expect(page.locator("#scrubber")).to_have_value(str(length - 20), **PYTHON)
     at_the_end = view.first.text_content()

@@ -79,7 +79,7 @@ def test_an_abd_server_stores_nothing_during_a_read_of_its_own_value():
 def test_the_attacker_has_a_hue_that_honest_miners_never_have():
     runs = Player("nakamoto").wait(30).run, opened("nakamoto", "twice-spent")
     hues = {(one["colour"], one["hue"]) for run in runs for one in shown(run, "arrow")}
-    assert sorted(hues) == [("attacker", 0), ("honest miners", 1)]
+    assert [colour for colour, hue in hues if hue == 0] == ["attacker"]
 
 
 def test_old_blocks_of_the_winning_chain_are_not_shown_as_abandoned():

@@ -142,7 +142,8 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
 def test_the_views_of_free_play_fit_with_a_twin_and_a_crash(slug):
     player = Player(slug).wait(10)
     first, twin, *others = player.run.machine.places
-    faults = f"&do=twin:{twin}:{first}/{','.join(others)}@2&do=crash:{first}@20"
+    faults = f"&do=twin:{twin}:{first}/{','.join(others)}@2"
+    faults += f"&do=crash:{first}@20" * ("crash" in protocols.describe(slug)["menu"])
     player.request()
     run = Run(protocols.parse(player.wait(20).scenario.text + faults)).finish()
     assert_readable(run, len(run.events) - 1)

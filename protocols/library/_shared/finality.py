@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import combinations
 from typing import Final, TypeVar
 
@@ -82,14 +83,16 @@ def nothing_final(view: View, noun: str = "block", verb: str = "finalised") -> V
     return still_missing(waiting, f"{verb} any {noun}")
 
 
-def newest_final(view: View, noun: str = "block", verb: str = "finalised") -> str:
+def newest_final(
+    view: View, noun: str = "block", verb: str = "finalised", named: Callable[[str], str] = str
+) -> str:
     """“All 4 validators have finalised block 5a.”"""
     honest = [one for one in view.honest(Finaliser) if one.final]
     if not honest:
         return f"No {noun} has been {verb}."
     block = max(honest, key=lambda one: one.final_count).final[-1]
     done = [one for one in honest if one.final[-1] == block]
-    return f"{all_or_named(done, len(view.nodes), 'validator')} {verb} {noun} {block}."
+    return f"{all_or_named(done, len(view.nodes), 'validator')} {verb} {noun} {named(block)}."
 
 
 def cut_off(view: NetworkView) -> Problem | None:

@@ -113,7 +113,7 @@ def validator_shown_as(me: Validator) -> Status:
 
 def result_of(protocol: CasperFfg, view: View) -> str:
     if any(one.final for one in view.honest(Validator)):
-        return newest_final(view, "checkpoint")
+        return newest_final(view, "checkpoint", named=named)
     return "Only genesis is final."
 
 

@@ -39,7 +39,7 @@ PRESETS = (
     Preset("steady", "Proof of stake: first justified, then finalised", "",
         "The votes of each epoch justify its checkpoint, and finalise the checkpoint before it. "
         "After 90 messages, a1 to a5 are final, and a6 is only justified.",
-        "Crash V2: epoch 3 then has no block, so a2 is its checkpoint too, under the name a2.3.",
+        "Crash V2: epoch 3 then has no block, so a2 is its checkpoint too.",
         action=Action("Crash V2", "do=crash:v2@0", ("v0.final~a2.3",))),
     Preset("late-votes", "Late votes justify, but never finalise", f"epochs=4&{LATE_VOTES}",
         "Every vote arrives one epoch late, so the links are g0→a1, g0→a2, a1→a3 and a2→a4. "
@@ -92,8 +92,8 @@ PRESETS = (
         action=Action("Fix the bug", TWO_SURROUND, ("accountable_safety=holds",))),
     Preset("longest-chain", "The longest chain misses the justified checkpoint",
         f"mutation=longest-chain&{LATE_BLOCK}",
-        "Block a1 is late, so the validators justify g0.1: epoch 1 without a block. They then "
-        "extend the longer chain with a1. No valid vote leads from g0.1 to that chain.",
+        "Block a1 is late, so the validators justify g0 again, for epoch 1. They then "
+        "extend the longer chain with a1. No valid vote leads from that checkpoint to that chain.",
         "Fix the bug: block a2 then leaves out a1, and becomes final.",
         action=Action("Fix the bug", LATE_BLOCK, ("progress=holds", "v0.final~a2"))),
 )  # fmt: skip

@@ -156,7 +156,7 @@ def attacker_shown_as(me: Attacker) -> Status:
         return Status("hiding", blocks, Lasting.HOLDING, "keeps a secret chain", colour)
     if me.own and not me.over and me.protocol.odds(me.id):
         return Status("mining", f"on {named(me.own[-1])}", colour=_tip_colour(me.own))
-    return miner_shown_as(me)
+    return miner_shown_as(me)._replace(colour="attacker")  # so no branch takes that hue first
 
 
 def result_of(protocol: Nakamoto, view: View) -> str:

@@ -104,7 +104,7 @@ def _arrival_cell(one: General, number: int) -> Cell:
 
 
 def _decision_cell(one: General) -> Cell:
-    name = general_shown_as(one).name
+    name = general_shown_as(one).name if one.decision else "not yet"
     return Cell(name, one.decision, FINAL) if one.decision else Cell(name, state=MISSING)
 
 

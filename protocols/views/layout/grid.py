@@ -156,6 +156,7 @@ def _frame(
         left = max(parts.titles_width(state, by_key, pitch), round(widest(two_lines(corner))) + 6)
         keys = order if fixed or not room else _with_next_numbers(rows, order, RIGHT_PX - left)
         columns = _columns(state, grid, rows, keys, (left, tall), whole)
+        left = int(columns[0].x) if columns else left
         if not room:
             return Frame(left, columns, pitch, SMALL_PX)
         if not (order or corner):  # the columns to come may not be numbers
@@ -293,10 +294,11 @@ def _columns(
     if many:
         rows = []  # all get the same width, so their cells need not be measured
     total = sum(measure(key, TIGHT) for key in order)
-    gap = 1 if many else TIGHT.gap
-    shares = {key: 1 / len(order) if many else (widths[key] + gap) / total for key in order}
-    widths = {key: max(1, int(room * share) - gap) for key, share in shares.items()}
-    return _placed(order, headings, widths, left, gap)
+    if not state.declared.columns:  # titles that are not bold need a tenth less
+        left, room = left - left // 10, room + left // 10
+    shares = {key: 1 / len(order) if many else (widths[key] + TIGHT.gap) / total for key in order}
+    widths = {key: max(1, int((room + 1) * share) - 1) for key, share in shares.items()}
+    return _placed(order, headings, widths, left, 1)
 
 
 @lru_cache(1024)

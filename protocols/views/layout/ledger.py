@@ -25,24 +25,19 @@ from protocols.views.view_state import MAIN, ShownRow, ViewState
 CELL_MAX_PX: Final = 130
 LINES_MAX: Final = 10
 LINES_MIN: Final = 4  # empty slots fill up to so many lines
-LARGE_PITCH_PX: Final = 28
-PITCH_PX: Final = 20
+PITCH_PX: Final = 23
 
 
 def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
-    """The body of the view. To fit the height `room`, lines get lower, and then old ones fold."""
+    """The body of the view. To fit the height `room`, old lines fold."""
     count = len(state.rows) - len(ledger.totals)
-    if room and len(state.rows) * LARGE_PITCH_PX <= room:
-        large = _body(state, ledger, count, LARGE_PITCH_PX, room)
-        if large.height <= room:
-            return large
     count = count if whole else min(count, max(LINES_MIN, LINES_MAX - len(ledger.totals)))
-    while (body := _body(state, ledger, count, PITCH_PX, 0)).height > room > 0 and count > 2:
+    while (body := _body(state, ledger, count, room)).height > room > 0 and count > 2:
         count -= 1
     return body
 
 
-def _body(state: ViewState, ledger: Ledger, count: int, pitch: int, room: int) -> Body:
+def _body(state: ViewState, ledger: Ledger, count: int, room: int) -> Body:
     keys = [key for key in state.rows if key not in ledger.totals]
     numbered = bool(keys) and all(type(key) is int for key in keys)
     first = "no." if numbered else "tick" if state.declared.keep else ""
@@ -63,14 +58,14 @@ def _body(state: ViewState, ledger: Ledger, count: int, pitch: int, room: int) -
         ({"headings": Group(0, 0, headings)}, 21) if first or any(ledger.headings) else ({}, 5)
     )
     shown = [state.rows[key] for key in (*keys, *ledger.totals) if key is not FOLD]
-    even = max((_cell_width(row, pitch) for row in shown), default=0)
+    even = max((_cell_width(row) for row in shown), default=0)
     for place, key in enumerate(keys):
         if key is FOLD:
             groups[f"fold {place}"] = parts.fold_group(left, y - 2)
             y += parts.FOLD_PX - 2
             continue
         number = numbers.get(key, "")
-        line, height = _line(state.declared, state.rows[key], number, (left, y, pitch, even), False)
+        line, height = _line(state.declared, state.rows[key], number, (left, y, even), False)
         groups |= line
         y += height
         if ledger.cursor and ledger.cursor[0] == key:
@@ -79,15 +74,15 @@ def _body(state: ViewState, ledger: Ledger, count: int, pitch: int, room: int) -
     # Totals alone are a complete view.
     has_lines = keys or any(ledger.headings) or not ledger.totals
     if has_lines:
-        free = (room - y) // pitch - len(ledger.totals) - 1
+        free = (room - y) // PITCH_PX - len(ledger.totals) - 1
         for place in range(len(keys), min(LINES_MIN, len(keys) + free)):
-            groups[f"slot {place}"] = Group(0, y + 2, (parts.slot(0, 0, RIGHT_PX, pitch - 4),))
-            y += pitch
+            groups[f"slot {place}"] = Group(0, y + 2, (parts.slot(0, 0, RIGHT_PX, PITCH_PX - 4),))
+            y += PITCH_PX
     if ledger.totals and has_lines:
         groups["rule"] = Group(0, y + 2, (Line(0, 0, RIGHT_PX, 0, "text", 1),))
         y += 7
     for key in ledger.totals:
-        line, height = _line(state.declared, state.rows[key], "", (0, y, pitch, even), True)
+        line, height = _line(state.declared, state.rows[key], "", (0, y, even), True)
         groups |= line
         y += height
     return Body(groups, RIGHT_PX, y + 3)
@@ -98,12 +93,12 @@ def _line(
     declared: StateView,
     row: ShownRow,
     number: str,
-    measures: tuple[int, int, int, int],
+    measures: tuple[int, int, int],
     total: bool,
 ) -> tuple[Groups, int]:
     """The groups of a line, and its height. Its cell is `even` px wide if the text allows it."""
-    (left, y, pitch, even), cell = measures, row.cells.get(MAIN)
-    size, width = SMALL_PX, _cell_width(row, pitch)
+    (left, y, even), cell = measures, row.cells.get(MAIN)
+    size, width = SMALL_PX, _cell_width(row)
     if (
         cell
         and max(widest([row.detail], size, total), widest([cell.note])) < RIGHT_PX - left - even - 6
@@ -113,8 +108,8 @@ def _line(
     lines = parts.wrap(row.detail, room, size, total, 3)
     notes = parts.wrap(cell.note if cell else "", room, SMALL_PX, False, 2)
     count = len(lines) + len(notes)
-    height = max(pitch, 4 + step * count)
-    top = (height - step * (count - 1)) // 2 if count else pitch // 2
+    height = max(PITCH_PX, 4 + step * count)
+    top = (height - step * (count - 1)) // 2 if count else PITCH_PX // 2
     texts = (
         *parts.stacked([number], small(0, top, "", "start")),
         *parts.stacked(lines, Text(left, top, "", "text", total, "start", size), step),
@@ -124,16 +119,16 @@ def _line(
     if cell:
         name, box = (
             parts.spoken(declared, cell, row.detail),
-            (RIGHT_PX - width, y + 1, width, pitch - 2),
+            (RIGHT_PX - width, y + 1, width, PITCH_PX - 3),
         )
         groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(cell, name, box, size)
     return groups, height
 
 
-def _cell_width(row: ShownRow, pitch: int) -> int:
+def _cell_width(row: ShownRow) -> int:
     cell = row.cells.get(MAIN)
     inside = ceil(widest([cell.text], SMALL_PX, True)) + 12 if cell else 0
-    return min(CELL_MAX_PX, max(pitch + 9, inside)) if cell else 0
+    return min(CELL_MAX_PX, max(PITCH_PX + 9, inside)) if cell else 0
 
 
 def _cursor(words: str, y: int) -> Group:

@@ -32,6 +32,7 @@ import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
 export function createStateViews(container, store, options = {}) {
   const { section, heading, chooser, picture, foot, footer, legend, links, problem } = createSection();
   container.append(section);
+  const zoom = new ResizeObserver(() => picture.style.setProperty("--zoom", `${picture.getCTM()?.a || 1}`));
   const hideSliced = showWholeRows(container, heading, section);
   /** @type {StateView | undefined} */
   let shown;
@@ -129,7 +130,11 @@ export function createStateViews(container, store, options = {}) {
     const role = stop ? "listbox" : "group";
     set(picture, { viewBox: `0 0 ${width} ${split}`, role, "aria-label": view.question, hidden: !height });
     set(footer, { viewBox: `0 ${split} ${width} ${height - split}`, hidden: !height });
-    section.style.setProperty("--height", `${split}px`);
+    if (picture.style.minHeight !== `${split}px`) {
+      picture.style.minHeight = `${split}px`;
+      zoom.disconnect(); // it then reports again, even if the picture's box stays the same
+      zoom.observe(picture);
+    }
     drawGroups(
       picture,
       items.filter(({ group }) => group.at[1] < split),
@@ -246,7 +251,6 @@ export function createStateViews(container, store, options = {}) {
     wanted = chooser.value;
     draw();
   });
-  new ResizeObserver(() => picture.style.setProperty("--zoom", `${picture.getCTM()?.a || 1}`)).observe(picture);
   container.addEventListener("pointerdown", ({ pointerType }) => {
     isTouch = pointerType === "touch";
   });
