@@ -67,7 +67,7 @@ def endless_disruption(
 def absent_from(
     view: NetworkView, leader: Node[Any], servers: Sequence[Node[Any]], plural: str = "servers"
 ) -> str:
-    """“S1 is down. S4 cannot reach S2.”, or nothing if the leader is connected to all."""
+    """“S1 is down; S4 cannot reach S2.”, or nothing if the leader is connected to all."""
     if leader.id in view.paused:
         return f"{leader.title} is paused."
 
@@ -77,16 +77,16 @@ def absent_from(
     away = view.down | view.paused
     running = [one for one in servers if one.id not in away]
     said = [
-        f"{named(titles)} {'are' if titles[1:] else 'is'} {state}."
+        f"{named(titles)} {'are' if titles[1:] else 'is'} {state}"
         for ids, state in ((view.down, "down"), (view.paused, "paused"))
         if (titles := [one.title for one in servers if one.id in ids])
     ]
     if unreached := [one.title for one in running if not view.reaches(leader, one)]:
-        said.append(f"{leader.title} cannot reach {named(unreached)}.")
+        said.append(f"{leader.title} cannot reach {named(unreached)}")
     reached = (one for one in running if view.reaches(leader, one))
     if unheard := [one.title for one in reached if not view.reaches(one, leader)]:
-        said.append(f"{named(unheard)} cannot reach {leader.title}.")
-    return " ".join(said)
+        said.append(f"{named(unheard)} cannot reach {leader.title}")
+    return f"{'; '.join(said)}." if said else ""
 
 
 def partition_around(view: NetworkView, *nodes: str) -> str:

@@ -67,10 +67,11 @@ class RaftCluster(Generic[S]):
 
     def in_service(self, leader: S) -> str | Problem:
         """The situation while this leader reaches a majority."""
-        progress = self.progress(leader)
-        if sum(one.role == LEADER for one in self._running) > 1:  # that matters more than the log
+        progress, absent = self.progress(leader), self.absent(leader)
+        has_rival = sum(one.role == LEADER for one in self._running) > 1
+        if absent and (has_rival or not self.log_end(leader)[1]):  # that says more than the log
             progress = f"{leader.title} leads term {leader.term}."
-        return as_far_as_fits(progress, self.absent(leader))
+        return as_far_as_fits(progress, absent)
 
     # The situation
 

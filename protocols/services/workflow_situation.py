@@ -93,7 +93,9 @@ def _ended(view: NetworkView, server: Server) -> str:
     result: str = server.protocol.result_of(view)
     joined = result.replace(". The ", ", and the ").replace(" for this order", "")
     if refusal := _refusal(view, server):
-        return as_far_as_fits(refusal.strip(), joined, result)
+        return as_far_as_fits(
+            refusal.strip(), joined.replace(", and the customer has received a", " with a"), result
+        )
     if retried := next((one for one in server.history if one.attempt > 1), None):
         return as_far_as_fits(joined, f"{_quoted(retried.name)} took {retried.attempt} attempts.")
     if any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):

@@ -232,10 +232,7 @@ def test_the_situation_counts_the_answers_that_a_client_already_has():
     [
         (
             "do=pause:c1@10-200",
-            (
-                "C1 has written a. Value a (timestamp 1) is on 3 of 3 servers. A new write "
-                "would have to wait."
-            ),
+            ("C1 has written a. A new write would have to wait."),
         ),
         (
             "do=crash:c1@10",

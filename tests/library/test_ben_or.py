@@ -237,5 +237,5 @@ def test_the_situation_names_all_nodes_with_an_invalid_decision():
     assert player.word == "Broken"
     assert player.situation["text"] == (
         "Nodes 0 and 1 decide value 1, but no honest node began with value 1. "
-        "A traitor's initial value does not count."
+        "A traitor's value does not count."
     )

@@ -105,7 +105,7 @@ def test_hotstuff_commits_on_a_slow_network_if_its_timeout_keeps_doubling(backof
 
 def test_four_replicas_of_hotstuff_name_the_rotation_of_leaders():
     player = Player("hotstuff/?endless=1&live=1&until=30&do=crash:2@2")
-    assert "chained HotStuff rotates the leader" in player.situation["text"]
+    assert "the leader rotates" in player.situation["text"]
 
 
 def test_a_partition_of_hotstuff_names_both_sides_and_the_quorum():

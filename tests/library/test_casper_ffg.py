@@ -129,7 +129,7 @@ def test_the_page_says_when_nobody_is_guilty_of_a_conflict(name):
     run = preset(name)
     assert status(run)["finality"] == status(run)["accountable_safety"] == "violated"
     assert proofs(run) == {}
-    assert run.situation_at(-1)["text"].endswith("Nobody can be slashed.")
+    assert run.situation_at(-1)["text"].endswith(("Nobody can be slashed.", "no one is slashed."))
     assert not inside(run)
 
 

@@ -209,7 +209,7 @@ def test_a_cut_against_the_chain_stops_only_the_acks():
     [
         (
             "do=crash:c1@1",
-            "S1, S2 and S3 have applied update a. The chain is S1, S2, S3. C1 is down.",
+            "S1, S2 and S3 have applied update a. C1 is down.",
         ),
         (
             "do=crash:s1@10&do=recover:s1@11&do=cut:s3~s1@10",
@@ -217,10 +217,7 @@ def test_a_cut_against_the_chain_stops_only_the_acks():
         ),
         (
             "do=cut:s1/s2@10",
-            (
-                "S1, S2 and S3 have applied update a. The chain is S1, S2, S3. A new update "
-                "would have to wait."
-            ),
+            ("S1, S2 and S3 have applied update a. A new update would have to wait."),
         ),
         (
             "do=cut:s1,s3~c1@1",

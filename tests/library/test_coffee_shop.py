@@ -327,7 +327,7 @@ def test_status_and_result_show_the_discarded_coffee():
     one = preset("cancel-late")
     assert status_names(one, "barista") == ["not brewed", "working", "brewed", "discarded"]
     assert headline(one) == (
-        "The order is cancelled. The coffee is discarded. "
+        "The order is cancelled; the coffee is discarded. "
         "The customer has paid once for this order."
     )
 

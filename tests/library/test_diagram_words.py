@@ -94,7 +94,7 @@ def test_healing_the_network_repairs_the_first_fault(slug):
 def test_orders_says_why_it_cancels_an_unpaid_order_and_why_that_waits():
     player = Player("orders/?a=9&basket=1A&threshold=2&live=1&until=20&do=crash:payment@1")
     assert "cannot know whether order 1 is paid" in player.situation["text"]
-    assert "pauses the calls, so Order Service waits" in player.way_out().situation["text"]
+    assert "A circuit breaker delays asking" in player.way_out().situation["text"]
 
 
 def test_choreography_marks_only_the_event_that_the_outbox_has_saved():

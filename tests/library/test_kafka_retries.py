@@ -24,13 +24,13 @@ def test_only_retries_get_a_failed_record_confirmed(faults, retries, confirmed):
     [
         (
             "do=crash:p@20",
-            "Kafka has confirmed and kept record a. B1 leads epoch 1. The Producer is down.",
+            "Kafka has confirmed and kept record a. The Producer is down.",
         ),
         (
             "do=crash:b2@20&do=crash:b3@20",
             (
-                "Kafka has confirmed and kept record a. B1 cannot commit new records: it "
-                "needs 2 in-sync replicas."
+                "B1 cannot commit new records: it needs 2 in-sync replicas. "
+                "A new record would have to wait."
             ),
         ),
         (

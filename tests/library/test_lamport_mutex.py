@@ -151,7 +151,7 @@ def test_the_view_marks_two_nodes_that_are_first_in_their_own_queues():
             "the Ack message from Node 1 to Node 0 was dropped",
         ),
         ("request:0:want@0 drop:1~0.Ack request:1:want@9", "", "No node waits"),
-        ("request:0:want@0 crash:0@3", "", "a new request could block: an old request"),
+        ("request:0:want@0 crash:0@3", "", "A new request could block: an old request"),
         (
             "request:0:want@0 drop:0~1.Release request:1:want@9",
             "Stuck",

@@ -43,7 +43,7 @@ def test_raft_says_what_is_committed_and_what_a_lost_majority_blocks():
     assert said(player) == f"Waiting: {cannot}: 3 of 5 servers are needed."
     assert player.situation["way_out"]["label"] == "Restart S1"
     assert said(player.way_out().wait(10)) == (
-        "S5 leads term 1. All 3 running servers have committed 4 entries. S2 and S3 are down."
+        "S5 leads term 1. All 3 running servers have committed 4 entries."
     )
 
 
@@ -68,7 +68,7 @@ def test_heartbeats_keep_a_leader_in_place_that_gets_no_replies(slug, deaf, hear
 @pytest.mark.parametrize(("slug", "cut"), [("raft", "s2,s3,s4,s5~s1"), ("multi-paxos", "r1,r2~r3")])
 def test_a_server_that_sends_but_cannot_receive_deposes_every_leader(slug, cut):
     player = after_requests(slug, 0).do(f"cut:{cut}").wait(60)
-    assert said(player).endswith("after each timeout, which can depose a working leader.")
+    assert said(player).endswith("trying to lead, which can depose a working leader.")
     assert player.way_out().wait(40).word == ""
 
 
@@ -95,7 +95,7 @@ def test_the_situation_has_the_result_of_the_button_for_reading(slug, end):
 def test_the_buttons_of_raft_membership_offer_only_changes_that_succeed():
     player = Player("raft-membership").wait(30)
     assert [one["label"] for one in player.latest("further_buttons")] == ["Add S4", "Remove S1"]
-    assert "Voters: S1, S2, S3 and S4." in said(press(player, 0))
+    assert "Voters: S1, S2, S3 and S4;" in said(press(player, 0))
     assert "Voters: S2, S3 and S4." in said(press(player, 1))
     assert said(player).endswith("S1 is removed, but still asks for votes.")
     assert player.latest("further_buttons")[0]["why_not"].startswith("S1 has a higher term")
@@ -105,14 +105,14 @@ def test_multi_paxos_gets_a_new_leader_and_the_old_one_catches_up_without_a_comm
     player = after_requests("multi-paxos", 1).do("crash:r1").wait(25)
     assert player.request()
     player.wait(10).do("recover:r1").wait(10)
-    assert said(player).endswith("leads. All 3 replicas have executed commands a, b and c.")
+    assert said(player).endswith("leads, and all 3 replicas have executed commands a, b and c.")
     assert {word for _, word, _ in player.situations()} == {""}
 
 
 def test_multi_paxos_without_a_leader_timeout_offers_to_take_over():
     player = Player("multi-paxos/?live=1&until=40&do=crash:r1@6&do=request:r1:submit:command=a@0")
     assert (player.word, player.situation["way_out"]["label"]) == ("Waiting", "Let R2 take over")
-    assert said(player.way_out().wait(10)).startswith("R2 leads.")
+    assert said(player.way_out().wait(10)).startswith("R2 leads,")
 
 
 def test_a_leader_timeout_must_leave_time_for_a_heartbeat():
@@ -152,8 +152,7 @@ def test_sentinel_keeps_two_masters_and_lost_writes_in_view():
     )
     player = Player(f"{SPLIT_BRAIN}&until=100")
     assert (
-        said(player)
-        == "Lost: 2 confirmed writes are gone, because Redis 2 became master without them. "
+        said(player) == "Lost: 2 confirmed writes are gone: Redis 2 became master without them. "
         "Sentinel's design allows this."
     )
     assert said(player.way_out()) == "Redis 2 is master and has write a. Refused: writes b and c."
@@ -174,7 +173,7 @@ def test_sentinel_says_who_misses_the_master_and_why_it_is_demoted_late():
     player = after_requests("sentinel", 0).try_this(0).wait(80)
     texts = [text for *_, text in player.situations()]
     assert any(one.startswith("Sentinels 2 and 3 cannot hear Redis 1") for one in texts)
-    assert any("both masters until a Sentinel demotes Redis 1" in one for one in texts)
+    assert any("two masters until a Sentinel demotes Redis 1" in one for one in texts)
     assert "sees two masters and waits" in marks(player)
 
 
@@ -195,7 +194,7 @@ def test_raft_membership_shows_the_new_majority_before_the_change_is_committed()
         "commits 1+S4 at index 3",
     ]  # fmt: skip
     leaderless = next(text for *_, text in player.situations() if "the last leader" in text)
-    assert "Majority: " in leaderless
+    assert "majority: " in leaderless
 
 
 def test_kafkas_way_out_starts_a_broker_that_was_shut_down():

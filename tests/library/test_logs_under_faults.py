@@ -45,11 +45,11 @@ def test_a_partition_and_a_crash_are_both_causes(link, needed, causes):
 @pytest.mark.parametrize(
     ("link", "end"),
     [
-        (f"{RAFT}&do=crash:s5@22&do=cut:s4~s3@21", "S5 is down. S4 cannot reach S3."),
-        (f"{RAFT}&do=pause:s2@10-210", "Its log is empty. S2 is paused."),
+        (f"{RAFT}&do=crash:s5@22&do=cut:s4~s3@21", "S5 is down; S4 cannot reach S3."),
+        (f"{RAFT}&do=pause:s2@10-210", "S5 leads term 1. S2 is paused."),
         (f"{RAFT}&do=pause:s5@23-223", "S5, the leader of term 1, is paused."),
         (f"{SENTINEL}&do=pause:s3@26-226", "has write a. Sentinel 3 is paused."),
-        (f"{KAFKA}&do=pause:c@9-209", "B1 leads epoch 1. The Controller is paused."),
+        (f"{KAFKA}&do=pause:c@9-209", "record a. The Controller is paused."),
     ],
 )
 def test_a_remark_has_the_direction_of_a_cut_and_tells_a_pause_from_it(link, end):
@@ -90,7 +90,7 @@ def test_raft_membership_says_that_a_server_could_not_be_added():
     player = Player("raft-membership").wait(20).do("crash:s4").do("request:s2:add:server=s4")
     assert said(player) == "Waiting: S4 cannot catch up, so S2 cannot add it."
     assert player.causes == "Cause: S4 is down."
-    assert "Voters: S1, S2, S3 and S4." in said(player.fork().way_out().wait(20))
+    assert "Voters: S1, S2, S3 and S4;" in said(player.fork().way_out().wait(20))
     assert said(player.wait(20)).startswith("S4 did not catch up, so it was not added.")
 
 
@@ -134,7 +134,7 @@ def test_a_repetition_without_a_fault_is_a_quiet_arrow(link, label):
 def test_kafka_explains_the_copies_that_retries_leave():
     faults = "do=crash:c@20&do=cut:p,b1,b2/b3,c@20&do=request:p:produce:value=b@22"
     player = Player(f"{KAFKA}&until=80&{faults}")
-    assert said(player).endswith("Record b waits, and retries have left 3 copies of it.")
+    assert said(player).endswith("Retries have left 3 copies of record b.")
     logs = player.run.views_at(len(player.run.events) - 1)["logs"]
     assert logs.content.caption.startswith("Record b is stored 3 times.")
 

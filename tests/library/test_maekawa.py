@@ -158,7 +158,7 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
             "the lock of Node 1 stays granted to Node 0",
         ),
         ("request:0:want@0 crash:2@0", "", "Node 1 would need a node that cannot answer"),
-        ("request:0:want@0 drop:0~1.Release", "", "a new request could block: the lock"),
+        ("request:0:want@0 drop:0~1.Release", "", "A new request could block: the lock"),
         ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )
@@ -180,7 +180,7 @@ def test_a_stray_yield_is_not_told_as_a_returned_lock():
 def test_a_crash_outside_the_quorums_is_survived():
     player = Player("maekawa").wait(5).try_this(2).wait(30)
     assert player.word == ""
-    assert "Nodes 1 and 2 have entered" in player.situation["text"]
+    assert "No node waits." in player.situation["text"]
     assert "No request needed its lock" in player.survived
 
 

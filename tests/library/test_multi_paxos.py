@@ -187,7 +187,7 @@ def test_refused_parameters(query):
 def test_statuses_and_headline_show_the_wait_for_a_missing_slot():
     one = opened(SLUG, "out-of-order")
     assert statuses(one, "r2") == ["follower", "blocked", "follower"]
-    assert headline(one) == "R1 leads. All 3 replicas have executed commands a and b."
+    assert headline(one) == "R1 leads, and all 3 replicas have executed commands a and b."
 
 
 def test_the_view_shows_a_hole_and_a_chosen_command_that_no_replica_has_learned():

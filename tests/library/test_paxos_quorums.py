@@ -93,9 +93,9 @@ def test_no_sentence_calls_another_quorum_a_majority(learners):
 
 def test_unsafe_sizes_are_explained_before_and_after_a_violation():
     harmless = playing("acceptors=4&q1=2&q2=2")
-    assert not harmless.word and harmless.situation["text"].endswith(UNSAFE)
+    assert not harmless.word and harmless.situation["text"].endswith("2 + 2 ≤ 4 acceptors.")
     player = Player(opened("paxos", "unsafe-quorums").scenario.text)
-    assert player.word == "Broken" and "miss each other: 2 + 2 ≤ 4" in player.situation["text"]
+    assert player.word == "Broken" and "miss each other" in player.situation["text"]
     assert not player.way_out().word and "Unsafe" not in player.situation["text"]
 
 

@@ -451,7 +451,7 @@ def test_the_way_out_of_a_double_charge_is_to_turn_on_idempotency_keys():
 @pytest.mark.parametrize(
     ("faults", "word", "said"),
     [
-        ("crash:gateway@20", "", "has succeeded. A new payment would get no result."),
+        ("crash:gateway@20", "", "the card once. A new payment would get no result."),
         (
             "cut:gateway~client@0",
             "Waiting",

@@ -124,16 +124,13 @@ def test_one_server_may_crash_and_restart_again_and_again(server):
         ),
         (
             "do=crash:p@18",
-            (
-                "S2 has applied update a. The primary has crashed, and the backup takes over "
-                "at the next update."
-            ),
+            ("S2 has applied update a. The backup takes over at the next update."),
         ),
         ("do=pause:p@10-200", "S1 and S2 have applied update a. S1 is paused."),
         (
             "do=pause:p@10-200&do=request:c1:update:value=b@12",
             (
-                "Broken: Split brain: after a timeout, S1 and S2 both consider themselves the "
+                "Broken: Split brain: after a timeout, both servers act as the "
                 "primary, and S1 lacks a confirmed update."
             ),
         ),

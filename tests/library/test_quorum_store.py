@@ -100,20 +100,17 @@ def test_the_way_out_of_a_stale_read_makes_the_quorums_overlap():
     [
         (
             "do=crash:c@10",
-            "The Client has written value a. Value a is on 3 of 3 servers. The Client is down.",
+            "The Client has written value a. The Client is down.",
         ),
         ("do=crash:c@1", "The Client crashed during its last write. Value a is on 3 of 3 servers."),
         (
             "do=cut:c/s1,s2@10",
-            (
-                "The Client has written value a. Value a is on 3 of 3 servers. A new write "
-                "would have to wait."
-            ),
+            ("The Client has written value a. A new write would have to wait."),
         ),
         (
             "do=cut:s1,s2,s3~c@1",
             (
-                "Waiting: The Client's write of a cannot end: it gets no more answers. Value a is "
+                "Waiting: The write of a cannot end: it gets no more answers. Value a is "
                 "on 3 of 3 servers."
             ),
         ),

@@ -78,7 +78,7 @@ def test_a_leader_that_returns_as_the_election_starts_is_not_called_working(faul
 
 def test_the_headline_of_a_slow_clock_with_read_index_is_the_result_of_the_read():
     headline = preset("slow-clock", "reads=index").report()["result"]["text"]
-    assert headline == "S3 leads term 2. The store's only key has the value b. C1 has read b."
+    assert headline == "S3 leads term 2, and the store has the value b. C1 has read b."
 
 
 def test_the_headline_counts_only_the_leaders_that_worked():

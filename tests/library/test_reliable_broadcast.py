@@ -167,9 +167,7 @@ def test_the_page_says_why_a_misled_node_delivers_the_value_of_the_others():
     player = Player(SLUG).wait(6)
     assert player.situation["text"] == "All 4 nodes deliver value a."
     player.try_this(0).way_out().wait(3)
-    assert player.situation["text"].endswith(
-        "Node 3 got value b from the Sender, but sent Ready after 2 Readies."
-    )
+    assert player.situation["text"].endswith("Node 3 got value b, but sent Ready after 2 Readies.")
     assert player.latest("marks")[0]["label"] == "joins after 2 Readies and delivers a"
     assert player.latest("arrow")["phase"]["name"] == "Late Ready"
 
@@ -178,5 +176,5 @@ def test_the_situation_calls_the_sender_by_its_article():
     player = Player("reliable-broadcast/?live=1&until=48&do=crash:1@2&do=cut:1,2~0,3@3")
     assert player.word == "Stuck"
     assert player.situation["text"] == (
-        "The Sender and Node 3 cannot deliver: messages are missing, and none is ever sent again."
+        "The Sender and Node 3 cannot deliver: messages are missing, and none is ever resent."
     )

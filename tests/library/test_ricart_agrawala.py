@@ -155,7 +155,7 @@ def test_the_view_distinguishes_a_postponed_reply_from_a_missing_one():
         (
             "crash:1@1 request:0:want@2 recover:1@6",
             "Stuck",
-            "no message is sent twice. Cause: Node 1 crashed and restarted",
+            "nothing is resent. Cause: Node 1 crashed and restarted",
         ),
         (
             "request:1:want@0 request:0:want@2 crash:1@4",
@@ -163,7 +163,11 @@ def test_the_view_distinguishes_a_postponed_reply_from_a_missing_one():
             "the reply of Node 1 is missing",
         ),
         ("hold:1~0@0 request:0:want@1", "Waiting", "the Reply message from Node 1 to Node 0"),
-        ("crash:1@1", "", "No node waits. Each node would need a node that cannot answer"),
+        (
+            "crash:1@1",
+            "",
+            "No node waits. To enter, each node would need a node that cannot answer",
+        ),
         ("request:0:want@0 drop:1~0.Reply drop:2~0.Reply", "Stuck", "replies of Nodes 1 and 2"),
         ("pause:1@0-99 request:0:want@1", "Waiting", "Cause: Node 1 is paused"),
     ],

@@ -12,7 +12,7 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
     ("link", "words"),
     [
         ("ben-or/?n=3&f=1&ones=1&seed=8&do=cut:1~0,2@3&do=traitor:2:split@7",
-         "A traitor's initial value does not count."),
+         "A traitor's value does not count."),
         (("pbft/?endless=1&patience=8&do=crash:2@9&do=cut:1,3~0,2,client@11&do=pause:client@12-212"
          "&do=request:client:submit@7"), "Cause: 2. Also in the way: 3."),
         (f"causal-broadcast/?{POSTS}&do=crash:0@24&do=crash:1@24&do=recover:0@36&do=recover:1@54",
@@ -28,7 +28,7 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
         ("three-phase-commit/?keep_asking=1&do=pause:c@17-217&do=request:c:begin@14",
          "Sites 1, 2 and 3 have decided. The Coordinator cannot decide."),
         (("bully/?checks=1&do=crash:1@8&do=cut:1,3/2,4,5@12&do=pause:2@16-216&do=recover:1@38"
-         "&do=request:3:elect@7"), "itself. Cause: a partition separates Nodes 1 and 3 from"),
+         "&do=request:3:elect@7"), "in time. Cause: a partition separates Nodes 1 and 3 from"),
         ("chain-replication/?rejoin=1&do=cut:c1,m,s2,s3/s1@20&do=cut:c1,s1,s2,s3~m@24",
          "S2 cannot rejoin the chain. Cause: the links from"),
         ("ben-or/?n=3&f=1&ones=1&seed=8&do=crash:1@3&do=cut:0,1/2@4&do=recover:1@6",

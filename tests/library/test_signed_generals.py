@@ -430,6 +430,5 @@ def test_a_disagreement_accounts_for_a_lieutenant_who_crashed_later():
     )
     assert player.word == "Broken"
     assert player.situation["text"] == (
-        "Lieutenant 1 retreats, but Lieutenant 2 attacks. Lieutenant 3 does not count after "
-        "a crash. The algorithm assumes timely delivery."
+        "Lieutenant 1 retreats, but Lieutenant 2 attacks. The algorithm assumes timely delivery."
     )

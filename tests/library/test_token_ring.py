@@ -196,9 +196,7 @@ def test_slow_not_lost():
     assert entries(one) == [(22, "1"), (22, "3")]
     assert since(one, "mutual_exclusion") == 22
     reason = next(p["reason"] for p in one.report()["properties"] if p["status"] == "violated")
-    assert reason.startswith(
-        "Node 1 (token number 2.0.6) and Node 3 (token number 1.0.3) are in the critical"
-    )
+    assert reason.startswith("Node 1 (token 2.0.6) and Node 3 (token 1.0.3) are in the critical")
     forever = preset("slow-unchecked", "&do=request:4:want@90")
     arrivals = [
         e.body.generation
@@ -531,4 +529,4 @@ def test_in_free_play_the_write_is_confirmed_before_the_node_passes_the_token_on
 def test_no_node_waits_for_a_resource_that_is_down():
     player = Player(SLUG).wait(15).do("crash:resource")
     assert player.word == ""
-    assert player.situation["text"].endswith("then Node 3. New writes do not get through.")
+    assert player.situation["text"].endswith("circulates. New writes do not get through.")

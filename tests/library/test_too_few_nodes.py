@@ -37,7 +37,7 @@ def test_pbft_loses_one_replica_and_one_vote():
 def test_a_run_without_faults_works_but_says_that_nothing_is_guaranteed(name):
     shown = finished(f"{name}?too_few=1").situation_at(-1)
     assert shown["word"] == ""
-    assert shown["text"].endswith("nothing is guaranteed.")
+    assert shown["text"].lower().endswith("nothing is guaranteed.")
     assert "guaranteed" not in finished(name).situation_at(-1)["text"]
 
 
@@ -51,7 +51,7 @@ def test_no_partition_is_offered_that_would_leave_a_quorum(name):
 
 def test_a_problem_without_traitors_has_the_warning_too():
     shown = finished("hotstuff?too_few=1&do=crash:0@0").situation_at(-1)
-    assert (shown["word"], shown["text"].count("nothing is guaranteed")) == ("Broken", 1)
+    assert (shown["word"], shown["text"].lower().count("nothing is guaranteed")) == ("Broken", 1)
 
 
 def test_three_nodes_are_never_said_to_tolerate_a_traitor():

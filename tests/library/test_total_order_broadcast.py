@@ -150,8 +150,8 @@ def test_duplicates_of_all_messages_change_no_delivery(ordering):
     [
         ("member-crashes", "isis", ["", "", ""], "P3 lacks broadcast B"),
         ("member-crashes", "sequencer", ["B", "B", ""], "P3 never delivers B"),
-        ("sender-crashes", "isis", ["A", "A", ""], "P3 lacks the agreed priority of A"),
-        ("sequencer-crashes", "sequencer", ["B", "B", ""], "P3 lacks the number of B"),
+        ("sender-crashes", "isis", ["A", "A", ""], "it lacks the agreed priority of A"),
+        ("sequencer-crashes", "sequencer", ["B", "B", ""], "it lacks the number of B"),
     ],
 )
 def test_a_crash_stops_deliveries_and_the_situation_says_why(preset, ordering, delivered, cause):

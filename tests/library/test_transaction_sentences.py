@@ -45,10 +45,10 @@ def test_after_a_total_failure_three_phase_commit_ignores_the_logs_as_its_essay_
 @pytest.mark.parametrize(
     ("start", "fault", "past"),
     [
-        ("payments/?keys=1", "crash:gateway@30", "The payment has succeeded."),
-        ("payments/?keys=1", "cut:p1~gateway@30", "The payment has succeeded."),
+        ("payments/?keys=1", "crash:gateway@30", "has charged the card once."),
+        ("payments/?keys=1", "cut:p1~gateway@30", "has charged the card once."),
         (ORDERS, "crash:user@30", "The order is confirmed."),
-        ("event-driven/?story=user", "crash:users@30", "All events are processed."),
+        ("event-driven/?story=user", "crash:users@30", "The services store 1 user"),
     ],
 )
 def test_an_outage_after_success_concerns_only_new_requests(start, fault, past):
@@ -75,7 +75,7 @@ def test_nobody_waits_for_a_client_that_crashes_after_success(start, client):
         ("payments/?keys=1", ["copy:client~gateway.Pay"], "key of 1 repeated request"),
         ("coffee-shop/?poll=1", [RESULT_DROPPED], "“Take payment” took 2 attempts."),
         ("durable-execution/?poll=1", [RESULT_DROPPED], "“Process payment” took 2 attempts."),
-        ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "a replay continued"),
+        ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "A replay continued"),
         ("durable-execution/?poll=1", ["request:customer:next_order@40"], "once for this order"),
         ("coffee-shop/?comes=60", [], "The order has expired."),
     ],

@@ -461,6 +461,6 @@ def test_the_situation_names_the_message_that_did_not_arrive():
     player = Player("two-generals/?variant=chain&r=3&live=1&until=51&do=drop:a~b.Ack")
     assert player.word == "Broken"
     assert player.situation["text"] == (
-        "General A attacks alone: Ack 2 did not reach General B in time. A longer chain has "
-        "a last message too."
+        "General A attacks alone: Ack 2 did not reach General B in time. "
+        "Every chain has a last message."
     )

@@ -438,6 +438,5 @@ def test_nobody_waits_after_all_operations_are_answered():
     )
     assert player.word == ""
     assert player.situation["text"] == (
-        "R0 is the primary of view 0. All 3 replicas have executed operation a. A new "
-        "operation would have to wait for a majority."
+        "R0 is the primary of view 0. A new operation would have to wait for a majority."
     )

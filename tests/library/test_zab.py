@@ -436,6 +436,5 @@ def test_a_leader_without_a_majority_and_without_a_write_does_not_wait():
     )
     assert player.word == ""
     assert player.situation["text"] == (
-        "Z3 leads epoch 1. Z3 has committed transaction 1.1a. A new write would have to wait "
-        "for a majority."
+        "Z3 leads epoch 1. A new write would have to wait for a majority."
     )

@@ -120,6 +120,32 @@ def test_a_run_recovers_although_some_causes_last():
     assert player.wait(5).way_out().wait(30).title == "Raft recovers from three crashes"
 
 
+def last_lines(player):
+    return [*accounts_of(record(player.scenario)["account"]).values()][-1][1]
+
+
+@pytest.mark.parametrize(
+    ("fault", "label"),
+    [("crash:1", "Restart"), ("cut:1/2", "Heal"), ("traitor:1:mislead", "Stop lying")],
+)
+def test_a_row_has_its_repair_while_the_fault_lasts(fault, label):
+    player = Player("pbft").do(fault)
+    repair = last_lines(player)[0]["repair"]
+    assert repair["label"] == label
+    assert not any(one["repair"] for one in last_lines(player.do(*repair["do"])))
+
+
+def test_the_cause_line_has_the_numbers_of_the_rows():
+    causes = Player(LINKS["a closed group stays in later replays"]).situation["causes"]
+    assert causes["parts"] == ["Cause: ", 2, " the partition and ", 3, " the crash of S4."]
+
+
+def test_only_crashes_at_the_same_time_count_as_too_many():
+    player = Player(f"{RAFT}&until=2").do("crash:s1").do("recover:s1").do("crash:s2", "crash:s3")
+    rows = [one["detail"] for one in last_lines(player.do("crash:s4")) if one["number"]]
+    assert ["the protocol tolerates 2" in one for one in rows] == [False, False, False, True]
+
+
 def test_the_button_removes_a_second_obstacle_too():
     assert Player(LINKS["a later obstacle"]).way_out().wait(40).word == ""
 

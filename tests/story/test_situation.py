@@ -113,7 +113,7 @@ def test_without_a_declaration_the_sentence_comes_from_waits_and_properties(play
          "Heal the network"),
         ("do=crash:s@1&do=recover:s@5", "Stuck", "S1 crashed and restarted", "Undo the crash"),
         ("do=drop:s~c.Answer&do=crash:t@0", "Stuck",
-         "the Answer message from S1 to the Client was dropped", "Undo the dropped message"),
+         "the Answer message from S1 to the Client was dropped", "Undo the drop"),
         ("loss=1&do=crash:t@0", "Stuck", "the network loses 100 % of the messages",
          "Turn off random loss"),
         ("mutation=twice&do=copy:c~s.Ask", "Broken",

@@ -131,7 +131,7 @@ class RequestButton(TypedDict):
 
     `do`: the interventions of the next clicks, without their ticks. If it is empty, `why_not` says
     why the request is not possible now. `stopped`: its author's mistake, which ends the button.
-    `title`: a further button's label with its recipient.
+    `title`: the label with its recipient and arguments.
     """
 
     label: str

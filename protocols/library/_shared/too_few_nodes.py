@@ -12,6 +12,8 @@ from .remarks import with_remark
 
 QUORUM_REMAINS = "If three nodes form two groups, one group still has a quorum of two."
 
+SHORT_WARNING = "Nothing is guaranteed."
+
 
 def parameter(nodes: str) -> bool:
     """`nodes` is the protocol's word for them, such as “replicas”."""
@@ -31,7 +33,5 @@ def with_warning(stated: str | Problem, budget: Budget, view: View) -> str | Pro
     if not budget.nothing or view.traitors:
         return stated
     if isinstance(stated, str):
-        return with_remark(stated, budget.nothing)
-    return stated._replace(
-        sentence=with_remark(stated.sentence, budget.nothing, "Nothing is guaranteed.")
-    )
+        return with_remark(stated, budget.nothing, SHORT_WARNING)
+    return stated._replace(sentence=with_remark(stated.sentence, budget.nothing, SHORT_WARNING))

@@ -289,8 +289,8 @@ class CasperFfg(Protocol, parts=(display, situation)):
         if not (guilty or _has_all_links_since(view, fork)):
             return fork
         has_leaked = not guilty and any(one.leaked for one in view.honest(Validator))
-        why = "The leak lowered their quorums." if has_leaked else who_can_be_slashed(self, guilty)
-        said = f"{fork} {why}"
+        leak = "The leak lowered the quorums; no one is slashed."
+        said = f"{fork} {leak if has_leaked else who_can_be_slashed(self, guilty)}"
         return Violation(said, *fork.subjects, cells=fork.cells)
 
     @safety("If conflicting checkpoints are finalised, a third of the stake or more can be slashed")

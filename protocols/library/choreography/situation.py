@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
 from protocols.services.repeated_orders import view_of_order
 
-from .._shared.remarks import with_remark
 from .display import message_name
 from .rules import (
     CANCELLED,
@@ -57,7 +56,10 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     if customer.news:
         refusing = [one.title for one in view.each(Step) if one.refuses]
         cause = f"{refusing[0]} refuses all orders." if refusing else ""
-        return _contradiction(view, records, order) or with_remark(protocol.result_of(view), cause)
+        said = protocol.result_of(view)
+        if cause:
+            said = f"{cause} {said.replace('. The customer', '; the customer')}"
+        return _contradiction(view, records, order) or said
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)
     problem = _stopped(protocol, view, records, order)

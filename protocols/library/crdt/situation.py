@@ -7,7 +7,6 @@ from itertools import combinations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import result_of
@@ -15,6 +14,8 @@ from .rules import Replica, Seen, larger
 
 if TYPE_CHECKING:
     from . import Crdt
+
+VALUES_MAX_CHARS = 55  # that a situation has left for what the replicas show
 
 
 @situation
@@ -29,10 +30,8 @@ def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
         differing = (
             f"{one.id} {other.id}" for one, other in pairs if _stay_apart(view, one, other)
         )
-        lead = "Inconsistent: "  # takes more room than the other words
-        said = as_far_as_fits(f"{lead}Some updates cannot spread.", _values(live)).removeprefix(
-            lead
-        )
+        said, values = "Some updates cannot reach every replica.", _values(live)
+        said += f" {values}" if 0 < len(values) <= VALUES_MAX_CHARS else ""
         return Problem("Inconsistent", said, view.repair(heal=True), ("out of reach", *differing))
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)

@@ -70,7 +70,7 @@ def _waiting_record(protocol: Kafka, view: NetworkView) -> str:
     for leader in (one for one in protocol.running_brokers(view) if one.role == LEADER):
         value, copies = most_repeated(leader.log[leader.high_watermark :])
         if protocol.retries and 0 < waiting.count(value) < copies:
-            return f"Record {value} waits, and retries have left {copies} copies of it."
+            return f"Retries have left {copies} copies of record {value}."
     return "A record is waiting."
 
 

@@ -15,7 +15,6 @@ from protocols.services.leader_situation import (
 )
 from protocols.services.shortened_lists import listed_or_counted
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import ASKING, LEADING, NO_OP, Replica
 
@@ -57,9 +56,7 @@ def _without_majority(
         )
         return view.blocked(consequence, leader, ids, protocol.majority)
     if leader and not any(one.waiting or one.phase == ASKING for one in running):
-        return with_remark(
-            result_of(protocol, view), "A new command would have to wait for a majority."
-        )
+        return f"{leader.title} leads. A new command would have to wait for a majority."
     consequence = (
         f"no replica can {f'take over from {leader.title}' if leader else 'become the leader'}"
     )

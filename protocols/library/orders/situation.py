@@ -94,8 +94,8 @@ def _next_order(protocol: Orders, view: NetworkView) -> str:
     is_cut_off = clients and view.blocked("", "gateway", clients, 1)
     if is_cut_off or not view.connected(orders, "gateway"):
         return "A new order would get no result."
-    if open_breaker(orders):
-        return "An open circuit breaker would make a new order fail."
+    if breaker := open_breaker(orders):
+        return f"{breaker.strip(' .')}, so a new order would fail."
     if not all(view.connected(orders, orders.service(step)) for step in protocol.path):
         return "A new order would not be confirmed."
     # A prepared run may end with an empty stock. That matters only to a user who keeps ordering.

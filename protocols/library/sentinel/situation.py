@@ -154,6 +154,9 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
         stored = set(master.data)
         if own := [value_of(write) for write in old.data if write not in stored]:
             only = f"Only {old.title}, the old one, has {listed_or_counted(own, 'write')}."
+            if not is_apart:
+                only = f"Only {old.title} has {listed_or_counted(own, 'write')}."
+                both = f"There are two masters until a Sentinel demotes {old.title}"
             return Problem("Inconsistent", f"{both}. {only}", repair, "two masters")
         if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
             cause = f"no Sentinel can exchange messages with {old.title}"

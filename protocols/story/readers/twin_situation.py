@@ -5,6 +5,7 @@ Such a protocol cannot know that a twin withholds messages, so trials choose the
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.network_view import NetworkView
@@ -13,16 +14,17 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
-from protocols.story.facts.guesses import is_office
 from protocols.story.readers.general_situation import unreached, waiting
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.repair_trial import trial_of
-from protocols.story.readers.steps import held_by
+from protocols.story.words.faults import nodes_named
 from protocols.story.words.length import fits
 
 Stated = str | Problem | None
 RETRIAL_TICKS: Final = 16
 """until trials are repeated, doubling: the run has other luck, and a repair can come too late"""
+STATUSES_MAX: Final = 2
+"""that the situation has room for"""
 
 
 class Outlook(NamedTuple):
@@ -123,12 +125,31 @@ def _missing(moments: Moments, view: NetworkView, views: TwinViews) -> str:
 
 def _without_harm(moments: Moments, view: NetworkView) -> str:
     """While no property is violated or pending."""
-    if waits := next(waiting(moments, view), ""):
-        return waits
-    past = moments.past
-    running = (one for one in view.nodes if one not in view.down | view.traitors)
-    offices = [(one, held) for one in running if (held := held_by(past, one)) and is_office(held)]
-    said = "The honest nodes are idle." if view.idle else "The honest nodes keep running."
-    if len(offices) == 1:
-        said = f"{capitalised(view.name_of(offices[0][0]))} is the {offices[0][1]}."
-    return f"{said} No property is violated now."
+    for said in (*waiting(moments, view), *_traitor_waits(view), _statuses(moments, view)):
+        if said and fits(said):
+            return said
+    doing = "are idle" if view.idle else "keep running"
+    return f"The honest nodes {doing}. No property is violated now."
+
+
+def _traitor_waits(view: NetworkView) -> Iterator[str]:
+    """Liveness does not cover a traitor's own request, but the user has made it."""
+    for node in sorted(view.traitors - view.down) if view.idle else ():
+        if waits := view.nodes[node].waits_for():
+            yield f"No honest node waits, but {view.name_of(node)} waits for {waits.what}."
+
+
+def _statuses(moments: Moments, view: NetworkView) -> str:
+    """A sentence for each status of the honest nodes; empty if they have many."""
+    past, groups = moments.past, dict[str, list[str]]()
+    for node in view.nodes:
+        if node not in view.down | view.traitors and (status := past.statuses[node]):
+            groups.setdefault(status.name, []).append(node)
+    if not 0 < len(groups) <= STATUSES_MAX:
+        return ""
+    said = (
+        f"{nodes_named(past.machine.protocol, nodes)} {'have' if nodes[1:] else 'has'} "
+        f"the status “{name}”."
+        for name, nodes in groups.items()
+    )
+    return " ".join(map(capitalised, said))
