@@ -102,9 +102,11 @@ export function makeCross({ way, message, weight }) {
 export function makeLabel({ arrow, label: { text, word, w, replies, margin } }) {
   const { lie, name, fate } = arrow.message;
   if (margin) {
-    const lines = [margin.text, margin.detail].filter(Boolean);
+    const lines = [...margin.lines, margin.detail].filter(Boolean);
     return svg("g", { class: "dg-label dg-exchange", "data-hue": margin.mixed ? null : arrow.hue, "data-weight": "request", "data-message": name },
-      lines.map((line, index) => svg("text", { x: px((PAD - w) / 2), y: (index - (lines.length - 1) / 2) * TEXT_LINE_PX, dy: "0.34em" }, [line])));
+      lines.map((line, index) => svg("text", {
+        x: px((PAD - w) / 2), y: (index - (lines.length - 1) / 2) * TEXT_LINE_PX, dy: "0.34em", "data-detail": index === margin.lines.length,
+      }, [line])));
   }
   const end = (w - PAD) / 2 - TAG_PX;
   const names = replies?.messages.map((message) => message.name).join(" ");

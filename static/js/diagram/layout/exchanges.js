@@ -11,11 +11,13 @@
 import { box } from "./boxes.js";
 import { cheapest, labelAt, PAD, SMALLER, TEXT_LINE_PX } from "./label-placement.js";
 import { groupBy, namesOf } from "./shared-labels.js";
+import { wrap } from "../../text/format.js";
 
 /** An exchange has at least so many senders, and so many receivers. */
 const LEAST_NODES = 3;
 /** Different texts are listed in one label up to this length. */
 const LIST_MAX_CHARS = 24;
+const MOST_LINES = 2;
 /** From the axis to the label, as for the name of a phase; and from the label to the first lifeline. */
 const MARGIN_PX = { indent: 13, clear: 2 };
 /** The shares of the arrows' height at which the label may stand, the best first. */
@@ -63,14 +65,17 @@ export function labelInMargin({ lanes, ground, settings }, { arrows, text, detai
   const left = lanes.axis + MARGIN_PX.indent;
   const top = Math.min(...arrows.map(({ y0 }) => y0));
   const foot = Math.min(...arrows.map(({ y1 }) => y1));
+  const room = lanes.start - MARGIN_PX.clear - left;
+  const lines = wrap(text, room - PAD, settings.measure);
+  if (lines.length > MOST_LINES) return undefined;
   for (const detail of [...details, ""]) {
-    const w = Math.max(settings.measure(text), settings.measure(detail) * SMALLER) + PAD;
-    if (left + w > lanes.start - MARGIN_PX.clear) continue;
-    const h = TEXT_LINE_PX * (detail ? 2 : 1);
+    const w = Math.max(...lines.map((line) => settings.measure(line)), settings.measure(detail) * SMALLER) + PAD;
+    if (w > room) continue;
+    const h = TEXT_LINE_PX * (lines.length + (detail ? 1 : 0));
     const places = HEIGHTS.map((share, cost) => ({ box: box(left + w / 2, top + share * (foot - top), w, h), cost }));
     const label = labelAt(cheapest(ground, places, null, 0), arrows[0].label?.text ?? text, ground);
     if (!label.tight)
-      return { ...label, margin: { text, detail, mixed: arrows.some(({ hue }) => hue !== arrows[0].hue) } };
+      return { ...label, margin: { lines, detail, mixed: arrows.some(({ hue }) => hue !== arrows[0].hue) } };
   }
   return undefined;
 }

@@ -11,7 +11,7 @@
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{text: string, x: number, y: number, angle: number, w: number, tight: boolean,
  *   word: string, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]},
- *   margin?: {text: string, detail: string, mixed: boolean}}} Label `margin`: its two lines there, for arrows of one or `mixed` hues;
+ *   margin?: {lines: string[], detail: string, mixed: boolean}}} Label `margin`: its lines there, for arrows of one or `mixed` hues;
  *   `shared`: the key of the equal arrow whose label stands for it; `replies`: those that its text counts
  * @typedef {{box: Box, cost: number}} Place
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
@@ -57,7 +57,8 @@ export const lettersOf = ({ x, y, w, h, angle }) => box(x, y, w - EMPTY_PX.w, h 
 export const addLine = (ways, line) => ways.add(line, line.y0 - REACH_PX, line.y1 + REACH_PX);
 
 /** @param {Label} label */
-export const boxOf = ({ x, y, w, angle, margin }) => box(x, y, w, TEXT_LINE_PX * (margin?.detail ? 2 : 1), angle);
+export const boxOf = ({ x, y, w, angle, margin }) =>
+  box(x, y, w, TEXT_LINE_PX * ((margin?.lines.length ?? 1) + (margin?.detail ? 1 : 0)), angle);
 
 /** @param {Way} way */
 const slope = (way) => Math.atan2(way.y1 - way.y0, Math.abs(way.x1 - way.x0))

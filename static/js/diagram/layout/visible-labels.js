@@ -78,8 +78,8 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     const { label } = carrier;
     const { seq } = equal[0];
     const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom;
-    // One arrow cannot stand for others with different texts.
-    const stays = (label.margin && label.margin.text !== label.text) || (allowed && isInSight(label, sight));
+    // A list of texts, or one on two lines, cannot move onto an arrow.
+    const stays = (label.margin && label.margin.lines[0] !== label.text) || (allowed && isInSight(label, sight));
     const longest = stays ? undefined : longestPart(equal, sight);
     if (longest && moves < MOST_MOVED) {
       moves += 1;

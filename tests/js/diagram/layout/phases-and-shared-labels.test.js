@@ -223,7 +223,7 @@ function exchange(lookOf) {
   const ends = [..."1234"].flatMap((from) => [..."1234".replace(from, "")].map((to) => [from, to]));
   const { marks } = lay(inOrder(...ends.map(([from, to]) => hop(`${from}~${to}.Vote`, 0, 1, lookOf(from)))));
   return visibleLabels(marks, [...marks.byKey.values()], SIGHT, Infinity, []).map(({ label: { text, margin } }) =>
-    margin ? `margin: ${margin.text} ${margin.detail}` : text,
+    margin ? `margin: ${margin.lines} ${margin.detail}` : text,
   );
 }
 
