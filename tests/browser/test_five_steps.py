@@ -70,7 +70,7 @@ class Teacher:
         restarts = diagram.get_by_role("button", name="Restart ")
         names = [one.get_attribute("aria-label") for one in restarts.all()]
         buttons = [diagram.get_by_role("button", name=name, exact=True) for name in names]
-        buttons += diagram.get_by_role("button", name="Heal the network").all()
+        buttons += self.page.locator("#side-panel").get_by_role("button", name="Heal").all()
         assert buttons, "The first fault leaves nothing to repair."
         for button in buttons:
             self.press(button)

@@ -66,7 +66,7 @@ def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
     page.locator("#speed").select_option("4")
     expect(page.locator("#place")).to_contain_text("waiting")
     page.locator("#speed").select_option("0.25")
-    page.locator('#diagram .node-control[data-node="2"]').click()
+    stage.switch("2").click()
     expect(page.locator("#place")).to_have_text("Tick 0, running")
     page.locator("#parameters-open").click()
     page.locator('#parameters [name="n"]').fill("5")

@@ -2,6 +2,7 @@
 // after the first request, and reports what the stage then shows.
 import { traitorSwitch } from "../../static/js/diagram/controls/quick-actions.js";
 import { crash, drop } from "../../static/js/interventions/one-click-actions.js";
+import { goesOn } from "../../static/js/player/live.js";
 import { linesAt } from "../../static/js/run/account.js";
 import { ask, openStage } from "./stage-without-page.js";
 
@@ -9,7 +10,7 @@ const REST_TICKS = 15;
 
 async function playToRest(stage) {
   stage.toggle();
-  await stage.wait(stage.state().tick + REST_TICKS);
+  await stage.wait(goesOn(stage.state().trace) ? REST_TICKS : Infinity);
   stage.toggle();
   await stage.wait();
 }

@@ -30,6 +30,13 @@ async function oneUndoTakesBackTheFaultAndItsRequest() {
   assert.deepEqual(stage.changes(), both);
 }
 
+async function aFaultAtTheEndOfARequestGetsAnother() {
+  const stage = await pausedAt(4, "pbft");
+  click(stage, "traitor:0:mislead");
+  await stage.wait();
+  assert.deepEqual([kinds(stage), verdict(stage)], [["request", "traitor"], "Survived"]);
+}
+
 async function onlyFreePlayGetsARequest() {
   for (const options of [
     { hasTask: () => true },
@@ -91,6 +98,7 @@ async function eachCopyOfATwinHasAPartner() {
 }
 
 await oneUndoTakesBackTheFaultAndItsRequest();
+await aFaultAtTheEndOfARequestGetsAnother();
 await onlyFreePlayGetsARequest();
 await aCrashedLeaderIsReplacedUnlessTheUserSteps();
 await aRequestPlaysUntilItIsDone();

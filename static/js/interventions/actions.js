@@ -12,14 +12,9 @@ import { labelOf, nodeTitle } from "../text/format.js";
 /** @typedef {import("./intervention.js").Held} Held */
 /** @typedef {import("./intervention.js").View} View */
 
-/** A change happens right after the selected event, or at the tick that was pointed at; otherwise at the playhead.
+/** A change happens right after the selected event; otherwise at the playhead.
  * @param {Held} held @param {View} view @returns {View} */
 export function viewFor(held, view) {
-  if (held.type === "gap" && held.at !== undefined) {
-    const next = held.at;
-    const count = view.trace.events.findLastIndex(({ at }) => at < next) + 1;
-    return { ...view, count, now: stateAt(view.trace, count), next };
-  }
   if (held.type !== "event") return view;
   const count = held.seq + 1;
   const now = stateAt(view.trace, count);
@@ -31,7 +26,7 @@ export const actionsFor = (held, view) => allActions(held, view).map((action) =>
 
 /** @param {Held} held @param {View} view @returns {Action[]} */
 function allActions(held, view) {
-  if (held.type === "gap") return sideActions(held.side, viewFor(held, view)).filter(({ id, reason }) => id === "cut" || !reason);
+  if (held.type === "gap") return sideActions(held.side, view).filter(({ id, reason }) => id === "cut" || !reason);
   if (held.type === "node") return nodeActions(held.id, view);
   const node = held.type === "event" && view.trace.events[held.seq]?.node;
   if (node) return nodeActions(node, viewFor(held, view)).filter(({ opens }) => !opens);
@@ -45,7 +40,7 @@ function allActions(held, view) {
 export function describeSelected(held, view) {
   const { trace, story, description } = view;
   if (held.type === "node") return { title: nodeTitle(trace, held.id), text: tickOfChange(view, held.id) };
-  if (held.type === "gap") return { title: "Network", text: tickOfChange(viewFor(held, view)) };
+  if (held.type === "gap") return { title: "Network", text: tickOfChange(view) };
   const band = held.type === "band" ? partitionAt(view, held.seq) : undefined;
   if (band) return { title: partitionTitle(band, trace), text: `Lasts ${partitionSpan(band)}.` };
   const message = held.type === "message" ? story.byName.get(held.name) : undefined;

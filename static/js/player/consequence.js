@@ -34,8 +34,10 @@ const eventsFrom = (events, tick) =>
  * @param {Trace} trace @param {number} tick of the fault @returns {string | undefined} */
 function requestIfIdle({ events }, tick) {
   const count = countAfter(events, tick);
+  // An outcome in the fault's own tick only finishes earlier work.
   const isBusy = eventsFrom(events, tick).some(
-    ({ arrow, moment, situation }) => moment || situation?.word || (arrow && arrow.weight !== "quiet"),
+    ({ arrow, moment, situation, at }) =>
+      (moment && (at > tick || moment.sort !== "outcome")) || situation?.word || (arrow && arrow.weight !== "quiet"),
   );
   if (isBusy || situationAt(events, count)?.word) return undefined;
   const request = events.findLast(({ button }, seq) => button && seq < count)?.button?.do[0];

@@ -162,7 +162,6 @@ test("one Partition separates two sides, isolates a node or cuts a link, each wi
     return action.change(firstValues(action)).add;
   };
   assert.match(added({ type: "gap", side: ["1", "2"] }), /^cut:1,2\/3[,\d]*@\d+$/);
-  assert.match(added({ type: "gap", side: ["1"], at: 2 }), /@2$/);
   assert.match(added(node("2")), /^cut:2\/1,3[,\d]*@\d+$/);
   assert.equal(added(message("1~2.Order")), "cut:1/2@1");
 });

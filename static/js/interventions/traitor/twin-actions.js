@@ -2,18 +2,10 @@
 import { isTwin, makeTwin, nodesToDivide, offersTwins, sidesWith, twinsOf, undoTwin, usualSides } from "./twins.js";
 import { liesStartNow } from "../intervention.js";
 import { nodeTitle } from "../../text/format.js";
-import { listed, RUNS_TWICE } from "../../text/twins.js";
+import { RUNS_TWICE } from "../../text/twins.js";
 
 /** @typedef {import("../intervention.js").Action} Action */
 /** @typedef {import("../intervention.js").View} View */
-
-/** What the traitor switch would do. @param {string} id @param {View} view */
-export function twinHelp(id, view) {
-  const [first, second] = usualSides(id, view).map(
-    (side) => listed(side.map((one) => nodeTitle(view.trace, one))) || "no honest node",
-  );
-  return `${nodeTitle(view.trace, id)} ${RUNS_TWICE}. One talks to ${first}, the other to ${second}.`;
-}
 
 /** When a node begins to be a traitor.
  * @param {string} id @param {View} view @returns {import("../intervention.js").Field} */
