@@ -118,7 +118,7 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, 
     driver, find = visitor.driver, visitor.find
     driver.get(site.url)
     driver.switch_to.frame(find("#demo iframe"))
-    find('.node-control[data-node="3"]').click()
+    find('.node-switch[data-node="3"]').click()
     find('#open-stage[href*="do=traitor:3"]')
     driver.switch_to.default_content()
 
