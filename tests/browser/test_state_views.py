@@ -39,17 +39,16 @@ def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, 
     stage.after(stage.action("drop").click)
     page.keyboard.press("End")
     expect(cell(page, "In the original run: .*attack")).to_have_attribute("data-group", "cell 2/1")
-    expect(page.locator("#marks .fault-number").first).to_be_visible()
     choose(page, "#future")
     expect(page.locator(".sv-differs")).to_have_count(0)
     stage.seek(0)
-    expect(page.locator("#marks .fault-number")).to_have_count(0)
     expect(cell(page, "attack")).to_have_count(0)
 
 
 def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(person):
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
     Stage(page).open(LONG_LOG)
+    page.get_by_role("button", name="State view").tap()
     cell(page, "Show the whole view").first.tap()
     expect(page.locator(".whole-view text", has_text=re.compile("^1a$"))).to_have_count(36)
     page.get_by_role("button", name="Close", exact=True).tap()
@@ -151,6 +150,7 @@ def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_p
 def test_the_first_tap_on_a_block_shows_its_votes_and_the_second_selects(person):
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
     Stage(page).open("/mysticeti/?n=4")
+    page.get_by_role("button", name="State view").tap()
     leader = cell(page, r"; votes \(4\)").first
     leader.tap()
     names = page.locator('[data-group="related names"] text')

@@ -257,7 +257,7 @@ def votes_by_epoch(protocol: CasperFfg, view: Scene) -> Grid:
     epochs = {height(target) for some in votes.values() for _, target in some}
     if protocol.endless:
         proving = {height(pair[1]) for one in proofs.values() for pair in (one.one, one.other)}
-        epochs = proving.union(sorted(epochs)[-GRID_EPOCHS:])
+        epochs = proving.union(sorted(epochs)[-1 if proofs else -GRID_EPOCHS :])
     # Under its id, a twin would get two equal rows.
     titles = {voter: place.seat.title for voter, place in protocol.places.items()}
     rows = {}
