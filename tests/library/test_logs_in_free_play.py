@@ -96,7 +96,7 @@ def test_the_buttons_of_raft_membership_offer_only_changes_that_succeed():
     player = Player("raft-membership").wait(30)
     assert [one["label"] for one in player.latest("further_buttons")] == ["Add S4", "Remove S1"]
     assert "Voters: S1, S2, S3 and S4;" in said(press(player, 0))
-    assert "Voters: S2, S3 and S4." in said(press(player, 1))
+    assert "Voters: S2, S3 and S4;" in said(press(player, 1))
     assert said(player).endswith("S1 is removed, but still asks for votes.")
     assert player.latest("further_buttons")[0]["why_not"].startswith("S1 has a higher term")
 

@@ -82,7 +82,7 @@ def _election_progress(protocol: Bully, view: NetworkView, running: list[Peer]) 
         return f"{hold} an election, because a leader check got no answer within the “Ok timeout”."
     if electing and protocol.checks and running[-1] in protocol.live_leaders(view):
         hold = f"{running[-1].title} leads, but {nodes_with_verb(electing, 'holds', 'hold')}"
-        return f"{hold} an election. A late answer to a leader check is enough to start one."
+        return f"{hold} an election. A late answer to a leader check can start one."
     return "An election is running: a node wins if no node with a higher id answers."
 
 

@@ -12,8 +12,8 @@ guilty, and they can be slashed: they lose stake.
 
 Time is divided into epochs. A chain has one checkpoint for each epoch. Here, g0 is genesis, a3 is
 the block of epoch 3, and b3 is a traitor's second block of that epoch. If a chain has no new block,
-its last block serves again: a3.4 is block a3 as the checkpoint of epoch 4. Two checkpoints conflict
-if no chain has both, as with a4 and a3.4.
+its last block serves again: a3 (epoch 4), in links a3.4, is block a3 as the checkpoint of epoch 4.
+Two checkpoints conflict if no chain has both, as with a4 and a3 (epoch 4).
 
 - Head: a validator follows the longest chain from its highest justified checkpoint.
 - Vote: once in each epoch, it votes source→target. The source is that justified checkpoint, and

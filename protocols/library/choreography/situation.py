@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.repeated_orders import view_of_order
 
 from .display import message_name
@@ -58,7 +59,8 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
         cause = f"{refusing[0]} refuses all orders." if refusing else ""
         said = protocol.result_of(view)
         if cause:
-            said = f"{cause} {said.replace('. The customer', '; the customer')}"
+            joined = said.replace(". The customer has", "; the customer has")
+            said = as_far_as_fits(cause, joined, said)
         return _contradiction(view, records, order) or said
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)

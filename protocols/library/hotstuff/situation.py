@@ -136,8 +136,8 @@ def _too_few_leaders(protocol: HotStuff, view: NetworkView) -> Problem | None:
 
 
 def _needs_leaders(needed: int, which: str) -> str:
-    needs = f"the leader rotates, and a commit needs {needed} {which} leaders in a row"
-    return f"No further block is committed: {needs}."
+    needs = f"each needs {needed} {which} leaders in a row, and the leader rotates"
+    return f"Commits stop: {needs}."
 
 
 def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:

@@ -85,7 +85,9 @@ class _Cluster(RaftCluster[Server]):
         outside = (one for one in self.view.up(Server) if one.id not in leader.recipients())
         unaware = [one.title for one in outside if one.role == CANDIDATE]
         remark = f"{unaware[0]} is removed, but still asks for votes." if unaware else ""
-        return with_remark(said, remark) if remark and isinstance(said, str) else said
+        if not remark or isinstance(said, Problem) or leader.commit < leader.last_index():
+            return said
+        return as_far_as_fits(voters_and_majority(leader), remark)
 
 
 @situation

@@ -74,7 +74,7 @@ def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
     proposer = ahead.proposer(ahead.round)
     who = f"{view.name_of(proposer)}, the proposer of round {ahead.round}{at},"
     if ahead.round not in ahead.proposals and proposer in view.down | view.paused:
-        return f"{who} is silent. Without a proposal, the validators time out and vote for nil."
+        return f"{who} is silent. Without a proposal, the others vote for nil."
     if proposer in view.traitors:
         return f"{who} is a traitor. A decision still needs {protocol.quorum} equal votes."
     peers = (one for one in view.up(Validator) if one.height == ahead.height)

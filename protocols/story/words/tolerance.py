@@ -103,7 +103,7 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
         # A delay may be within the bound, and so may a timeout or a partition that only delays.
         is_certain = isinstance(last.parts[0], do.Crash | do.Cut | do.Drop | do.Copy | do.Pause)
         is_first = all(each is not kind for _, each in kinds[:-1])
-        return "The guarantees do not cover this." * (is_certain and is_first)
+        return "No guarantee covers this fault." * (is_certain and is_first)
     present = [
         (str(one.parts[0][0]), each)
         for one, each in kinds

@@ -218,3 +218,8 @@ test("a flip that came too fast is asked again", () => {
   mock.timers.tick(1_100);
   assert.equal(words().at(-1), "reopen");
 });
+
+test("a traitor that is switched off stops lying", () => {
+  const root = "a/?do=traitor:2:split@3";
+  assert.equal(branchName(`${root}&do=traitor:2:person@9`, root), "2 stops lying at tick 9");
+});
