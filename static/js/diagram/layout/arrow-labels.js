@@ -151,8 +151,9 @@ function labelOnArrow(marks, equal) {
     const put = (/** @type {Arrow} */ arrow, /** @type {Label} */ label) => share(equal, arrow, { ...label, ...form });
     const putAlong = (/** @type {Arrow} */ arrow) =>
       linesOf(arrow).some((line) => put(arrow, placeLabel(line, form.text, width, wish, marks.ground, crossed)));
+    // At the sender, a word such as “blocked” would seem to hold for all its messages.
     const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, marks.ground));
-    if (tried.some(putAlong) || (crossed === 0 && isFan && putAtSender())) {
+    if (tried.some(putAlong) || (crossed === 0 && isFan && !form.word && putAtSender())) {
       marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
       return;
     }

@@ -219,8 +219,9 @@ test("only a text that another arrow crosses gets a plate", () => {
 });
 
 test("the label of a violation avoids a late message", () => {
-  const late = [sent("1~3.Ask", 0), delivered("1~3.Ask", 9)];
-  const { marks, story, arrows } = lay([late[0], ...MARKED.slice(1), late[1]]);
-  const { words } = bandsIn(marks, story, 0, SIGHT.to).find(({ kind }) => kind === "violation");
-  assert.ok(!crosses(arrows[0].way, words));
+  for (const name of ["1~2.Late", "1~3.Late", "2~3.Late", "3~2.Late"]) {
+    const { marks, story, arrows } = lay([sent(name, 0), ...MARKED.slice(1), delivered(name, 9)]);
+    const { words } = bandsIn(marks, story, 0, SIGHT.to).find(({ kind }) => kind === "violation");
+    assert.ok(!crosses(arrows[0].way, words), name);
+  }
 });
