@@ -85,7 +85,7 @@ def test_the_map_is_accessible(
 ):
     stage = Stage(person(**DRESSES[dress])).open(f"/{RUN}")
     stage.seek(SENT)
-    stage.page.locator("#view-map").click()
+    stage.page.locator("body").press("m")
     expect(stage.page.locator(".mp-dot").first).to_be_visible()
     accessible(stage.page)
 
@@ -147,7 +147,7 @@ def test_every_node_is_filled_and_no_text_covers_another(slug: str, person: Call
 def test_a_partition_has_a_label_that_covers_no_node(page: Page):
     Stage(page).open("/raft/?n=5&seed=1&until=30&do=cut:s1,s2/s3,s4,s5@1")
     page.keyboard.press("m")
-    expect(page.locator(".mp-plate[data-kind]")).to_have_text("Partition")
+    expect(page.locator(".mp-plate[data-kind]")).to_have_text("partition")
     assert page.locator("#map").evaluate(FAULTS) == []
 
 

@@ -73,6 +73,7 @@ def test_the_diagram_makes_room_for_the_parameters_and_stays_usable(person):
 def test_a_long_reason_below_the_main_button_is_not_cut(person):
     requests = "".join(f"&do=request:{node}:want@1" for node in "012")
     stage = opened(person, LAPTOP, f"/lamport-mutex/?n=3&live=1&until=20{requests}#e=12")
+    stage.page.locator("#usual-request").click(force=True)
     reason = stage.page.locator("#request-reason")
     expect(reason).to_contain_text("already")
     assert reason.evaluate_all(CUT) == []

@@ -142,9 +142,14 @@ class Stage:
 
     def settle(self) -> "Stage":
         """All that was asked for has come, and is on the page."""
-        self.until(lambda: self.traces() and is_last_frame(self.last()))
-        count = len(promised(self.text()).events)
-        expect(self.scrubber).to_have_attribute("max", str(count))
+
+        def has_arrived() -> bool:
+            # After a fault a live run plays on, so its length may still grow.
+            shown = self.scrubber.get_attribute("max")
+            is_whole = is_last_frame(self.last())
+            return is_whole and shown == str(len(promised(self.text()).events))
+
+        self.until(lambda: self.traces() and is_last_frame(self.last()) and has_arrived())
         expect(self.page.locator("#why-panel[aria-busy]")).to_have_count(0)
         return self
 

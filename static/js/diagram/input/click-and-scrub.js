@@ -109,11 +109,11 @@ function clickPaper(target, hands) {
   else if (inside(target, ".dg-scroll") && !inside(target, ".dg-axis")) hands.select(null);
 }
 
-/** @param {MouseEvent} event @param {Element} paper @param {Hands} hands */
+/** @param {PointerEvent} event @param {Element} paper @param {Hands} hands */
 function click(event, paper, hands) {
   const gap = inside(event.target, ".dg-part");
   // The first half of a double click on the paper brings the button under the pointer.
-  if (gap) return event.detail > 1 ? undefined : hands.part(gap);
+  if (gap) return event.detail > 1 && event.pointerType === "mouse" ? undefined : hands.part(gap);
   const edge = inside(event.target, ".dg-edge");
   if (edge) return band(edge, hands);
   const selection = under(event, paper, hands);

@@ -10,6 +10,7 @@
 import { xAt } from "./lifelines.js";
 import { bandOver } from "./folds.js";
 import { laneEnd } from "./rounds-and-faults.js";
+import { FORK_PX } from "./twins.js";
 import { periodsOf } from "../../run/lasting-statuses.js";
 import { plural } from "../../text/format.js";
 
@@ -41,8 +42,9 @@ export function piecesOf({ scale, lanes }, bar, count) {
   // The bar moves aside with the lifeline of a node that becomes a twin.
   if (starts[before]?.seq < split && split < Math.min(count, y.length, bar.period.to ?? Infinity))
     starts.splice(before + 1, 0, { ...starts[before], seq: split });
+  const endAt = (/** @type {number} */ seq) => (seq === split ? y[seq] - FORK_PX : y[seq] ?? bar.y1);
   return starts.map(({ seq, status }, n) =>
     ({ ...bar, seq, status, x: xAt(lanes, bar.period.node, seq) ?? bar.x,
-      y0: y[seq], y1: y[starts[n + 1]?.seq] ?? bar.y1, last: n === starts.length - 1 }))
+      y0: y[seq], y1: endAt(starts[n + 1]?.seq), last: n === starts.length - 1 }))
     .filter(({ seq, y0, y1, last }) => last || y1 > y0 || !bandOver(scale, seq));
 }

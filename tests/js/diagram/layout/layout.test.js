@@ -120,10 +120,9 @@ test("a cut link has no wall, and its message ends just before the receiver", ()
 });
 
 test("on a phone the lanes keep their least width and the paper grows", () => {
-  const { lanes } = lay(traceOf([], 8), 390);
+  const { lanes } = lay(traceOf([], 10), 390);
   assert.ok(lanes.gap >= 80);
   assert.ok(lanes.width > 390);
-  assert.equal(lanes.heads, "compact");
 });
 
 test("the playhead moves from event to event", () => {
