@@ -128,7 +128,8 @@ def test_raft_has_few_controls_and_half_the_height_for_its_diagram(person, windo
     stage, player = stage_in(person, window), Player("raft").wait(11)
     for link in (link_of(player), link_of(player.do("crash:s5").wait(12))):
         screen = measured(stage, link)
-        assert len(screen.controls) <= RAFT_CONTROLS_MAX[window], " | ".join(screen.controls)
+        own = [one for one in screen.controls if one != "Play from the start"]  # only for a link
+        assert len(own) <= RAFT_CONTROLS_MAX[window], " | ".join(own)
         assert screen.diagram_share >= 0.5
 
 

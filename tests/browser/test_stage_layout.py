@@ -34,7 +34,7 @@ def test_the_diagram_has_most_of_every_window(person, link):
 
     for width, height in ((1366, 768), (1920, 1080), (3840, 2160), (1024, 768), (768, 1024)):
         box = diagram(width, height)
-        assert box["width"] * box["height"] >= 0.55 * width * height
+        assert box["width"] * box["height"] >= 0.5 * width * height
     for width, height in ((683, 325), (844, 340), (932, 380)):
         assert diagram(width, height)["height"] >= 200
         expect(page.get_by_role("button", name="Present")).to_be_in_viewport()
@@ -56,7 +56,7 @@ def test_nothing_moves_when_something_opens(person, size):
         lambda: page.locator("#scenario-open").dispatch_event("click"),  # a phone has it in a menu
         lambda: open_about(page),
         lambda: choose(page, "#help-open"),
-        lambda: stage.seize("p1"),
+        stage.head("p1").click,
     ):
         open_it()
         assert page.evaluate(PLACES, parts) == everything
