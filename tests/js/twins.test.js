@@ -122,7 +122,8 @@ test("a wall stands beyond both copies", () => {
 });
 
 test("a twin moves no lifeline, until its own forks within its column", () => {
-  const { x, gap } = placeLanes(["s1", "s2", "s3"], 900);
+  const honest = viewOf("s1 s2 s3");
+  const { x, gap } = layout(honest.trace, honest.story, { width: 900 }).lanes;
   const { lanes } = layout(LATE.trace, LATE.story, { width: 900 });
   for (const [id, before] of x) assert.equal(xAt(lanes, id, 1), before);
   const [left, right] = ["s2", "s2_b"].map((id) => xAt(lanes, id, 2) - x.get("s2"));

@@ -137,9 +137,11 @@ function nameRoomOf({ events, header }) {
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
 /** @param {Trace} trace @param {Settings} settings */
-export function lanesOf(trace, { measure, width, narrowest }) {
+export function lanesOf(trace, { measure, width, narrowest, description }) {
   const word = Math.max(0, ...realNodes(trace.header).flatMap(({ title = "" }) => title.split(" ")).map(measure));
-  return placeLanes(idsOf(trace), width, { narrowest, word, nameRoom: nameRoomOf(trace), events: trace.events });
+  // The room does not depend on the events, or a fault that starts a new phase would move the lifelines.
+  const nameRoom = description?.drawn ? 0 : NAME_ROOM.longPx;
+  return placeLanes(idsOf(trace), width, { narrowest, word, nameRoom, events: trace.events });
 }
 
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds
