@@ -20,5 +20,5 @@ def first_sentence(text: str) -> str:
 
 
 def followed_by(text: str, remark: str) -> str:
-    """The remark replaces a second sentence. A text that is too long in any case stays whole."""
-    return f"{first_sentence(text) if fits(text) else text} {remark}"
+    """The remark replaces a second sentence. Another author's longer text stays whole."""
+    return f"{first_sentence(text) if text.count('. ') < 2 else text} {remark}"
