@@ -3,6 +3,9 @@
 /** A line's box is this much higher than its letters, at each side. */
 const SLACK_PX = 1.5;
 
+/** @param {DOMRect} box @param {number} y */
+const spans = ({ top, bottom }, y) => top + SLACK_PX < y && y < bottom - SLACK_PX;
+
 /** @param {HTMLElement} scroller @param {Element} heading stays at its top
  * @param {Element} content @returns {() => void} to be called after the content has been drawn */
 export function showWholeRows(scroller, heading, content) {
@@ -10,12 +13,15 @@ export function showWholeRows(scroller, heading, content) {
 
   function hideSliced() {
     const edges = [heading, scroller].map((one) => one.getBoundingClientRect().bottom);
-    const parts = [...content.querySelectorAll("text, rect, p")];
-    const sliced = parts.map((part) => {
-      const box = scrolls && part.getBoundingClientRect();
-      return box && edges.some((y) => box.top + SLACK_PX < y && y < box.bottom - SLACK_PX);
-    });
-    for (const [at, part] of parts.entries()) part.toggleAttribute("data-sliced", sliced[at]);
+    const parts = [...content.querySelectorAll("text, rect:not(.sv-ring), p")];
+    const boxes = parts.map((part) => part.getBoundingClientRect());
+    const sliced = boxes.filter((box) => scrolls && edges.some((y) => spans(box, y)));
+    // A title goes with its cells, or the row would seem empty.
+    for (const [at, { y, height }] of boxes.entries())
+      parts[at].toggleAttribute(
+        "data-sliced",
+        sliced.some((box) => spans(box, y + height / 2)),
+      );
   }
 
   const sizes = new ResizeObserver(() => {
