@@ -231,7 +231,7 @@ class Stage:
         return self.page.locator(f'#diagram .node-switch[data-node="{node}"]')
 
     def gap(self, left: str) -> Locator:
-        """The button that partitions or heals to the right of a node. Press Enter on it, or point first."""
+        """Partitions or heals to the right of a node. It shows only on pointing or focus."""
         return self.page.locator(f'.dg-part[data-left="{left}"]')
 
     def arrow(self, name: str) -> Locator:
