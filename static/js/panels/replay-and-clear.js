@@ -1,4 +1,4 @@
-// The buttons Replay and “Clear faults”, on the stage and in an embed.
+// The buttons “From the start” and “Clear faults”, on the stage and in an embed.
 import { isLive } from "../player/live.js";
 import { faultsOf, repairOf, withoutFaults } from "../player/without-faults.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";

@@ -43,7 +43,7 @@ export function noteFields(store, state, onChange) {
       "p",
       { class: "share-notes-head" },
       el("strong", { class: "share-label" }, "Notes"),
-      el("span", { class: "muted" }, " “Watch” stops at each note and shows it."),
+      el("span", { class: "muted" }, " “Play from the start” stops at each note and shows it."),
     ),
     list,
     add,
