@@ -44,6 +44,8 @@ export function createStateViews(container, store, options = {}) {
   /** The block of a Dag that is under the pointer or has the focus. @type {{id: string, key: string} | null} */
   let pointed = null;
   let isTouch = false;
+  /** The key of the cell that has last led to the event that wrote it. */
+  let tapped = "";
   /** @type {string | null} */
   let hoveredMessage = null;
   /** The cell that last had the focus, by view. @type {Map<string, string>} */
@@ -185,8 +187,11 @@ export function createStateViews(container, store, options = {}) {
     if (!cell) return releaseBlock();
     if (!cell.group.cell) return lacks("python") || openWhole(cell.view);
     if (isTouch && cell.group.related && picked?.key !== cell.key) return holdBlock(cell.view.id, cell.key);
-    const [wrote] = eventsOf(cell.group);
-    if (wrote !== null) select(cell.view.id, cell.key, wrote);
+    const [wrote, final] = eventsOf(cell.group);
+    // A phone's sheet covers the links under the view, so taps lead to the two events in turn.
+    const isSecondTap = isTouch && tapped === cell.key;
+    tapped = isSecondTap ? "" : cell.key;
+    if (wrote !== null) select(cell.view.id, cell.key, (isSecondTap && final) || wrote);
   }
 
   /** The first tap selects nothing, because a phone's sheet would cover the names of the related blocks.
