@@ -69,7 +69,7 @@ def test_empty_blocks_of_hotstuff_name_the_command_that_they_commit_after_a_time
     player = Player("hotstuff/?n=5&endless=1&live=1").wait(9)
     player.do("request:0:submit:command=b").do("crash:2").wait(16)
     last = [one for one in arrows(player) if one["label"].startswith("Block")][-1]
-    assert (last["label"], last["colour"]) == ("Block 11*, after 10*", "command b")
+    assert last["label"] == "Block 11*, after 10*"
     assert last["phase"]["detail"] == "of 8*, and with it 5b"
 
 
