@@ -81,7 +81,7 @@
  *
  * @typedef {{type: "message", name: string} | {type: "node", id: string}
  *   | {type: "event", seq: number} | {type: "property", name: string}
- *   | {type: "gap", side: string[], at?: number} | {type: "band", seq: number}} Selection
+ *   | {type: "gap", side: string[]} | {type: "band", seq: number}} Selection
  *   a gap is a place to partition the network (`at`: not at the playhead but at this tick),
  *   a band a partition by the event at which it began
  */

@@ -313,6 +313,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
  * Where traitors have done no harm, `collusion` has interventions with which they do.
+ * `find_harm` is a released key of `Run.beside`. The page reads that of the AccountLine.
  *
  * @typedef {object} Situation
  * @property {""|"Waiting"|"Stuck"|"Lost"|"Inconsistent"|"Broken"} word
@@ -321,6 +322,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} [kind]
  * @property {string[]} [broken]
  * @property {number} [asked]
+ * @property {boolean} [find_harm]
  * @property {string[]} [collusion]
  * @property {ViewStop} [stopped]
  */

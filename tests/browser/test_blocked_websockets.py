@@ -19,7 +19,7 @@ from tests.support.browser.lesson import (
     start_free_play,
     words,
 )
-from tests.support.browser.stage import Stage, promised
+from tests.support.browser.stage import Stage, open_search, promised
 from tests.support.serving import Site
 
 
@@ -53,7 +53,7 @@ def test_a_run_is_changed_and_searched(proxy: Proxy, page: Page, accessible: Cal
     page.go_back()
     expect(Stage(page).rows()).to_have_count(0)
 
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.get_by_label("traitors").fill("2")
     page.get_by_role("button", name="Start the search").click()
     expect(page.locator(".attack h3")).to_have_text("Two traitors are enough.")

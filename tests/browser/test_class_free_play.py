@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Class, Profile, at, confirm, play_on, start_free_play
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, choose
 from tests.support.serving import Site
 
 LAPTOP = {"width": 1366, "height": 768}
@@ -106,9 +106,9 @@ def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile)
     host.page.locator("#play").click()
     host.page.get_by_role("switch", name="Traitor: Lieutenant 3").click()
     expect(phone.rows()).to_have_count(1)
-    host.page.locator("#clear-faults").click()
+    choose(host.page, "#clear-faults")
     expect(phone.rows()).to_have_count(0)
-    host.page.locator("#replay").click()
+    choose(host.page, "#replay")
     at(phone, int(host.scrubber.get_attribute("max") or 0))
 
     lesson.host.page.locator("#room").get_by_role("button", name="Traitor game").click()

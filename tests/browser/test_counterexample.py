@@ -5,7 +5,7 @@ from collections.abc import Callable
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.profiles import Profiles
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, open_search
 
 WIDEN = "Also try more requests, fewer nodes and other parameters"
 SEARCH_MS = 40_000
@@ -18,7 +18,7 @@ def test_an_attack_is_found_opened_and_shared(
     page = profile(reduced_motion="reduce").new_page()
     page.goto("/byzantine-generals/?n=4&m=1")
     expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     find, status = (
         page.get_by_role("button", name="Start the search"),
         page.locator("#attack-body [role=status]"),
@@ -38,7 +38,7 @@ def test_an_attack_is_found_opened_and_shared(
     expect(page.locator("#narration")).to_contain_text("Broken:")
     assert "do=traitor:" in page.url
     page.locator(".attack-moment").last.click()
-    expect(page.locator(".broken-card")).to_have_count(1)
+    expect(page.locator(".property.broken")).to_have_count(1)
 
     page.get_by_role("button", name="Find another").click()
     expect(page.locator(".attack")).to_have_count(2)
@@ -52,14 +52,14 @@ def test_a_search_is_stopped_and_a_run_is_shrunk(profile: Profiles):
     page = profile(reduced_motion="reduce").new_page()
     more = "&do=traitor:3:flip&do=traitor:2:flip&do=drop:0~1.Order"
     page.goto(f"/byzantine-generals/?n=4&m=1{more}")
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.get_by_role("button", name="Remove unneeded changes").click()
     stage = Stage(page)
     stage.until(lambda: len(stage.listed()) == 2)
     expect(page.locator("#attack-body [role=status]")).to_contain_text("suffice")
 
     page.goto("/raft/")
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.get_by_role("button", name="Start the search").click()
     expect(page.locator("#attack-body [role=status]")).to_contain_text("steps a second")
     page.get_by_role("button", name="Stop", exact=True).click()
@@ -75,7 +75,7 @@ def test_a_bug_is_found_from_free_play_and_the_card_says_what_was_changed(
     page.locator('.families a[href^="/paxos/"]').first.click()
     expect(page.locator("#place")).to_have_text("Tick 0, paused")
     stage.settle()
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.locator("#parameters-open").click()
     stage.after(lambda: page.locator("#p-mutation").select_option("ignores-accepted"))
     page.locator("#setup-close").click()
@@ -98,14 +98,14 @@ def test_a_bug_is_found_from_free_play_and_the_card_says_what_was_changed(
 
 def test_only_a_widened_search_has_partitions_and_a_challenge_is_never_widened(page: Page):
     page.goto("/three-phase-commit/")
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     partitions = page.locator("#attack-body").get_by_label("network partitions")
     expect(partitions).to_be_visible()
     page.get_by_label(WIDEN).uncheck()
     expect(partitions).to_be_hidden()
 
     page.goto("/two-generals/?r=1&seed=1#goal=agreement&with=drop.1")
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     expect(page.get_by_label(WIDEN)).to_be_hidden()
     page.get_by_role("button", name="Start the search").click()
     expect(page.locator(".attack")).to_contain_text("No counterexample has fewer faults")
@@ -114,7 +114,7 @@ def test_only_a_widened_search_has_partitions_and_a_challenge_is_never_widened(p
 def test_a_bug_that_is_not_found_comes_with_its_prepared_scenario(page: Page):
     page.set_viewport_size({"width": 1366, "height": 650})
     page.goto("/paxos/?mutation=ignores-accepted&proposers=1&do=request:p1:propose:value=x@0")
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.get_by_label(WIDEN).uncheck()
     page.locator("#attack-bounds").select_option("own")
     page.get_by_label("Time limit").select_option("5")

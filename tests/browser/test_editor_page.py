@@ -17,7 +17,7 @@ from tests.released.keeping import load
 from tests.support.browser.editor import without_python, write
 from tests.support.browser.lesson import play_on
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage, choose
+from tests.support.browser.stage import Stage, choose, open_search
 from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.own_file.texts import STEP_LINE, WRONG_BUTTON, line_of, with_step
 from tests.support.serving import ROOT
@@ -236,7 +236,7 @@ def test_a_dropped_windows_file_opens_and_can_be_measured_and_searched(python_pa
     page.fill("#measure-seeds", "2")
     page.get_by_role("button", name="Measure").click()
     page.locator(".measure-chart .dot").first.wait_for()
-    choose(page, '[data-tab="tab-counterexample"]')
+    open_search(page)
     page.get_by_role("button", name="Start the search").click()
     page.locator(".attack").wait_for()
 

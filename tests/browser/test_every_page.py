@@ -62,7 +62,7 @@ def test_help_and_transcript_are_accessible_in_light_and_dark(
     page = person(**AT_REST)
     page.goto(STAGE)
     expect(page.locator("#diagram .dg-sheet").first).to_be_visible()
-    page.locator("#tab-log").click()
+    choose(page, "[data-tab=tab-log]")
     _in_both(page, accessible)
     choose(page, "#help-open")
     expect(page.locator("dialog[open]")).to_be_visible()

@@ -140,7 +140,7 @@ def test_undo_reaches_every_change_and_back_leaves_free_play(page: Page):
         page.keyboard.press("Control+z")
         expect(stage.rows()).to_have_count(count)
     expect(page.locator("#undo")).to_be_disabled()
-    page.locator("#redo").click()
+    choose(page, "#redo")
     expect(stage.rows()).to_have_count(1)
     assert len(changes(page)) == 1
     page.go_back()

@@ -2,14 +2,14 @@
 
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, choose
 
 ELECTION = "/bully/?n=7&t_ok=2&skips=1&do=crash:7@0&do=request:4:elect@0"
 
 
 def test_messages_are_counted_and_a_link_gets_its_delay(page: Page):
     stage = Stage(page).open(ELECTION)
-    page.click("#tab-log")
+    choose(page, "[data-tab=tab-log]")
     page.get_by_text("Count the messages so far").click()
     sent = page.locator("#message-tables table").first
     expect(sent.locator("thead th")).to_have_text(

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.support.browser.lesson import start_class
 from tests.support.browser.profiles import Profiles
-from tests.support.browser.stage import Stage, promised
+from tests.support.browser.stage import Stage, choose, promised
 
 EVIL = '"><img class=evil src=x onerror=alert(1)><script class=evil>alert(1)</script>{{7*7}}'
 SHOWN = re.compile(
@@ -70,7 +70,7 @@ def test_hostile_text_in_every_field_stays_text(profile: Profiles):
     stage.grasp("3~1.Order")
     only_text(stage.page)
     stage.page.keyboard.press("Escape")
-    stage.page.locator("#tab-log").click()
+    choose(stage.page, "[data-tab=tab-log]")
     expect(stage.page.locator("#transcript")).to_contain_text("onerror=alert(1)")
     stage.page.locator('[data-key="desk"]').click()
     expect(stage.page.locator("#room-desk")).to_be_visible()

@@ -26,9 +26,9 @@ def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page
         last = told["told"][-1]
         stage.open(f"/{told['scenario']}")
         stage.seek(last["seq"])
-        before = stage.page.locator(".broken-card").count()
+        before = stage.page.locator(".property.broken").count()
         stage.seek(last["seq"] + 1)
-        expect(stage.page.locator(".broken-card"), bug.name).to_have_count(before + 1)
+        expect(stage.page.locator(".property.broken"), bug.name).to_have_count(before + 1)
         stage.page.locator(f'[data-key="broken {bug.breaks}"]').click()
         reason = last["text"].partition(" This violates")[0]
         expect(stage.page.locator("#selected"), bug.name).to_contain_text(reason)

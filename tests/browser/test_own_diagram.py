@@ -9,6 +9,7 @@ from protocols import preset
 from tests.support.browser.lesson import PHONE, begin
 from tests.support.browser.own_diagram import Drawing
 from tests.support.browser.saved_pages import page_of
+from tests.support.browser.stage import choose
 
 EXAMPLE = preset("diagram", "example").text
 VECTOR = re.compile(r"\(\d, ?\d, ?\d\)")
@@ -34,7 +35,7 @@ def test_a_teacher_draws_a_diagram_and_sets_it_as_a_question(person, accessible)
     expect(drawing.headline).to_have_text("Event k is concurrent with h, i and j.")
     drawing.after(page.locator("#undo").click)  # selecting is no step
     expect(drawing.event("k")).to_have_count(0)
-    drawing.after(page.locator("#redo").click)
+    drawing.after(lambda: choose(page, "#redo"))
     drawing.after(lambda: page.keyboard.press("Delete"))
     expect(drawing.event("k")).to_have_count(0)
 

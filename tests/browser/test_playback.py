@@ -6,7 +6,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.stage import Stage, choose, large_sentence, promised, situation_of
+from tests.support.browser.stage import (
+    Stage,
+    choose,
+    large_sentence,
+    promised,
+    situation_of,
+)
 from tests.support.variants import in_soak
 
 RUN = (
@@ -48,7 +54,7 @@ def test_by_mouse(stage: Stage):
     assert abs(stage.at() - END / 2) <= 2
 
     page.locator("#speed").select_option("8")
-    page.locator("#replay").click()
+    choose(page, "#replay")
     expect(page.locator("#play")).to_have_accessible_name("Pause")
     expect(stage.scrubber).to_have_value(str(END))  # it has played, and pauses at the end
     expect(page.locator("#play")).to_have_accessible_name("Play")

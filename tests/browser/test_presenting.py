@@ -124,7 +124,7 @@ def test_the_future_is_hidden_for_as_long_as_the_tab_lives(page: Page):
     switch = page.locator("#future")
     expect(switch).to_have_attribute("aria-pressed", "true")
     expect(page.locator(".dg-arrow")).to_have_count(0)
-    page.locator("#tab-log").click()
+    choose(page, "[data-tab=tab-log]")
     expect(page.locator("#transcript li:visible")).to_have_count(0)
     page.reload()
     stage.settle()

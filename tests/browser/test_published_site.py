@@ -14,7 +14,7 @@ from protocols import catalogue, describe, parse
 from tests.support.browser.live import pause, reach_tick, tick
 from tests.support.browser.raft_lecture import give_raft_lecture
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage, choose, promised
+from tests.support.browser.stage import Stage, choose, open_search, promised
 from tests.support.library.long_play import free_play
 from tests.support.published import FileServer, Handler
 
@@ -140,7 +140,7 @@ def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Pa
     page.locator(".notice-bad:visible").get_by_role("button", name="Dismiss").click()
     expect(page.locator(".notice-bad:visible")).to_have_count(0)
 
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.get_by_label("traitors").fill("2")
     page.get_by_role("button", name="Start the search").click()
     expect(page.locator(".attack h3")).to_have_text("Two traitors are enough.", **PYTHON)

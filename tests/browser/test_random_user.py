@@ -165,10 +165,7 @@ def check_page(stage: Stage, rng: Random) -> None:
     if protocols.parse(stage.text()).live:  # a repair may still reach a liveness property
         violated = [one for one in violated if one["type"] == "safety"]
     broken = [one["title"] for one in violated if one["seq"] < count]
-    assert (
-        page.locator(":is(.broken-card, .property.broken) .property-name").all_text_contents()
-        == broken
-    )
+    assert page.locator(".property.broken .property-name").all_text_contents() == broken
     if count > 0:
         nodes = states[count - 1].nodes
         crashes = (one for one in run["events"][:count] if one["kind"] == "node-crashed")

@@ -57,7 +57,7 @@ def still_applies(stage: Stage, *faults: str) -> None:
     for fault in faults:
         expect(stage.row(fault)).not_to_contain_text("no effect")
     expect(stage.page.locator("#lost-changes")).to_be_hidden()
-    expect(stage.page.locator(".broken-card, .property.broken")).to_have_count(0)
+    expect(stage.page.locator(".property.broken")).to_have_count(0)
 
 
 def test_idempotency_keys_make_a_lost_answer_harmless(stage: Stage):

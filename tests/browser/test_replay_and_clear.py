@@ -40,7 +40,7 @@ def test_traitors_collude_and_clearing_takes_back_the_way_out(page: Page):
     expect(page.locator("#situation")).to_contain_text("Broken: ")
     assert "n=7" in stage.after(page.locator("#way-out").click).text()
     for _ in range(2):
-        assert "n=4" in stage.after(page.locator("#clear-faults").click).text()
+        assert "n=4" in stage.after(lambda: choose(page, "#clear-faults")).text()
         assert stage.changes() == []
         assert "n=7" in stage.after(page.locator("#undo").click).text()
 

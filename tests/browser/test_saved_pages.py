@@ -19,7 +19,14 @@ from tests.support.browser.saved_pages import (
     press_every_control,
 )
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage, large_sentence, promised, situation_of
+from tests.support.browser.stage import (
+    Stage,
+    choose,
+    large_sentence,
+    open_search,
+    promised,
+    situation_of,
+)
 from tests.support.variants import in_soak
 
 BUG = preset_link("raft", "forgotten-vote")
@@ -252,7 +259,7 @@ def test_with_python_free_play_takes_requests(reader):
 @pytest.mark.soak
 def test_with_python_the_reader_searches_for_a_counterexample(reader):
     page = reader(page_of("two-generals/?r=4&seed=1", changes=True))
-    page.locator("#tab-counterexample").click()
+    open_search(page)
     page.locator("#attack-body .button-main").first.click()
     expect(page.locator("#counterexample-panel")).to_contain_text(
         "Create a challenge", timeout=PYTHON_START_MS
@@ -268,7 +275,7 @@ def test_an_embed_starts_python_only_for_a_fault(reader):
     expect(page.locator("iframe")).to_have_count(0)
     page.locator(".node-control").first.click()
     expect(page.locator("#clear-faults")).to_be_enabled(timeout=PYTHON_START_MS)
-    page.locator("#clear-faults").click()
+    choose(page, "#clear-faults")
     shows(page, COMMIT)
 
 

@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.support.browser.labels import WHOLE
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, choose
 
 SPLIT = "/raft/?n=4&do=crash:s1@0&do=fire:s2.election@14&do=fire:s3.election@14"
 REFUSAL = "s4~s3.VoteReply"
@@ -25,7 +25,7 @@ def test_a_refused_vote_names_its_reason_its_rule_and_its_cause(page):
 
 def test_closing_it_returns_to_the_tab_and_keeps_the_playhead(page):
     stage = Stage(page).open(f"{SPLIT}#e=40")
-    page.locator("#tab-log").click()
+    choose(page, "[data-tab=tab-log]")
     stage.grasp(REFUSAL)
     page.get_by_role("button", name="Deselect").click()
     expect(page.locator("#transcript")).to_be_visible()

@@ -12,7 +12,7 @@ from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.editor import write
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import FAST_FORWARD, let_ticks_pass, tick
-from tests.support.browser.stage import Stage, account_of, line_texts, unfold
+from tests.support.browser.stage import Stage, account_of, choose, line_texts, unfold
 from tests.support.variants import in_soak
 
 LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}
@@ -85,7 +85,7 @@ def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person
     assert "violated" in [one["status"] for one in stage.last()["report"]["properties"]]
     expect(page.locator("#situation")).to_contain_text("Waiting: ")
     assert stage.verdicts()["Termination"] == "not yet"
-    page.locator("#tab-log").click()
+    choose(page, "[data-tab=tab-log]")
     expect(page.locator("#transcript")).to_contain_text("Not satisfied yet")
     expect(page.locator("#diagram")).not_to_contain_text("is broken")
     expect(page.locator("#transcript, #narration").get_by_text("Broken")).to_have_count(0)

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 import protocols
-from tests.support.browser.stage import Stage, large_sentence, situation_of
+from tests.support.browser.stage import Stage, choose, large_sentence, situation_of
 
 SLUG = "two-phase-commit"
 PRESETS = {one["name"]: one for one in protocols.describe(SLUG)["presets"]}
@@ -29,7 +29,7 @@ def test_it_is_performed_undone_and_compared(page, name):
 
     assert stage.after(page.locator("#undo").click).text() == original
     expect(button(stage, action["label"])).to_be_visible()
-    stage.after(page.locator("#redo").click)
+    stage.after(lambda: choose(page, "#redo"))
     assert stage.after(button(stage, "Original").click).text() == original
     assert stage.after(button(stage, "Changed").click).text() == action["query"]
 

@@ -168,6 +168,7 @@ class Situation(TypedDict):
 
     A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
     Where traitors have done no harm, `collusion` has interventions with which they do.
+    `find_harm` is a released key of `Run.beside`. The page reads that of the AccountLine.
     """
 
     word: Literal["", "Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
@@ -176,6 +177,7 @@ class Situation(TypedDict):
     kind: NotRequired[list[str]]
     broken: NotRequired[list[str]]
     asked: NotRequired[int]
+    find_harm: NotRequired[bool]
     collusion: NotRequired[list[str]]
     stopped: NotRequired[ViewStop]
 

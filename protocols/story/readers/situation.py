@@ -28,6 +28,7 @@ from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.twin_situation import Outlook, twin_situation
 from protocols.story.words.length import first_sentence, followed_by
+from protocols.story.words.tolerance import traitor_warning
 
 Json = dict[str, Any]
 STARTING: Final = "The nodes start."
@@ -111,6 +112,7 @@ class SituationReader:
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
         self._declared = declared_in(type(self._protocol), DeclaredSituation)
+        self._budget = self._protocol.budget()
         self._state_warning = state_warning(self._protocol)
         self._violated: dict[str, Violated] = {}
         self._was_repaired = False  # whether the user's last change was a repair
@@ -174,6 +176,8 @@ class SituationReader:
         if isinstance(stated, str) and view.traitors and view.idle:
             lies = self._protocol._collusion(view)
             shown |= {"collusion": lies} if lies and not view.lost(Message) else {}
+        if moments.past.twins and not self._violated and self._may_do_harm(view):
+            shown |= {"find_harm": True}
         changed, self.shown = shown != self.shown, shown
         return shown if changed else None
 
@@ -246,6 +250,11 @@ class SituationReader:
         explains = own.word in ("Waiting", "Stuck")
         reason = next(iter(self._never_reached.values()))
         return own._replace(word="Broken") if explains else Problem("Broken", reason)
+
+    def _may_do_harm(self, view: NetworkView) -> bool:
+        has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)
+        warning = traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
+        return has_safety and bool(self._budget.nothing or warning)
 
     def _with_state_warning(self, stated: str | Problem) -> str | Problem:
         """Warns of a given state at the start, and with every violation."""

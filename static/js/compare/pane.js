@@ -98,7 +98,7 @@ export function createPane(side, scenario, tick, hands) {
     onHover: (message) => views.highlight(message),
     onOpen: hands.take,
     onScrub: (_, y) => hands.scrub(y),
-    onGap: (left, _, at, anchor) => hands.take({ type: "gap", side: upTo(left), at }, anchor),
+    onGap: (left, anchor) => hands.take({ type: "gap", side: upTo(left) }, anchor),
   });
   diagram.addTools({ drawCausality });
   diagram.update({ description });

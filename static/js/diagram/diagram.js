@@ -21,7 +21,7 @@
  * @property {(change: import("../interventions/intervention.js").Change) => void} [onChange] without it there are no controls
  * @property {(message: string|null) => void} [onHover]
  * @property {(count: number, y: number) => void} [onScrub]
- * @property {(left: string, right: string, at: number | undefined, anchor: DOMRect) => void} [onGap]
+ * @property {(left: string, anchor: DOMRect) => void} [onGap]
  * @property {(seq: number, anchor: DOMRect) => void} [onBand] a partition, by its first event
  * @property {(grip: import("../interventions/drag-actions.js").Grip, want: Want) => Aim|null} [onAim] what a drag would do
  * @property {(aim: Aim) => void} [onDrop]
@@ -387,7 +387,7 @@ const dragCallbacks = ({ onAim, onDrop, onDrag, onGap, onBand, onOpen }, marks) 
   drop: (aim) => onDrop?.(aim),
   begin: () => onDrag?.(),
   menu(grip, rect) {
-    if (grip.type === "gap") onGap?.(grip.left, grip.right, undefined, rect);
+    if (grip.type === "gap") onGap?.(grip.left, rect);
     else if (grip.type === "band") onBand?.(grip.seq, rect);
     else onOpen?.(grip, rect);
   },

@@ -86,7 +86,7 @@ const diagram = createDiagram(byId("diagram"), {
   onOpen: openMenu,
   onChange: allowsFaults ? act : undefined,
   alwaysShowControls: true, // a tap on a head opens the menu, which would cover them
-  onGap: (left, _, at, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left), at }, anchor),
+  onGap: (left, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
 });

@@ -28,8 +28,7 @@ export function connectDiagram(store, receivers) {
     onOpen: (held) => receivers().selection.take(held),
     onScrub: (count) => receivers().session.seek(count),
     onFold: (from) => receivers().fold(from),
-    onGap: (left, _, at, anchor) =>
-      receivers().selection.offerPartition(nodesUpTo(store.get().trace, left), anchor, at),
+    onGap: (left, anchor) => receivers().selection.offerPartition(nodesUpTo(store.get().trace, left), anchor),
     onSide: (side, anchor) => receivers().selection.offerPartition(side, anchor),
     onBand: (seq) => receivers().selection.selectPartition(seq),
     onAim: recorded ? undefined : (grip, want) => receivers().selection.aim(grip, want),

@@ -33,8 +33,8 @@ export function createSelection({ store, session, diagram, history, toast }) {
     return dragAction(grip, want, viewOf(store));
   }
 
-  /** Opens the menu of a place between nodes. @param {string[]} side @param {DOMRect} anchor @param {number} [at] */
-  function offerPartition(side, anchor, at) {
+  /** Opens the menu of a place between nodes. @param {string[]} side @param {DOMRect} anchor */
+  function offerPartition(side, anchor) {
     if (!menu) {
       const root = el("div", {
         id: "menu",
@@ -48,7 +48,7 @@ export function createSelection({ store, session, diagram, history, toast }) {
       menu = createMenu(root, () => viewOf(store), { act: actions.perform, back: () => byId("diagram").focus() });
       store.watch(["tick"], menu.updateText);
     }
-    menu.open({ type: "gap", side, at }, anchor);
+    menu.open({ type: "gap", side }, anchor);
   }
 
   /** The keyboard's focus only selects a partition; Enter then goes on to its actions. @param {number} seq */

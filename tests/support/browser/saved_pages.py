@@ -11,7 +11,7 @@ from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
 
 PATIENCE_MS = 10_000
-OPENERS = ("", ".bar-more", "[data-menu=view-menu]", "#compare-open", "#tab-why", "#sheet-open")
+OPENERS = ("", ".bar-more", "[data-opens=view-menu]", "#compare-open", "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
     const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],
         one.dataset.menu, one.dataset.opens, one.dataset.tab, one.dataset.drawer,

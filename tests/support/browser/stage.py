@@ -108,6 +108,17 @@ def unfold(page: Page, fold: str) -> None:
         page.locator(f"{fold} > summary").click()
 
 
+def open_search(page: Page) -> None:
+    """Opens “Find a counterexample”."""
+    if page.locator("#tab-counterexample").is_visible():
+        page.locator("#tab-counterexample").click()
+        return
+    if page.locator("#tab-why").is_visible():
+        page.locator("#tab-why").click()
+    unfold(page, "#properties-fold")
+    page.locator("[data-tab=tab-counterexample]").click()
+
+
 @dataclass
 class Stage:
     page: Page

@@ -86,7 +86,7 @@ def class_with_a_question(reader: Reader) -> None:
     reader.picture("lobby", teacher)
     reader.press(lobby, "Begin")
     teacher.get_by_role("button", name="Crash Site 3").click()
-    expect(teacher.get_by_role("button", name="Restart Site 3").first).to_be_visible()
+    expect(teacher.locator("#account")).to_contain_text("Site 3")
     reader.press(teacher, "Ask a question")
     reader.press(teacher, "What does Site 2 do?")
 

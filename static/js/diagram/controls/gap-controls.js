@@ -73,9 +73,9 @@ export function showPointedGap({ root, paper, heads, gaps, layers }, signal) {
 /** A click on the button. Where it cannot change the run, the page opens a menu.
  * @param {Element} button @param {import("../layout/view.js").View} view @param {import("../diagram.js").Callbacks} callbacks */
 export function pressGap(button, view, { onChange, onGap }) {
-  const [left, right] = ["left", "right"].map((side) => button.getAttribute(`data-${side}`) ?? "");
+  const left = button.getAttribute("data-left") ?? "";
   const now = onChange && actionView(view);
   const action = now && (button.hasAttribute("data-walled") ? healControl(now) : partitionControl(left, now));
   if (action && !action.reason) onChange(action.change({}));
-  else onGap?.(left, right, undefined, button.getBoundingClientRect());
+  else onGap?.(left, button.getBoundingClientRect());
 }
