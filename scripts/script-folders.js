@@ -23,7 +23,7 @@ export const FOLDERS = {
   interventions: ["ui", ...READING],
   player: ["ui", "connection", "interventions", "diagram/layout", "branches/diff", ...READING],
   "diagram/draw": ["ui", "diagram/layout", ...READING],
-  "diagram/input": ["ui", "interventions", "player", "diagram/layout", "diagram/draw", ...READING],
+  "diagram/input": ["ui", "interventions", "player", "diagram/layout", "diagram/draw", "diagram/controls", ...READING],
   "diagram/controls": ["ui", "interventions", "player", "diagram/layout", ...READING],
   diagram: ["ui", "interventions", "player", ...DIAGRAM, ...READING],
   map: ["ui", "interventions", "diagram/controls", "diagram/layout", "diagram/draw", ...READING],

@@ -37,7 +37,7 @@
  * @property {typeof import("./input/drag.js").createDragging} [createDragging]
  */
 
-import { pressGap, showPointedGap } from "./controls/gap-controls.js";
+import { pressGap, showPointedGap } from "./input/gap-controls.js";
 import { createMessageControls } from "./controls/message-controls.js";
 import { createNodeControls } from "./controls/node-controls.js";
 import { drawView, movingParts } from "./draw/draw.js";

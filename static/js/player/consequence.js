@@ -55,7 +55,7 @@ function settledTick({ events, accounts, report, done, partial }, tick) {
   return Math.max(step, quietFrom - 1, told);
 }
 
-/** @param {Pick<import("./session.js").Parts, "store" | "playback">} parts
+/** @param {{store: import("../store.js").Store, playback: ReturnType<typeof import("./playback.js").createPlayback>}} parts
  * @param {{isShown: () => boolean, extend: (until: number) => void, request: (text: string) => void}} session
  *   `isShown`: every change has come, and the playhead is at its place */
 export function createConsequence({ store, playback }, { isShown, extend, request }) {

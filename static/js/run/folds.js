@@ -122,7 +122,7 @@ export const closedFolds = ({ trace: { events }, count, spoilers, unfolded }) =>
     .filter((range) => isWorthFolding(events, range));
 
 /** What the stretch has had before an event: “heartbeats”. @param {WireEvent[]} events @param {number} to */
-export function quietWords(events, to) {
+function quietWords(events, to) {
   const { words } = readingOf(events);
   return words[countUpTo(words, to - 1) - 1]?.text ?? "";
 }

@@ -18,12 +18,11 @@
  * @typedef {{phase: Phase, seq: number, label: string|null}} Flight `label`: null for a lie
  * @typedef {{first: number, sent: Flight[], arrived: Map<string, number>, heading: boolean}} Tick
  *   `arrived`: the last arrival of each phase
- * @typedef {{read: number, longest: number, kept: number, last: PhaseBand[], flying: [string, Flight][],
+ * @typedef {{read: number, kept: number, last: PhaseBand[], flying: [string, Flight][],
  *   counts: [string, number][], latest: string[]}} Checkpoint before the first event of a tick; `kept`: the bands
  *   before the `last`
  * @typedef {object} Phases
  * @property {PhaseBand[]} bands
- * @property {number} longest the characters of the longest name or detail; 0 without phases
  * @property {number} read events
  * @property {Map<string, Flight>} flying by the name of the message
  * @property {Map<string, number>} counts of the messages in flight, by the words of their phase
@@ -73,9 +72,8 @@ export function phasesOf(events) {
 }
 
 /** @param {Phases} reading @returns {Checkpoint} */
-const checkpointOf = ({ read, longest, bands, flying, counts, latest }) => ({
+const checkpointOf = ({ read, bands, flying, counts, latest }) => ({
   read,
-  longest,
   latest,
   kept: Math.max(bands.length - 1, 0),
   last: copyOfLast(bands),
@@ -88,10 +86,9 @@ function commonPhases(events) {
   const origin = originOf(events);
   const before = origin && readings.get(origin.events);
   const checkpoints = before?.checkpoints.filter(({ read }) => read < (origin?.keep ?? 0)) ?? [];
-  const { read = 0, longest = 0, kept = 0, last = [], flying, counts, latest = [] } = checkpoints.at(-1) ?? {};
+  const { read = 0, kept = 0, last = [], flying, counts, latest = [] } = checkpoints.at(-1) ?? {};
   return {
     bands: [...(before?.bands.slice(0, kept) ?? []), ...copyOfLast(last)],
-    longest,
     read,
     flying: new Map(flying),
     counts: new Map(counts),
@@ -112,7 +109,6 @@ function follow(reading, { kind, message = "", arrow, honest, instance }) {
     flying.set(message, flight);
     tick.sent.push(flight);
     counts.set(wordsOf(phase), (counts.get(wordsOf(phase)) ?? 0) + 1);
-    reading.longest = Math.max(reading.longest, phase.name.length, phase.detail.length);
   }
   const ended = (kind === "message-delivered" || kind === "message-dropped") && flying.get(message);
   if (!ended) return;

@@ -3,7 +3,7 @@
 /** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null}} Verdict */
 
 export const NOT_JUDGED = "not judged";
-export const NOT_REACHED = "not reached";
+const NOT_REACHED = "not reached";
 
 /** The verdict while a node whose records the property needs is a traitor; otherwise null.
  * @param {{unjudged_with?: string[]} | undefined} reported

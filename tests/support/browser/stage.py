@@ -294,6 +294,9 @@ class Stage:
 
     def seize(self, node: str) -> None:
         self.head(node).click()
+        expect(self.page.locator("#selected")).to_be_visible()
+        if (more := self.page.locator("#node-buttons [data-key=more]")).is_visible():
+            more.click()
         expect(self.menu).to_be_visible()
 
     def seek(self, count: int) -> None:

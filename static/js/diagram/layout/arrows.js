@@ -97,7 +97,7 @@ export function piecesOf(way) {
 export const restOf = ({ x1, y1, rest }) => (rest ? [{ x0: x1, y0: y1, x1: rest.x, y1: rest.y, faint: true }] : []);
 
 /** Many dotted lines through a wall would look as if it let messages pass.
- * @param {import("./layout-types.js").Arrow} arrow */
+ * @param {{way: Way, weight: string, inExchange?: boolean, inBand?: boolean}} arrow */
 export const showsRest = ({ way, weight, inExchange, inBand }) => !way.atWall || !(inExchange || inBand || weight === "quiet");
 
 /** The pieces on which a message moves. @param {Way} way */

@@ -36,7 +36,6 @@
  * @property {import("./label-placement.js").Ground} ground
  * @property {Map<string, number>} cellWidths by the x and y of each cell
  * @property {Map<number, PhaseName|null>} phaseNames by the first event of each band
- * @property {number} nameRoom the width that the names of the phases ask for
  * @property {string} hiddenLabel the shortest label of the quiet messages that are left out
  * @property {Set<string>} delayed the names of the messages that the user has delayed
  * @property {string} [firstQuiet] the name of the one quiet message that has a label

@@ -32,7 +32,6 @@ import { BAND_PX, bottom, branchScale, emptyScale, extendScale } from "./time-sc
 import { labelWithheld } from "./withheld.js";
 import { chipTexts, shownChips } from "../../node-state/chips.js";
 import { markedCells } from "../../run/marked-cells.js";
-import { phasesOf } from "../../run/phases.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
 import { identity, realNodes } from "../../run/twins.js";
@@ -43,9 +42,8 @@ export { nowAt } from "./time-scale.js";
  * depend on the frames in which it came. */
 const SHORT_RUN = 2_000;
 const FOLD_BUTTON_PX = 68;
-/** The room left of the first lifeline for the names of phases. It has only two sizes, because the
- * lifelines move when it changes. */
-const NAME_ROOM = { shortChars: 8, shortPx: 90, longPx: 168 };
+/** The margin for the names of phases. */
+const NAME_ROOM_PX = 168;
 
 /** Whole runs that may come back: a person flips between two. @type {WeakMap<WireEvent[], Marks>} */
 const wholes = new WeakMap();
@@ -112,7 +110,6 @@ const sameGround = (marks, trace, settings) =>
   && marks.settings.width === settings.width
   && marks.settings.ruler === settings.ruler && marks.settings.steps === settings.steps
   && sameHeights(marks.settings, settings) && marks.settings.printed === settings.printed
-  && marks.nameRoom === nameRoomOf(trace)
   && marks.settings.curtain === settings.curtain && marks.lanes.ids.join() === idsOf(trace).join();
 
 /** The first event of an event's tick. @param {WireEvent[]} events @param {number} seq */
@@ -127,27 +124,19 @@ const sameHeights = (one, other) => one.description === other.description && one
   && one.rawFields === other.rawFields && one.hideQuiet === other.hideQuiet && one.spread === other.spread;
 
 /** @param {Trace} trace */
-function nameRoomOf({ events, header }) {
-  // “After round 2” is a long name.
-  const longest = header?.rounds ? Infinity : phasesOf(events).longest;
-  return longest === 0 ? 0 : longest <= NAME_ROOM.shortChars ? NAME_ROOM.shortPx : NAME_ROOM.longPx;
-}
-
-/** @param {Trace} trace */
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
 /** @param {Trace} trace @param {Settings} settings */
 export function lanesOf(trace, { measure, width, narrowest, description }) {
   const word = Math.max(0, ...realNodes(trace.header).flatMap(({ title = "" }) => title.split(" ")).map(measure));
   // The room does not depend on the events, or a fault that starts a new phase would move the lifelines.
-  const nameRoom = description?.drawn ? 0 : NAME_ROOM.longPx;
+  const nameRoom = description?.drawn ? 0 : NAME_ROOM_PX;
   return placeLanes(idsOf(trace), width, { narrowest, word, nameRoom, events: trace.events });
 }
 
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds
  * @param {Marks} [previous] @returns {Marks} */
 function blank(trace, settings, folds, previous) {
-  const nameRoom = nameRoomOf(trace);
   const lanes = lanesOf(trace, settings);
   /** @type {Marks["shelves"]} */
   const shelves = createHeightIndex();
@@ -160,7 +149,7 @@ function blank(trace, settings, folds, previous) {
       hideQuiet: settings.hideQuiet ?? false, spread: settings.spread ?? 1,
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
-    nameRoom, phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "", delayed: new Set(), written: new Map(),
+    phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "", delayed: new Set(), written: new Map(),
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, settings,
     marked: tickStart(trace.events, settings.first ?? 0),
     live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],

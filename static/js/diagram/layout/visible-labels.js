@@ -39,7 +39,7 @@ const DOT_PX = 10;
 const APART_PX = 8;
 
 /** The part of a way that is in sight. @param {Way} way @param {Sight} sight @returns {Way|null} */
-export function clip({ x0, y0, x1, y1 }, { from, to, left, right }) {
+function clip({ x0, y0, x1, y1 }, { from, to, left, right }) {
   const across = [left, right].map((x) => (x - x0) / (x1 - x0));
   const down = [from, to].map((y) => (y - y0) / (y1 - y0));
   const start = Math.max(0, Math.min(...across), Math.min(...down));

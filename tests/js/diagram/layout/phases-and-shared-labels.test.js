@@ -230,8 +230,8 @@ function exchange(lookOf) {
 test("an exchange has one label in the margin, and only lies and exceptions have their own", () => {
   const withLast = (last) => exchange((from) => (from === "4" ? last : look("a")));
   assert.deepEqual(withLast(look("a")), ["margin: a all to all"]);
-  assert.deepEqual(withLast(look("b")), ["margin: a from 3 nodes", "b"]);
-  assert.deepEqual(withLast({ ...look("a"), honest: {} }), ["margin: a from 3 nodes", "a"]);
+  assert.deepEqual(withLast(look("b")), ["margin: a from Nodes 1, 2 and 3", "b"]);
+  assert.deepEqual(withLast({ ...look("a"), honest: {} }), ["margin: a from Nodes 1, 2 and 3", "a"]);
 });
 
 test("an exchange without a majority lists its texts only if each sender has its own", () => {

@@ -3,8 +3,8 @@
  * near the middle of the gap, and to a click or a tap anywhere in it. So a stray click changes nothing.
  */
 
-import { actionView, healControl, partitionControl } from "./quick-actions.js";
-import { paperPoint } from "../input/paper-point.js";
+import { actionView, healControl, partitionControl } from "../controls/quick-actions.js";
+import { paperPoint } from "./paper-point.js";
 import { watchPlainClicks } from "../../ui/plain-click.js";
 
 const REST_MS = 250;
@@ -71,7 +71,9 @@ export function showPointedGap({ root, paper, heads, gaps, layers }, signal) {
 }
 
 /** A click on the button. Where it cannot change the run, the page opens a menu.
- * @param {Element} button @param {import("../layout/view.js").View} view @param {import("../diagram.js").Callbacks} callbacks */
+ * @param {Element} button @param {import("../layout/view.js").View} view
+ * @param {{onChange?: (change: import("../../interventions/intervention.js").Change) => void,
+ *   onGap?: (left: string, anchor: DOMRect) => void}} callbacks */
 export function pressGap(button, view, { onChange, onGap }) {
   const left = button.getAttribute("data-left") ?? "";
   const now = onChange && actionView(view);
