@@ -35,8 +35,13 @@ def situation_of(text: str, count: int | None = None) -> dict[str, Any]:
     return run.situation_at(len(run.events[:count]) - 1)
 
 
+def _with_numbers(sentence: dict[str, Any], plain_key: str) -> str:
+    """The page names a fault by its number, if it has one."""
+    return "".join(map(str, sentence.get("parts") or [sentence.get(plain_key, "")]))
+
+
 def large_sentence(situation: dict[str, Any]) -> str:
-    causes = situation.get("causes", {}).get("text", "")
+    causes = _with_numbers(situation.get("causes", {}), "text")
     return f"{situation['word']}: {situation['text']} {causes}".removeprefix(": ").strip()
 
 
@@ -74,7 +79,7 @@ def line_texts(account: dict[str, Any]) -> list[str]:
     """The text content of each line on the page."""
     return [
         f"{line['number'] or ''}{line['word']}{line['word'] and (': ' if line['text'] else '.')}"
-        f"{line['text']}{line['detail']}"
+        f"{line['text']}{_with_numbers(line, 'detail')}"
         for line in account["lines"]
     ]
 
