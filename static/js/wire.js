@@ -378,6 +378,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
  * `parts` is a `detail` that names faults, with their numbers as numbers.
  * `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
+ * `is_over`: the situation no longer shows this problem.
  *
  * @typedef {object} AccountLine
  * @property {string} key
@@ -391,6 +392,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} changes
  * @property {Repair|null} repair
  * @property {boolean} find_harm
+ * @property {boolean} [is_over]
  * @property {(string|number)[]} [parts]
  */
 

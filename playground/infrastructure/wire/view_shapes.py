@@ -230,6 +230,7 @@ class AccountLine(TypedDict):
     `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
     `parts` is a `detail` that names faults, with their numbers as numbers.
     `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
+    `is_over`: the situation no longer shows this problem.
     """
 
     key: str
@@ -243,6 +244,7 @@ class AccountLine(TypedDict):
     changes: list[str]
     repair: Repair | None
     find_harm: bool
+    is_over: NotRequired[bool]
     parts: NotRequired[list[str | int]]
 
 

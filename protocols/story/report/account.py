@@ -202,5 +202,5 @@ def line_json(line: Line) -> Json:
     label = REPAIR_LABELS.get(line.repair.partition(":")[0])
     repair = label and {"label": label, "do": [line.repair]}
     made = line._asdict() | {"changes": list(line.changes), "repair": repair}
-    parts = made.pop("parts")
-    return made | {"parts": list(parts)} if parts else made
+    optional = {"parts": list(made.pop("parts")), "is_over": made.pop("is_over")}
+    return made | {key: value for key, value in optional.items() if value}

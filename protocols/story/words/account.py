@@ -37,6 +37,7 @@ class Line(NamedTuple):
     parts: Parts = ()
     repair: str = ""
     find_harm: bool = False
+    is_over: bool = False
 
     def with_causes(self, parts: Parts) -> Line:
         """With these as its detail."""
@@ -153,7 +154,8 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
         causes += (f" The obstacle is gone at tick {one.end}.",)
     elif one.end is not None and one.word == "Inconsistent" and not one.is_repaired:
         when = f"from tick {one.at} to {one.end}"
-    yield Line("problem", one.seq, one.at, text, f"{one.word} {when}").with_causes(causes)
+    line = Line("problem", one.seq, one.at, text, f"{one.word} {when}", is_over=one.end is not None)
+    yield line.with_causes(causes)
     if one.has_new_causes and one.end is None:
         at, causes = one.latest.at, causes_by_number(one.latest, one.word)
         word = f"Still {one.word.lower()} at tick {at}"
