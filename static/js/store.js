@@ -44,6 +44,7 @@
  * @property {import("./branches/diff/diff.js").Comparison} whatif this run against the one before
  * @property {boolean} hidesSituation a question or a game is open, whose answer it could give away
  * @property {string} sees the page shows only what this node sees; else empty
+ * @property {{text: string, label: string} | null} addedRequest what Parley has requested after the last action, and its button
  * @property {boolean} stepping the user steps through the paused run, so each event is explained
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them

@@ -15,6 +15,7 @@ from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.run import Run, account_of, annotations_of, omit_layouts
+from protocols.story.report.account import is_full
 from protocols.story.report.protocol_json import header
 
 FIRST_EVENTS: Final = 64
@@ -23,6 +24,8 @@ AHEAD_TICKS: Final = 60
 """ticks beyond the client's playhead at which a long run stops for now"""
 LONG_TICKS: Final = 1_000
 """a run that has no more ticks left is sent to its end"""
+SHORT_EVENTS: Final = 200
+"""a run with an end and no more events gets its account in one frame: each repeats the report"""
 
 
 class StartedRun(NamedTuple):
@@ -297,8 +300,11 @@ class RunStream:
         return frame
 
     def _account(self, run: Run, last: Frame, count: int) -> Frame | None:
-        account, self.explained, explaining = account_part(run, self.explained, self.sent, count)
-        self.done = not explaining
+        account, explained, explaining = account_part(run, self.explained, self.sent, count)
+        is_short = self.sent <= SHORT_EVENTS and not run.scenario.live
+        if account and explaining and is_short and not is_full(account["changes"]):
+            return None
+        self.explained, self.done = explained, not explaining
         if not account and explaining == last.explaining:
             return None
         self._last = last._replace(explaining=explaining)

@@ -94,15 +94,14 @@ class RunAccount:
         elif self._told_until < last:
             with suppress(TurnOver), collecting_rarely():
                 self._tell_until(last, max_events)
-        last, size = max(min(last, self._told_until), first - 1), 0
+        last = max(min(last, self._told_until), first - 1)
         changes: list[Json] = []
         start, stop = (bisect_left(self._changes, at, key=_tick) for at in (first, last + 1))
         for place in range(start, stop):
-            if size > PART_LINES_MAX:
+            if is_full(changes):
                 last = changes[-1]["tick"]
                 break
             changes.append(_difference(self._changes[place - 1], self._changes[place]))
-            size += 1 + len(changes[-1]["lines"])
         return {"first": first, "last": last, "changes": changes}
 
     def _is_empty(self) -> bool:
@@ -190,6 +189,11 @@ class RunAccount:
 
 def _tick(told: Told) -> int:
     return told.tick
+
+
+def is_full(changes: list[Json]) -> bool:
+    """Whether a part with these changes takes no more."""
+    return sum(1 + len(one["lines"]) for one in changes) > PART_LINES_MAX
 
 
 def _difference(before: Told, told: Told) -> Json:

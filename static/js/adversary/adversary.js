@@ -105,10 +105,18 @@ export function createAdversary({ store, session, open, connect, toast }) {
     const hadFocus = root.matches(":focus-within");
     set(root, { hidden: !kind, "data-shows": kind, "aria-live": store.get().playing ? "off" : "polite" });
     fill(root, ...children);
+    place(kind === "offer");
     if (hadFocus && !root.matches(":focus-within")) root.querySelector("button")?.focus();
   }
 
-  (byId("side-panel").querySelector("#tour-end") ?? byId("challenge")).before(root);
+  /** Outside a tour, the offer stands with the counterexamples. @param {boolean} isOffer */
+  function place(isOffer) {
+    const next = byId("side-panel").querySelector("#tour-end") ?? byId(isOffer ? "properties" : "challenge");
+    if (root.nextElementSibling === next) return;
+    if (root.isConnected) set(byId("properties-fold"), { open: false });
+    next.before(root);
+  }
+
   store.watch(["scenario"], ({ scenario }) => {
     if (mayBeOfAdversary(scenario) && settingOf(scenario) !== askedSetting) ask();
   });

@@ -143,7 +143,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     if (rate > FAST) scrollTo(now - high() * (live ? to : 0.6), false);
     else if (rate > 0 && (y < highest || y > high() * from)) scrollTo(now - high() * to, true);
     // At rest the user reads what led to the playhead, so most of the window shows the past.
-    else if (y < 0 || y > lowest) scrollTo(now - Math.min(past, lowest), false);
+    else if (y < highest / 2 || y > lowest) scrollTo(now - Math.min(past, lowest), false);
   }
 
   return {

@@ -31,17 +31,19 @@ const eventsFrom = (events, tick) =>
 
 /** The main button's request after a fault that leads to nothing but quiet messages. The button is read from the
  * run with the fault, so it addresses no node that has just crashed.
- * @param {Trace} trace @param {number} tick of the fault @returns {string | undefined} */
-function requestIfIdle({ events }, tick) {
+ * @param {import("../store.js").State} state @param {number} tick of the fault */
+function requestIfIdle({ trace: { events }, story }, tick) {
   const count = countAfter(events, tick);
   // An outcome in the fault's own tick only finishes earlier work.
+  const isLoss = (/** @type {WireEvent} */ { kind, message = "" }) =>
+    kind === "message-dropped" && story.byName.get(message)?.look?.weight !== "quiet";
   const isBusy = eventsFrom(events, tick).some(
     ({ arrow, moment, situation, at }) =>
       (moment && (at > tick || moment.sort !== "outcome")) || situation?.word || (arrow && arrow.weight !== "quiet"),
   );
-  if (isBusy || situationAt(events, count)?.word) return undefined;
-  const request = events.findLast(({ button }, seq) => button && seq < count)?.button?.do[0];
-  return request && `${request}@${tick + 1}`;
+  if (isBusy || eventsFrom(events, tick).some(isLoss) || situationAt(events, count)?.word) return null;
+  const button = events.findLast((one, seq) => one.button && seq < count)?.button;
+  return button?.do[0] ? { text: `${button.do[0]}@${tick + 1}`, label: button.label } : null;
 }
 
 /** The end of a run that comes to rest. Otherwise the tick after which it is quiet and the account stays as it is.
@@ -72,6 +74,7 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
   function expect(added, plays) {
     const { trace, tick } = store.get();
     const isFaultNow = (/** @type {string} */ one) => LASTING_FAULT.test(one) && tickOf(one) >= tick;
+    store.set({ addedRequest: null });
     const pauses = awaited?.pauses ?? !playback.playing;
     awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(isFaultNow) };
   }
@@ -90,8 +93,9 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
     awaited.mayRequest = false;
-    const text = requestIfIdle(trace, tick);
-    if (text) request(text);
+    const addedRequest = requestIfIdle(store.get(), tick);
+    store.set({ addedRequest });
+    if (addedRequest) request(addedRequest.text);
     else follow();
   }
 

@@ -180,10 +180,11 @@ export function createStage(options = {}) {
     session.revisit(next);
   }
 
-  /** Where the side panel is a sheet, it would cover the result of an action. */
+  /** A sheet would cover the result of an action, and a selected message would hide the account. */
   function closeSheet() {
     const isOpen = document.body.hasAttribute("data-sheet") && byId("sheet-close").offsetParent !== null;
     if (isOpen) panels.actions.closePanel();
+    else if (store.get().selection?.type === "message") selection.close();
   }
 
   /** Few people open these tabs, so their scripts are loaded at first use. @param {string} tab */

@@ -55,13 +55,13 @@ export function newestOf(lines) {
   const shared = found.shared.map((place) => lines[place]);
   const result =
     shared.find(({ sort }) => sort === "violation") ??
-    shared.find(({ word }) => word) ??
+    shared.find(({ word, is_over: isOver }) => word && !isOver) ??
     shared.findLast(({ seq }) => seq >= row.seq);
   return { row, group: lines.slice(places[0], Math.max(...places) + 1), result };
 }
 
 /** @param {Line | undefined} result */
-export const tintOf = (result) => (result?.word ? result.sort : "none");
+export const tintOf = (result) => (result?.word && !result.is_over ? result.sort : "none");
 
 /** @param {Element} list an `<ol>` @param {Line[]} lines
  * @param {Pick<import("../../store.js").State, "notes" | "count" | "watchEnd">} state @param {Hands} hands */

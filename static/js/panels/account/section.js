@@ -2,6 +2,7 @@
 import { isLive } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
 import { plural } from "../../text/format.js";
+import { interventionsOf } from "../../text/run-names.js";
 import { button, byId, el, icon, set, setText, show } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
 import { drawAccount } from "./list.js";
@@ -25,7 +26,13 @@ const FIND_HARM = "Search for a violation";
 export function createAccountSection(store, hands) {
   const [list, back] = [byId("account-lines"), byId("account-back")];
   const showNewest = scrollByWholeLines(list);
-  const afterNewest = el("li", { class: "account-actions" }, copyButton(hands), harmButton(store, hands));
+  const afterNewest = el(
+    "li",
+    { class: "account-actions" },
+    addedRequestNote(store),
+    copyButton(hands),
+    harmButton(store, hands),
+  );
   /** Where the playhead was before a click on a line hid the later ones.
    * @type {{events: State["trace"]["events"], count: number, tick: number} | null} */
   let left = null;
@@ -67,10 +74,22 @@ export function createAccountSection(store, hands) {
     drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });
   });
   store.watch(["trace", "account", "watchEnd", "hidesSituation"], () => drawOtherChanges(store, act));
+  store.watch(["addedRequest"], () => frameAfter(showNewest, 0));
   store.watch(["title", "account"], ({ title, account }) => {
     setText(byId("account-title"), title || account.title);
     set(byId("account-title"), { "data-by-sender": title !== "" });
   });
+}
+
+/** The user did not make this request, and would wonder where it came from.
+ * @param {import("../../store.js").Store} store */
+function addedRequestNote(store) {
+  const note = el("p", { id: "added-request", class: "muted" });
+  store.watch(["addedRequest", "scenario"], ({ addedRequest, scenario }) => {
+    show(note, interventionsOf(scenario).includes(addedRequest?.text ?? ""));
+    setText(note, addedRequest ? `Parley pressed “${addedRequest.label}” to show the effect.` : "");
+  });
+  return note;
 }
 
 /** @param {Hands} hands */
