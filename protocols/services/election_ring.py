@@ -10,6 +10,7 @@ from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
     FINAL,
+    Arrow,
     Cell,
     Explanation,
     Message,
@@ -18,6 +19,7 @@ from protocols.kernel import (
     Problem,
     Protocol,
     Repeating,
+    Sending,
     Step,
     View,
     WayOut,
@@ -37,6 +39,10 @@ _TOO_FEW: Final = "Needs two running nodes."
 
 class Ack(Message, says="I am running and take part in this election", reply=True, quiet=True):
     """A node confirms the first message of an election, so that the sender does not skip it."""
+
+    def drawn_as(self, sending: Sending) -> Arrow:
+        """Says why the later messages get none."""
+        return super().drawn_as(sending)._replace(label="Ack, first message only")
 
 
 class RingMember(Repeating[_P], added=("skipped", "unconfirmed", "is_linked", "heard_from")):
@@ -220,17 +226,18 @@ class ElectionRing(Protocol):
         self, view: NetworkView, members: list[RingMember[Any]], way_out: WayOut | None
     ) -> Problem:
         """The latest election of these nodes has no message left, and they know no winner."""
-        said = f"Election {members[0].instance} has stopped, and no running node knows its winner."
+        said = "The election has stopped, and no running node knows its winner."
         if skip := _needless_skip(view, members):
             # No way out of its own: the Ack may be late in the next election too.
-            return Problem(
-                "Stuck",
-                f"Election {members[0].instance} has stopped. {skip}",
-                kind=("stopped", skip),
-            )
+            return Problem("Stuck", f"The election has stopped. {skip}", kind=("stopped", skip))
         if any(map(self.mutated, self.mutations)):
             way_out = None
         why = "A new election is needed." if self.skips() else "The numbers must pass every node."
+        links = {(one.id, one.after, one.instance) for one in members if one.is_linked}
+        lost = (one for one in view.lost(Message) if not isinstance(one.message, Ack))
+        if any((one.sender, one.receiver, one.message.instance) in links for one in lost):
+            said = "The election has stopped."
+            why = "No node notices the loss, as only the first message gets an Ack."
         return Problem("Stuck", f"{said} {why}", way_out, "stopped")
 
     def _next_election(self, view: NetworkView) -> WayOut | None:

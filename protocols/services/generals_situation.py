@@ -88,8 +88,9 @@ def _violation(protocol: GeneralsProtocol, view: NetworkView) -> str:
     sides = {one.decision: [x for x in loyal if x.decision == one.decision] for one in loyal}
     said = [nodes_with_verb(some, f"{order}s", order) for order, some in sides.items()]
     if len(said) == 1 and protocol.order not in sides and COMMANDER not in view.faulty:
-        said.insert(0, f"The loyal commander orders {protocol.order}")
-    if len(said) < 2:
+        disobey = nodes_with_verb(loyal, "disobeys", "disobey")
+        said = [f"{disobey} the loyal commander and {loyal[0].decision}{'s' * (len(loyal) == 1)}"]
+    elif len(said) < 2:
         return ""
     crashed = [one for one in lieutenants if one.id in view.faulty]
     return as_far_as_fits(f"{', but '.join(said)}.", _exempt(crashed) if crashed else "")

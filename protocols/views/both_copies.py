@@ -1,8 +1,8 @@
 """Joins what a view shows of the first copies of twins with what it shows of the second copies.
 
 A view knows one node for each id, so it is called once for each side and needs no code for twins.
-A twin gets two rows or two columns. Any other row is shown twice if it depends on the copy.
-In a Dag, the blocks of both copies share a row.
+A twin gets two rows or two columns. Any other row is shown twice if it depends on the copy; in a
+Grid, only if the copies contradict each other. In a Dag, the blocks of both copies share a row.
 """
 
 from __future__ import annotations
@@ -14,6 +14,8 @@ from typing import Any
 
 from protocols.kernel.authoring.state_view import (
     FINAL,
+    MISSING,
+    Cell,
     Content,
     Dag,
     Grid,
@@ -124,6 +126,8 @@ class _Join:
                 if cell.state == FINAL
             }
             yield key, _united(self.first.rows.get(key, {}), two, self._in_columns) | final
+        elif is_of_no_node and given[1:] and self._fit_one_row(one, two):
+            yield key, _furthest_cells(one, two)
         else:
             other_key = (key, SUFFIX) if is_of_no_node else other_key
             if key in self.first.rows or other_key == key:
@@ -135,6 +139,13 @@ class _Join:
             ):
                 is_line = isinstance(self.first, Ledger)
                 yield other_key, (self._marked(two[0]), two[1]) if is_line else two
+
+    def _fit_one_row(self, one: Any, two: Any) -> bool:
+        """A retained row could not be divided later, when the copies contradict each other."""
+        if not isinstance(self.first, Grid) or self.retained:
+            return False
+        pairs = ((one[column], two[column]) for column in one.keys() & two.keys())
+        return all(a.text == b.text or MISSING in (a.state, b.state) for a, b in pairs)
 
     def _other_fields(self) -> dict[str, Any]:
         first, second = self.first, self.second
@@ -189,12 +200,23 @@ def _united(
     first: Mapping[Any, Any], second: Mapping[Any, Any], twins: Container[str]
 ) -> dict[Any, Any]:
     found = {}
-    for key in {**first, **second}:
+    for key in second if first.keys() < second.keys() else {**first, **second}:
         if key in first:
             found[key] = first[key]
         if key in second:
             found.setdefault(_renamed(key, twins), second[key])
     return found
+
+
+def _furthest_cells(first: Mapping[Any, Cell], second: Mapping[Any, Cell]) -> dict[Any, Cell]:
+    """What either copy has done has happened."""
+    return {
+        column: max(
+            (row[column] for row in (first, second) if column in row),
+            key=lambda cell: (cell.state != MISSING, cell.state == FINAL),
+        )
+        for column in {**first, **second}
+    }
 
 
 def _subject(row: Any) -> object:

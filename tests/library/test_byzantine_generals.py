@@ -334,6 +334,6 @@ def test_the_situation_names_all_lieutenants_who_disobey():
     )
     assert player.word == "Broken"
     assert player.situation["text"] == (
-        "The loyal commander orders attack, but Lieutenants 1 and 3 retreat. "
-        "Delivery was not timely."
+        "Lieutenants 1 and 3 disobey the loyal commander and retreat. "
+        "The algorithm assumes timely delivery."
     )

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from tests.support.library.player import Player
+from tests.support.library.shown import cells_at
 
 SLUGS = (
     "token-ring", "gossip", "coffee-shop", "durable-execution", "choreography", "payments",
@@ -109,7 +110,7 @@ def test_choreography_marks_only_the_event_that_the_outbox_has_saved():
     ("link", "label"),
     [
         (f"ricart-agrawala/?{ONE_AFTER_ANOTHER}", "postpones its reply: own timestamp 1 < 2"),
-        (f"maekawa/?k=3&{ONE_AFTER_ANOTHER}", "requests; own lock is taken"),
+        (f"maekawa/?k=3&{ONE_AFTER_ANOTHER}", "requests and awaits its own lock"),
     ],
 )
 def test_a_label_says_why_a_node_must_wait(link, label):
@@ -125,5 +126,65 @@ def test_bully_says_when_a_late_answer_has_caused_an_election():
 
 
 def test_the_button_of_bully_avoids_a_flood_while_the_highest_node_runs():
-    assert Player("bully").latest("button")["do"][0] == "request:3:elect"
-    assert Player("bully").do("crash:5").latest("button")["do"][0] == "request:1:elect"
+    assert Player("bully").latest("button")["why_not"] == "An election is running."
+    settled = Player("bully").wait(10)
+    assert settled.latest("button")["do"] == ["request:4:elect", "request:3:elect"]
+    assert settled.do("crash:5").latest("button")["do"][0] == "request:1:elect"
+
+
+LOST_PROPOSAL = "tendermint/?endless=1&live=1&until=4&do=drop:0~3.Proposal"
+MISSED_SLOT = (
+    "multi-paxos/?t=8&live=1&until=50&do=crash:r3@0&do=recover:r3@20"
+    "&do=request:r1:submit:command=a@0"
+)
+
+
+def caption(player):
+    return next(iter(player.run.views_at(len(player.run.events) - 1).values())).content.caption
+
+
+@pytest.mark.parametrize(
+    ("link", "label"),
+    [
+        (LOST_PROPOSAL, "decides a without the proposal"),
+        ("kafka/?lag=12&session=12&live=1&until=35&do=crash:b3@20", "B1 leads; ISR B1, B2"),
+        ("swim/?period=9&live=1&until=18&do=drop:a~d.Ping", "reaches D through C"),
+    ],
+)
+def test_a_label_says_how_the_nodes_go_on_after_a_fault(link, label):
+    assert label in labels(Player(link))
+
+
+@pytest.mark.parametrize(
+    ("link", "words"),
+    [
+        (LOST_PROPOSAL, "unlike in the paper"),
+        (MISSED_SLOT, "Grey: learned from a Commit"),
+        ("casper-ffg/?endless=1&live=1&until=24&do=traitor:v1:double_vote@16", "” is a5 again"),
+        ("mysticeti/?endless=1&live=1&until=40&do=traitor:b:equivocate@13", "as an ancestor"),
+    ],
+)
+def test_a_caption_explains_what_a_fault_has_made_visible(link, words):
+    assert words in caption(Player(link))
+
+
+def test_catching_up_is_no_accept_phase():
+    assert phases(Player(MISSED_SLOT))[-1] == "Catching up"
+
+
+def test_maekawa_shows_a_lock_whose_release_is_lost_and_explains_no_other_sign():
+    player = Player(f"maekawa/?k=3&{ONE_AFTER_ANOTHER}&do=drop:2~3.Release&do=request:0:want@11")
+    assert "G missing" in cells_at(player.run)["2"]
+    assert "“G”" in caption(player) and "!" not in caption(player)
+
+
+def test_a_shared_row_is_doubled_only_if_the_copies_of_a_twin_contradict_each_other():
+    def rows(twin):
+        return cells_at(Player("orders").wait(13).do(twin, "request:c1:order").wait(15).run)
+
+    served, idle = "c1,gateway,order", "notification,product,user"
+    for sides in (f"{served}/{idle}", f"{idle}/{served}"):
+        first, second, _stock = rows(f"twin:payment:{sides}").values()
+        assert first == second
+    *_, one, other = rows(f"twin:product:{served}/notification,payment,user").values()
+    assert (one, other) == (["7"], ["8"])

@@ -95,7 +95,7 @@ def test_no_comparison_is_marked_after_the_win():
     run = elected("n=4&order=alternating")
     marks = [one["label"] for n in range(len(run.events)) for one in run.beside(n).get("marks", ())]
     assert "phase 2: 3 is out" in marks
-    assert "becomes a relay, as 2 is out" in marks
+    assert "becomes a relay: candidate 2 is out" in marks
     assert "starts phase 2 with candidate 3" in marks
     assert marks[-1] == "wins even as a relay: its own number is back"
 
@@ -141,10 +141,10 @@ def test_the_view_shows_only_the_phases_of_the_latest_election():
     assert phases("") == {1, 2, 3, "result"}
 
 
-def test_a_stopped_election_says_what_it_needs():
+def test_a_stopped_election_says_why_no_node_reacts():
     player = Player("peterson-ring/?n=4&order=alternating&skip=7&live=1&until=77")
     player.add("request:4:elect_again@22", "crash:1@26", "recover:1@29")
-    assert player.situation["text"].endswith("knows its winner. A new election is needed.")
+    assert player.situation["text"].endswith("as only the first message gets an Ack.")
 
 
 def test_the_nodes_that_know_no_leader_are_listed_by_number():

@@ -48,7 +48,7 @@ def by_protocol(value):
         (f"{TENDERMINT}&until=31",
          "All 4 validators have locked on value b in round 0 of height 2."),
         ("hotstuff/?n=6&endless=1&until=21&do=request:0:submit:command=b@21",
-         "The replicas wait for the commit of command b."),
+         "The commit of command b is pending."),
         ("viewstamped-replication/?start=empty&t=8&h=4&until=14&do=crash:r0@5",
          "R1 and R2 have started the change to view 1, whose primary is R1."),
         ("dynamo/?until=2&do=request:c1:add:key=x,item=milk@0&do=drop:c1~a.Put",

@@ -21,6 +21,6 @@ def with_assumption(said: str | Problem, view: NetworkView) -> str | Problem:
     if all(view.faulty & {one.sender, one.receiver} for one in (*view.lost(Message), *late)):
         return said
     sentence = with_remark(
-        said.sentence, "The algorithm assumes timely delivery.", "Delivery was not timely."
+        said.sentence, "The algorithm assumes timely delivery.", "Timely delivery is assumed."
     )
     return said._replace(sentence=sentence, way_out=None)

@@ -163,9 +163,11 @@ def _last_action(client: Client) -> str:
 
 def result_of(protocol: AbdRegister, view: View) -> str:
     """The value of each client's last request, and how many servers store the newest value."""
+    # In the order of the timestamps, or an earlier read would seem to be stale.
+    clients = sorted(view.up(Client), key=lambda one: (bool(one.doing), one.stamp))
     ends = [
         f"{one.title} still waits" if one.doing else f"{one.title} {_last_action(one)}"
-        for one in view.up(Client)
+        for one in clients
         if one.doing or one.result
     ]
     copies = [(one.stamp, one.value) for one in view.each(Server)]

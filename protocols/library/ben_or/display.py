@@ -59,7 +59,7 @@ def proposal_drawn_as(message: Proposal, sending: Sending) -> Arrow:
 @message_phase
 def message_phases(protocol: BenOr, message: Message, sending: Sending) -> Phase | None:
     """A decision has none, because other nodes begin the next phase in the same tick."""
-    detail = f"only the first {protocol.enough} count"
+    detail = f"first {protocol.enough} count, with own"
     if isinstance(message, Report):
         return Phase(f"Phase {message.phase}: Report", detail, replaces_label=True)
     if isinstance(message, Proposal):
@@ -82,8 +82,10 @@ def labels(protocol: BenOr, step: Step) -> Cell | str | None:
     if not (isinstance(vote, Report | Proposal | Decided) and was.awaits):
         return None
     if ends_one_phase_at_most and me.phase > was.phase:
-        tosses = _needs_coin(protocol, [*was.votes().values(), vote.value])
-        note = f"tosses its own coin: {me.estimate}" if tosses else f"adopts {me.estimate}"
+        counted, note = [*was.votes().values(), vote.value], f"adopts {me.estimate}"
+        if _needs_coin(protocol, counted):
+            toss = "counts only “unsure”;" if set(counted) == {UNSURE} else "tosses its"
+            note = f"{toss} own coin: {me.estimate}"
         return Cell(me.estimate, _colour(me.estimate), HELD, note)
     if (was.awaits, me.awaits) == (REPORT, PROPOSAL) and me.phase == was.phase:
         return _proposal_mark(me)
@@ -100,11 +102,11 @@ def _needs_coin(protocol: BenOr, proposals: Iterable[str]) -> bool:
 def _proposal_mark(me: Peer) -> Cell:
     """The reports that the node has counted, and what it proposes."""
     value = me.votes()[me.id]
+    counts = sorted(Counter(me.heard[f"{REPORT} {me.phase}"].values()).items())
+    reports = {one: f"{NUMBERS[count - 1]} {one}{'s' * (count > 1)}" for one, count in counts}
     if value == UNSURE:
-        return Cell("", UNSURE, FINAL, "sees no majority")
-    count = Counter(me.heard[f"{REPORT} {me.phase}"].values())[value]
-    reports = f"{NUMBERS[count - 1]} {value}{'s' * (count > 1)}"
-    return Cell("", _colour(value), FINAL, f"sees {reports} and proposes {value}")
+        return Cell("", UNSURE, FINAL, f"counts {', '.join(reports.values())}: unsure")
+    return Cell("", _colour(value), FINAL, f"sees {reports[value]} and proposes {value}")
 
 
 @display_of(Peer).shown_as

@@ -196,10 +196,10 @@ class Bully(Protocol, parts=(display, situation)):
     @usual_request("elect", "Start an election")
     def idle_followers(self, view: View) -> list[Peer] | str:
         """The highest node announces itself after each Election, so a low node causes a flood."""
-        ready = [one for one in view.each(Peer) if one.electing == NOTHING and one.leader != one.id]
+        followers = [one for one in view.each(Peer) if one.leader != one.id]
         if str(self.n) not in view.down:
-            ready = [one for one in ready if one.id not in view.down][-2:] or ready
-        return ready or "An election is running."
+            followers = [one for one in followers if one.id not in view.down][-2:] or followers
+        return [one for one in followers if one.electing == NOTHING] or "An election is running."
 
     def tolerates(self) -> Budget:
         """Any crashes; no loss, no partition, no early timeout and no delay above the bound."""

@@ -203,7 +203,7 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
             Cell(name, _colour(one, parents.get(one, "")), state, note, derived=True),
         )
     # After a conflict, the panel needs the room for the guilty validators.
-    caption = "" if len(ends) > 1 else _tree_caption(validators[0], rows)
+    caption = "" if len(ends) > 1 else _tree_caption(validators, rows)
     rows = _with_gaps(rows, parents)
     return Tree(rows, _epoch_headings(rows), caption=caption)
 
@@ -230,10 +230,15 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
     return marked
 
 
-def _tree_caption(me: Validator, rows: Rows) -> str:
+def _tree_caption(validators: list[Validator], rows: Rows) -> str:
+    """Also explains the target of a traitor's vote, which only the diagram shows."""
+    me, oldest = validators[0], min(map(height, rows))
+    targets = {target for one in validators for _, target in one.votes if height(target) > oldest}
     said = f"Justifying needs a stake of {two_thirds_of(me.total_stake)} of {me.total_stake}."
-    if any(one != block_of(one) for one in rows):
-        said += " “Again”: an epoch without a new block."
+    in_tree, in_votes = ([one for one in some if one != block_of(one)] for some in (rows, targets))
+    if again := max(in_tree or in_votes, key=by_height, default=""):
+        said += f" “{named(again)}” is {block_of(again)} again, as the checkpoint of a chain"
+        said += f" with no block in epoch {height(again)}."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
         said += " Some epochs are not shown."
     return said

@@ -62,7 +62,8 @@ def labels(protocol: CausalBroadcast, step: Step) -> Cell | str | None:
     if len(me.buffer) > len(was.buffer):
         missing = first_missing(me, line_of(step.sender, post.text))
         return Cell("", colour, HELD, f"holds back “{post.text}”: lacks {missing}")
-    return Cell(note="ignores the duplicate")
+    number = post.stamp[me.everyone.index(step.sender)]
+    return Cell(note=f"ignores a second no. {number} from {me.name_of(step.sender)}")
 
 
 @display_of(Peer).shown_as

@@ -94,11 +94,11 @@ def new_view_in_words(message: NewView, name_of: Callable[[str], str]) -> str:
 @message_phase
 def phases(protocol: HotStuff, message: Message, sending: Sending) -> Phase | None:
     if isinstance(message, NewView):
-        return Phase("View change", f"to view {message.view}", replaces_label=True)
+        return Phase("View change", f"to view {message.view}")
     if isinstance(message, Blocks):
         return Phase("Catching up", "blocks with certificates")
     if isinstance(message, Proposal | Vote):
-        return _furthest_phase(message)._replace(replaces_label=isinstance(message, Vote))
+        return _furthest_phase(message)
     return None
 
 
@@ -265,6 +265,8 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
                 rows.setdefault(block, (under, _block_cell(block, state), ()))
     abandoned = [(under, key[-1]) for key, (under, cell, _) in rows.items() if cell.state == GONE]
     names = f"1a means view 1, command a. Empty blocks ({EMPTY}) follow until it is committed."
+    if max(map(view_of, rows)) > view_of(newest) + 1:  # a later view has timed out since
+        return Tree(rows, caption=names)
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
 
 

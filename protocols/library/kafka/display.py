@@ -142,9 +142,9 @@ def metadata_in_words(message: Metadata, name_of: Callable[[str], str]) -> str:
 def metadata_drawn_as(message: Metadata, sending: Sending) -> Arrow:
     if message.leader is None:
         return Arrow("no leader", reply=True)
-    label = f"{sending.name_of(message.leader)} leads"
+    label = f"{sending.name_of(message.leader)} leads; ISR {_set(message.isr)}"
     if isinstance(sending.cause, AlterIsr):
-        label = f"ISR is {_set(message.isr)}"
+        label = f"{'refused: ' * (sending.cause.isr != message.isr)}ISR is {_set(message.isr)}"
     return Arrow(label, f"epoch {message.leader_epoch}", reply=True)
 
 
@@ -174,7 +174,11 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
     timer, _, broker = step.timer.partition("_")
     if broker:
         name = me.name_of(broker)
-        return f"{name}'s session times out" if timer == "session" else f"{name} lags too long"
+        if broker not in was.isr:
+            return f"{name}'s session times out" if timer == "session" else ""
+        return (
+            f"removes silent {name} from the ISR" if timer == "session" else f"{name} lags too long"
+        )
     return "" if timer in ("heartbeat", "fetch") else None
 
 

@@ -55,7 +55,7 @@ def peer_waits_for(me: Peer) -> Waits | None:
     if me.section != WAITING:
         return None
     if silent := me.silent_since(me.own_request()):
-        return Waits(quantity(len(silent), "later timestamp"), silent)
+        return Waits(f"{quantity(len(silent), 'message')} newer than its request", silent)
     return Waits("a release", (me.queue[0][1],))
 
 

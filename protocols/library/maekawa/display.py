@@ -34,6 +34,11 @@ from .rules import Peer
 if TYPE_CHECKING:
     from . import Maekawa
 
+SIGNS = {
+    "!": "“!” marks a lock that its owner has asked back.",
+    "G": "“G”: the lock is granted to this node, which does not hold it.",
+}
+
 
 @step_label
 def labels(protocol: Maekawa, step: Step) -> Cell | str | None:
@@ -42,7 +47,7 @@ def labels(protocol: Maekawa, step: Step) -> Cell | str | None:
     if step.request and (was.section, me.section) == (OUTSIDE, WAITING):
         if me.id in me.locks:
             return "requests, takes its own lock"
-        return "requests; own lock is taken"
+        return "requests and awaits its own lock"
     label = entry_label(step)
     if isinstance(label, Cell) and me.section == INSIDE:
         if me.id not in was.locks:
@@ -86,10 +91,14 @@ def held_locks(protocol: Maekawa, view: Scene) -> Grid:
         node: {lock: _lock_cell(protocol, one, peers[lock]) for lock in one.quorum}
         for node, one in peers.items()
     }
-    caption = "A node enters with all locks of its row, including its own."
     is_large = protocol.n > WORDS_MAX_NODES
-    if is_large and any(one.asked_back for one in peers.values()):
-        caption += " “!” marks a lock that its owner has asked back."
+    if view.faulty or any(map(view.dropped, peers)):  # otherwise such a lock is only on its way
+        for lock, owner in peers.items():
+            if owner.lent and lock not in peers[owner.lent[1]].locks:
+                rows[owner.lent[1]][lock] = Cell("G" if is_large else "granted", state=MISSING)
+    shown = {cell.text for row in rows.values() for cell in row.values()}
+    caption = " ".join(meaning for sign, meaning in SIGNS.items() if sign in shown)
+    caption = caption or "A node enters with all locks of its row, including its own."
     columns = {node: node if is_large else one.title for node, one in peers.items()}
     return Grid(rows, columns, notes=section_notes(view, Peer), caption=caption)
 

@@ -31,7 +31,7 @@ from protocols.kernel import (
 from protocols.services.paxos_ballots import Vote
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
-from .rules import ASKING, LEADING, Accept, Accepted, Commit, Prepare, Promise, Replica
+from .rules import ASKING, LEADING, Accept, Accepted, Commit, Missing, Prepare, Promise, Replica
 
 if TYPE_CHECKING:
     from . import MultiPaxos
@@ -74,6 +74,8 @@ def phases(protocol: MultiPaxos, message: Message, sending: Sending) -> Phase | 
     """Phase 2 goes on until a replica starts another ballot."""
     if isinstance(message, Prepare | Promise) or isinstance(sending.cause, Prepare):
         return Phase("Phase 1: Prepare", "once for each leader")
+    if isinstance(message, Missing) or isinstance(sending.cause, Missing):
+        return Phase("Catching up", "already chosen commands")
     if isinstance(message, Accept | Accepted | Commit):
         return Phase("Phase 2: Accept", "once for each command")
     return None
@@ -166,6 +168,8 @@ def slots(protocol: MultiPaxos, view: Scene) -> Grid:
             chosen[slot] = Cell(f"{earlier} and {value}" if earlier else value, ballot, FINAL)
     rows = view.by_node(Replica, _slot_cells) | {CHOSEN_ROW: chosen}
     rule = f"Chosen: accepted by {protocol.majority} of {protocol.n} replicas in one ballot."
-    if view.faulty:
+    if any(cell.text and cell.colour is None for row in rows.values() for cell in row.values()):
+        rule += " Grey: learned from a Commit, never accepted here."
+    elif view.faulty:
         rule += " A crash makes a replica forget what is chosen and executed."
     return Grid(rows, result=CHOSEN_ROW, caption=rule, moments=moments)

@@ -161,13 +161,15 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
     dag = Rounds(blocks, protocol.quorum)
     positions = {block: str(at) for at, block in enumerate(ahead.output, ahead.output_start)}
     rows: dict[str, dict[str, tuple[int, Sequence[str], Cell]]] = {node: {} for node in view.nodes}
-    related = {}
+    related, passed_over = {}, ""
     for number in numbers:
         leader, decision = protocol.leader(number), ahead.decided.get(number)
         for block in dag.blocks(number):
             colour = ""
             if author_of(block) == leader:
                 colour = _leader_colour(block, decision)
+                if decision and colour != COMMITTED and block in positions:
+                    passed_over = block
                 related[block] = {
                     "votes": dag.votes(block),
                     "certificates": dag.certificates(block),
@@ -179,7 +181,12 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
         if decision and not dag.blocks_by(leader, number):
             name = protocol.slot_name(number)
             rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
-    return Dag(rows, related=related, caption=_caption(view, dag, ahead))
+    caption = _caption(view, dag, ahead)
+    if passed_over:
+        caption += (
+            f" {shown(passed_over)} is no committed leader, but is ordered as an ancestor of one."
+        )
+    return Dag(rows, related=related, caption=caption)
 
 
 def _caption(view: View, dag: Rounds, ahead: Validator) -> str:

@@ -284,6 +284,9 @@ def books(protocol: Orders, view: Scene) -> Grid:
         | {"status": Cell(status, named(order), FINAL if status == CONFIRMED else HELD)}
         for order, status in list(view.get("order", Order).status.items())[-SHOWN_ORDERS_MAX:]
     }
+    for order, step in view.get("order", Order).step.items():
+        if order in rows and rows[order]["status"].text == PENDING and step not in protocol.path:
+            rows[order]["status"] = Cell("undoing", named(order))
     price = sum(CENTS[sku] * count for sku, count in protocol.items.items())
     for sent in (*view.sent("product"), *view.sent("payment")):
         if (

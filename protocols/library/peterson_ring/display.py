@@ -186,7 +186,7 @@ def _comparison_marks(
         if first < one.own:
             marks[key, first] = Cell("", first, GONE, f"phase {one.phase}: {first} is out")
         if one.higher and one.received[1:]:
-            note = f"becomes a relay, as {first} is out"
+            note = f"becomes a relay: candidate {first} is out"
             if first >= one.own:
                 note = f"phase {one.phase}: {first} < {one.higher}, so it becomes a relay"
             marks[key] = Cell(state=GONE, note=note)

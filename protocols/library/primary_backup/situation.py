@@ -63,7 +63,7 @@ def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> Wa
     restart = (f"crash:{server.id}", f"recover:{server.id}")
     if view.partitioned:
         return WayOut(f"Heal, restart {server.title}", ("heal", *restart))
-    return WayOut(f"Restart {server.title}", restart)
+    return WayOut(f"Crash, restart {server.title}", restart)
 
 
 def _unanswered(
@@ -90,9 +90,8 @@ def _left_behind(
     if duties.keys() != {ALONE, BACKUP}:
         return None
     alone, backup = duties[ALONE], duties[BACKUP]
-    said = (
-        f"{alone.title} timed out and went on alone. {backup.title} is up, but would miss updates."
-    )
+    disagree = f"{alone.title} went on alone, but {backup.title} still acts as backup"
+    said = f"The roles conflict: {disagree} and would miss updates."
     return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind")
 
 

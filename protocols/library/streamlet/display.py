@@ -152,7 +152,7 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
         cell = Cell(block, _colour(block, parent), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
-    if three and is_consistent:
+    if three and is_consistent and max(map(epoch_of, rows)) <= epoch_of(three[-1]) + len(three):
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
     return Tree(rows, caption=caption)

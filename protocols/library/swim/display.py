@@ -96,6 +96,12 @@ def labels(protocol: Swim, step: Step) -> Cell | str | None:
         status = max((me.status_of(one).status for one in changed), key=lambda one: one == DEAD)
         whom = _letters([one for one in changed if me.status_of(one).status == status])
         return Cell("", status, FINAL, CHANGE_LABELS[status].format(whom))
+    if (
+        isinstance(ack := step.message, Ack)
+        and me.answer != was.answer
+        and ack.member != step.sender
+    ):
+        return Cell("", ALIVE, FINAL, f"reaches {ack.member.upper()} through {step.sender.upper()}")
     if step.timer == "wait" and me.target:
         return f"gets no Ack from {me.target.upper()}"
     return "" if step.timer or step.choice else None
@@ -206,4 +212,6 @@ def membership(protocol: Swim, view: Scene) -> Grid:
     caption = "Each row is what one member believes."
     if any(one.incarnation for one in view.each(Member)):
         caption += " A number is an incarnation."
+    if protocol.rejoin and any(one.dead() for one in view.up(Member)):
+        caption += " Grey arrows ask a dead member to rejoin; the paper has none."
     return Grid(rows, {one: one.upper() for one in rows}, caption=caption)

@@ -91,6 +91,8 @@ def labels(protocol: Tendermint, step: Step) -> str | Cell | None:
     if decided := me.decisions()[len(was.decisions()) :]:
         what = f"{len(decided)} blocks" if decided[1:] else decided[0]
         how = "catches up and " if isinstance(step.message, Blocks) else ""
+        if isinstance(step.message, Precommit) and not _has_proposal(was, decided[0]):
+            what += " without the proposal"
         return Cell(decided[-1], _colour(decided[-1]), FINAL, f"{how}decides {what}")
     if me.lock not in (None, was.lock):
         note = f"locks on {me.lock} after {protocol.quorum} prevotes"
@@ -98,6 +100,10 @@ def labels(protocol: Tendermint, step: Step) -> str | Cell | None:
     if step.request:
         return "gets a transaction"
     return "" if step.timer == "status" else None
+
+
+def _has_proposal(me: Validator, value: str) -> bool:
+    return any(proposed == value for _, proposed in me.proposals.values())
 
 
 @display_of(Validator).shown_as
@@ -184,14 +190,32 @@ def locks(protocol: Tendermint, view: Scene) -> Grid:
         if one.id in view.down:
             locks[one.id] = locks[one.id]._replace(note="down")
         decisions[one.id] = _value_cell(one.decision, FINAL)
+    caption = _without_proposal(protocol, view)
     if not protocol.endless:
-        return Grid({"Locked on": locks, DECIDED: decisions}, result=DECIDED)
+        return Grid({"Locked on": locks, DECIDED: decisions}, result=DECIDED, caption=caption)
     chains = {one.id: dict(enumerate(one.decisions(), 1)) for one in view.each(Validator)}
     rows = {
         height_row(height): {one: _value_cell(chains[one].get(height), FINAL) for one in chains}
         for height in range(max(1, newest - HEIGHT_ROWS + 1), newest + 1)
     }
-    return Grid({"Locked on": locks, **rows}, notes={"Locked on": f"at height {newest}"})
+    notes = {"Locked on": f"at height {newest}", **dict.fromkeys(rows, "decision")}
+    return Grid({"Locked on": locks, **rows}, notes=notes, caption=caption)
+
+
+def _without_proposal(protocol: Tendermint, view: Scene) -> str:
+    """A validator that has caught up has no prevotes; it was sent the block."""
+    for one in view.honest(Validator):
+        if one.decision and not _has_proposal(one, one.decision) and one.prevotes:
+            lacks = (
+                "never prevoted or locked"
+                if one.step == PROPOSE and not one.round
+                else "still decided"
+            )
+            return (
+                f"{one.title} got no proposal of {one.decision}, and {lacks}. Here, unlike in the "
+                f"paper, {protocol.quorum} precommits suffice: they carry the value."
+            )
+    return ""
 
 
 def height_row(height: int) -> str:

@@ -324,7 +324,7 @@ def logs(protocol: ViewstampedReplication, view: Scene) -> Grid:
     rows = dict(view.by_node(Replica, _log_cells))
     rows[EXECUTED] = {at: _cell(entry, True) for at, entry in enumerate(ahead.executed, 1)}
     moments = {cell.note: cell for cell in _moments(replicas, ahead)}
-    caption = "The last row has every operation that a replica has ever executed."
+    caption = "Below the line is every operation that a replica has ever executed."
     return Grid(rows, result=EXECUTED, caption=caption, moments=moments)
 
 

@@ -155,12 +155,18 @@ def phases(protocol: Zab, message: Message, sending: Sending) -> Phase | None:
 def labels(protocol: Zab, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     if step.request:
-        return f"is asked to write {step.args['value']}" if step.request == "submit" else ""
+        return (
+            f"gets write {step.args['value']} from another client"
+            if step.request == "submit"
+            else ""
+        )
     if isinstance(step.message, NewLeader) and (deleted := was.history[len(me.history) :]):
         epoch = f"epoch {order(zxid_of(deleted[0]))[0]}"
         return Cell(deleted[0], epoch, GONE, f"deletes {_short(deleted)}")
     if isinstance(me, Server) and me.is_established() and not was.is_established() and step.message:
         return Cell("", f"epoch {me.current_epoch}", FINAL, f"leads epoch {me.current_epoch}")
+    if step.timer == "ping" and me.role != was.role:
+        return "lacks a majority and steps down"
     if step.timer in (HISTORY, EPOCH):
         return f"persists the {step.timer}"
     return "" if step.timer in ("ping", "vote", "decide") else None

@@ -49,6 +49,7 @@ LOG_SLOTS: Final = 6
 SLOTS_MAX: Final = 90
 BESIDE_CELL_PX: Final = 84  # the least width of a single column whose notes stand beside it
 HEADINGS_PX: Final = 20
+HEADING_GAP_PX: Final = 6  # the gap between two columns alone is no wider than a space
 RULE_PX: Final = 8
 
 
@@ -312,7 +313,8 @@ def _width(
     ]
     around = [line for one in (heading, *(note for _, note in cells)) for line in two_lines(one)]
     inside = widest(lines, bold=density is not TIGHT) + density.padding
-    return ceil(min(CELL_MAX_PX, max(density.least, inside, widest(around))))
+    gap = HEADING_GAP_PX if heading.count(" ") > 1 and density is not TIGHT else 0
+    return ceil(min(CELL_MAX_PX, max(density.least, inside, widest(around) + gap)))
 
 
 def _placed(

@@ -166,7 +166,7 @@ def test_views_are_laid_out_only_near_the_playhead(monkeypatch):
 
 @pytest.mark.usefixtures("small_distances")
 def test_a_view_that_was_too_large_to_draw_is_the_same_for_everybody(monkeypatch):
-    scenario = free_play("nakamoto").extended(150)
+    scenario = free_play("nakamoto").extended(150).add("cut:a,b/c,d@10").add("heal@50")
     events = wire_events(Run(scenario).finish())
     counts = range(1, len(events))
     sizes = {count: len(views_after(events, count, {})["newest_blocks"][1]) for count in counts}
