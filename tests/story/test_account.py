@@ -70,6 +70,16 @@ LINKS = {
     "a missed request": "raft/?n=3&seed=8&live=1&until=40&do=crash:s2@30&do=recover:s2@31"
     "&do=request:s2:submit:command=a@30",
     "a rescue": ("two-phase-commit/?tries=0&live=1&until=40&do=drop:c~p2.Decision"),
+    "reactions before a later fault": (
+        "pbft/?endless=1&patience=8&live=1&until=40&do=traitor:0:mislead@11&do=crash:3@29"
+        "&do=request:client:submit@12&do=request:client:submit@15"
+    ),
+    "a lie that just arrives": "mysticeti/?endless=1&live=1&until=21&do=traitor:b:equivocate@13",
+    "a twin beside an older problem": (
+        "peterson-ring/?n=4&order=alternating&skip=7&live=1&until=40&do=crash:3@10&do=recover:3@26"
+        "&do=request:4:elect_again@10&do=twin:1:3,4/2@27"
+    ),
+    "both copies send the first message": "flooding-consensus/?live=1&until=2&do=twin:1:2,3/4@0",
 }
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1"
 
@@ -133,6 +143,16 @@ def test_a_row_has_its_repair_while_the_fault_lasts(fault, label):
     repair = last_lines(player)[0]["repair"]
     assert repair["label"] == label
     assert not any(one["repair"] for one in last_lines(player.do(*repair["do"])))
+
+
+def test_a_problem_is_over_after_its_way_out():
+    def are_over():
+        return [one.get("is_over") for one in last_lines(player) if one["sort"] == "problem"]
+
+    player = Player(LINKS["a twin beside an older problem"])
+    assert are_over() == [None]
+    player.way_out().wait(20)
+    assert are_over() == [True]
 
 
 def test_the_cause_line_has_the_numbers_of_the_rows():

@@ -263,7 +263,7 @@ def test_a_violation_that_is_over_stays_until_the_user_goes_on(play):
     player = play("live=1&mutation=twice&do=copy:c~s.Ask&do=crash:s@9")
     assert (player.word, player.situation["text"]) == ("Broken", "At tick 1: S1 has served twice.")
     assert player.do("recover:s").word == ""
-    assert any(one.startswith("Broken at tick 1:") for one in player.account)
+    assert any(one.startswith("Broken at tick 1") for one in player.account)
 
 
 @pytest.mark.parametrize(

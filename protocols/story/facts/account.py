@@ -10,6 +10,7 @@ from collections.abc import Iterable, Sequence
 from enum import Enum, IntEnum, auto
 from typing import Final, Literal, NamedTuple
 
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.faults import RunFault
 
@@ -33,6 +34,7 @@ class Step(NamedTuple):
     """What these nodes do in one tick. `kind` does not depend on its values.
 
     `name` is that of the message, of the timer, or of the status that the nodes take or give up.
+    `sent` has the message, its receiver, and the message that the sender was handling.
     """
 
     at: int
@@ -43,6 +45,7 @@ class Step(NamedTuple):
     label: str
     name: str
     is_honest: bool
+    sent: tuple[Message, str, Message | None] | None = None
 
 
 class Finding(NamedTuple):
@@ -146,7 +149,6 @@ class Row(NamedTuple):
 class Group(NamedTuple):
     """Faults that act at the same time, and what they did together.
 
-    `is_unchanged`: the nodes without a fault take the same decisive steps as without the group.
     `goes_on`: the run has done what it would do without the group, and has no problem ahead;
     `progress` is a step that shows it, or one that nodes take despite a lasting problem.
     `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
@@ -156,7 +158,6 @@ class Group(NamedTuple):
     rows: Sequence[Row]
     episodes: Sequence[Episode] = ()
     reactions: Sequence[Step] = ()
-    is_unchanged: bool = False
     goes_on: bool = False
     progress: Step | None = None
     pending: tuple[str, str] | None = None  # a liveness property that it delays, and the reason

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import copy
 from functools import partial
+from itertools import takewhile
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -40,7 +41,7 @@ from protocols.story.readers.request_button import FurtherButtons, request_butto
 from protocols.story.readers.request_trials import RequestTrials
 from protocols.story.readers.situation import SituationReader
 from protocols.story.readers.step_labels import StepLabels
-from protocols.story.readers.steps import held_by, step_of
+from protocols.story.readers.steps import handled_message, held_by, step_of
 from protocols.story.readers.tries import Tries
 from protocols.story.readers.view_changes import ViewChanges
 from protocols.views.default_view import views_of
@@ -237,7 +238,7 @@ class _Reader:
         elif kind == "property-violated":
             news["between"] = contradicting(self._past.machine, events, number)
         if self._past.twins:
-            self._add_withheld(news, event)
+            self._add_withheld(news, events, number)
         if isinstance(event.why, Reason) and node:
             cause = _last_change(events, number, node, event.why.field)
             news |= {"recalls": cause} if cause else {}
@@ -249,8 +250,9 @@ class _Reader:
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
 
-    def _add_withheld(self, news: Shown, event: Event) -> None:
+    def _add_withheld(self, news: Shown, events: Sequence[Event], number: int) -> None:
         """A message that the twin's other copy has sent is not missing, so it is left out."""
+        event = events[number]
         twin = identity(event.node or "")
         if event.kind == "message-sent" and event.body is not None and twin in self._past.twins:
             self._from_twins[*channel_of(event), event.body.kind] = event
@@ -261,7 +263,11 @@ class _Reader:
             unsent = event._replace(
                 sender=event.node, receiver=receiver, body=message, cause=event.name
             )
-            news.setdefault("withheld", []).append({"to": receiver, "arrow": self._arrow(unsent)})
+            arrow = self._arrow(unsent)
+            news.setdefault("withheld", []).append({"to": receiver, "arrow": arrow})
+            if not _is_sent_in_same_tick(unsent, events, number):
+                missing = Event(event.at, "message-withheld", twin, None, twin, receiver)
+                self._note_hit(missing._replace(honest=message), number, arrow, is_single=False)
 
     def _add_story(self, news: Shown, event: Event, number: int, held: str | None) -> None:
         """Before the views add their marks: key moments and folds must not depend on views."""
@@ -291,12 +297,15 @@ class _Reader:
         is_held = traffic.held and channel_of(event) in traffic.held
         waits = sent and (is_paused or is_held) and channel_of(event) not in traffic.cut
         if is_single or waits or event.by or event.honest:
-            is_quiet = arrow["weight"] == "quiet"
-            first = (event.by, event.honest is None, event.sender, event.receiver, is_quiet)
-            channel = (first, (first, False) in self._hit)
-            if is_single or channel not in self._hit:
-                self._hit = self._hit if is_single else self._hit | {channel}
-                self.entries += (journal.Hit(number, event.at, event, arrow["label"], is_quiet),)
+            self._note_hit(event, number, arrow, is_single=is_single)
+
+    def _note_hit(self, event: Event, number: int, arrow: Shown, *, is_single: bool) -> None:
+        is_quiet = arrow["weight"] == "quiet"
+        first = (event.by, event.honest is None, event.sender, event.receiver, is_quiet)
+        channel = (first, (first, False) in self._hit)
+        if is_single or channel not in self._hit:
+            self._hit = self._hit if is_single else self._hit | {channel}
+            self.entries += (journal.Hit(number, event.at, event, arrow["label"], is_quiet),)
 
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
         event = events[number]
@@ -377,11 +386,8 @@ class _Reader:
         return {key: new[key] for key in NOTHING if new[key] != old[key]}
 
     def _arrow(self, event: Event) -> Shown:
-        message, delivery = event.body or event.honest, self._delivery
+        message, cause = event.body or event.honest, handled_message(event, self._delivery)
         assert message is not None
-        cause = (
-            delivery.body if delivery and event.cause == f"delivered {delivery.message}" else None
-        )
         key = (message, event.sender or "", event.receiver or "", cause)
         shown = self._arrows.get(key)
         if shown is None:
@@ -401,6 +407,12 @@ class _Reader:
             if phase := self._phases and self._phases.phase_of(protocol, message, sending):
                 shown["phase"] = _phase(phase, self._past.palette)
         return shown | {"weight": "reply"} if event.honest and shown["weight"] == "quiet" else shown
+
+
+def _is_sent_in_same_tick(unsent: Event, events: Sequence[Event], number: int) -> bool:
+    later = (events[at] for at in range(number + 1, len(events)))
+    sent = (o for o in takewhile(lambda o: o.at == unsent.at, later) if o.kind == "message-sent")
+    return any((channel_of(one), one.body) == (channel_of(unsent), unsent.body) for one in sent)
 
 
 def _phase(phase: object, palette: Palette) -> Shown:

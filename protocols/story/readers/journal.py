@@ -19,7 +19,7 @@ class Shown(NamedTuple):
 
 
 class Hit(NamedTuple):
-    """A message that a fault has dropped, held, moved, duplicated or falsified, and its arrow.
+    """A message that was dropped, held, moved, duplicated, falsified or withheld, and its arrow.
 
     Of a lasting fault, only the first two on each channel are kept.
     """

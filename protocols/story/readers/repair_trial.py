@@ -14,8 +14,10 @@ from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
+from protocols.kernel.scenario.intervention import Request
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import channel_of
 from protocols.kernel.simulation.live_run import DELIVERY, START, TIMER
 from protocols.kernel.simulation.simulation import Simulation
@@ -37,6 +39,7 @@ def trial_of(moments: Moments, repairs: Iterable[str]) -> Trial:
     """Whether all liveness properties are reached after these interventions, which have no tick."""
     protocol, tick = moments.past.machine.protocol, moments.now + 1
     wanted = tuple(parse_intervention(f"{one}@{tick}") for one in repairs)
+    wanted = tuple(legal(protocol, one) if isinstance(one, Request) else one for one in wanted)
     network = protocol.network._replace(loss="0")
     scenario = Scenario(protocol, 1, network, tick + protocol.horizon, wanted, live=True)
     # With the run's machine, a step that the trial has cached would not print in the run.

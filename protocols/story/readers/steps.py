@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node_status import Lasting
 from protocols.kernel.authoring.state_view import FINAL
 from protocols.kernel.common.twins import identity
@@ -46,8 +47,13 @@ def step_of(past: Past, event: Event, seq: int, words: dict[str, Any], held: str
     )
 
 
-def sending_of(past: Past, event: Event, seq: int) -> Step:
-    """A message is a step too, for reactions that have no label."""
+def handled_message(sending: Event, delivery: Event | None) -> Message | None:
+    """The delivered message, if its handler has caused the sending."""
+    return delivery.body if delivery and sending.cause == f"delivered {delivery.message}" else None
+
+
+def sending_of(past: Past, event: Event, seq: int, delivery: Event | None) -> Step:
+    """A message is a step too, for reactions that have no label. `delivery` is the latest."""
     assert event.body is not None
     node, name = identity(event.node or ""), event.body.kind
     return Step(
@@ -59,4 +65,5 @@ def sending_of(past: Past, event: Event, seq: int) -> Step:
         "",
         name,
         node not in past.traitors,
+        (event.body, identity(event.receiver or ""), handled_message(event, delivery)),
     )

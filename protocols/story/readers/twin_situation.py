@@ -11,26 +11,24 @@ from typing import Final, Literal, NamedTuple
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.situation import Problem
+from protocols.kernel.authoring.situation import Problem, WayOut
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.story.readers.general_situation import unreached, waiting
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.repair_trial import trial_of
-from protocols.story.words.faults import nodes_named
 from protocols.story.words.length import fits
 
 Stated = str | Problem | None
 RETRIAL_TICKS: Final = 16
 """until trials are repeated, doubling: the run has other luck, and a repair can come too late"""
-STATUSES_MAX: Final = 2
-"""that the situation has room for"""
 
 
 class Outlook(NamedTuple):
     """What trials have found: the `word` applies from the tick `since`.
 
     `question` has everything that makes new trials necessary, and was first asked at `asked_at`.
+    `way_out` is the protocol's own, if it helps where a repair alone does not.
     """
 
     question: tuple[object, ...] = ()
@@ -38,6 +36,7 @@ class Outlook(NamedTuple):
     expires_at: int = 0
     word: Literal["", "Waiting", "Stuck"] = ""
     since: int = 0
+    way_out: WayOut | None = None
 
 
 def twin_situation(
@@ -45,7 +44,7 @@ def twin_situation(
 ) -> tuple[str | Problem, Outlook]:
     """As `general_situation`. `agreed` is what the protocol says whichever copy it sees.
 
-    A problem has no way out: only its causes tell which repair helps.
+    A problem has a way out only if a trial confirms it. Otherwise its causes tell what helps.
     """
     protocol, views = moments.past.machine.protocol, moments.twin_views()
     assert views
@@ -64,14 +63,16 @@ def twin_situation(
         if view.idle and not has_obstacle and any(waiting(moments, view)):
             word = "Stuck" if all(_failure(protocol, Nature.LIVENESS, v) for v in copies) else word
     elif view.idle or not protocol.rounds():  # a trial has no rounds
-        known = _outlook(moments, view, (disturbances, view.idle, view.paused), known)
+        offered = own.way_out if own and own.word == "Waiting" else None
+        known = _outlook(moments, view, (disturbances, view.idle, view.paused), known, offered)
         if known.word:
             word = known.word if moments.now >= known.since or own else ""
         elif not (view.paused and word == "Waiting"):  # a trial has no pauses
             word = ""
     if word:
         sentence = own.sentence if own and own.word == word else _missing(moments, view, views)
-        return Problem(word, sentence, kind=()), known  # matches any kind in a replay
+        # The empty kind matches any kind in a replay.
+        return Problem(word, sentence, known.way_out, kind=()), known
     # A sentence relies on safety: where all nodes must agree, it may read only one of them.
     if isinstance(agreed, str) and all(_is_safe(protocol, one) for one in copies):
         return agreed, known
@@ -79,7 +80,11 @@ def twin_situation(
 
 
 def _outlook(
-    moments: Moments, view: NetworkView, question: tuple[object, ...], known: Outlook
+    moments: Moments,
+    view: NetworkView,
+    question: tuple[object, ...],
+    known: Outlook,
+    offered: WayOut | None,
 ) -> Outlook:
     now, is_same = moments.now, known.question == question
     if is_same and (known.word == "Stuck" or now < known.expires_at):
@@ -93,6 +98,8 @@ def _outlook(
     repaired = trial_of(moments, repair.do) if repair else alone
     if repaired.outcome == "reached":
         return found._replace(word="Waiting")
+    if offered and offered.do and trial_of(moments, offered.do).outcome == "reached":
+        return found._replace(word="Waiting", way_out=offered)
     if alone.stalls_at is None or repaired.stalls_at is None:
         return found
     return found._replace(word="Stuck", since=alone.stalls_at)
@@ -125,8 +132,8 @@ def _missing(moments: Moments, view: NetworkView, views: TwinViews) -> str:
 
 def _without_harm(moments: Moments, view: NetworkView) -> str:
     """While no property is violated or pending."""
-    for said in (*waiting(moments, view), *_traitor_waits(view), _statuses(moments, view)):
-        if said and fits(said):
+    for said in (*waiting(moments, view), *_traitor_waits(view)):
+        if fits(said):
             return said
     doing = "are idle" if view.idle else "keep running"
     return f"The honest nodes {doing}. No property is violated now."
@@ -137,19 +144,3 @@ def _traitor_waits(view: NetworkView) -> Iterator[str]:
     for node in sorted(view.traitors - view.down) if view.idle else ():
         if waits := view.nodes[node].waits_for():
             yield f"No honest node waits, but {view.name_of(node)} waits for {waits.what}."
-
-
-def _statuses(moments: Moments, view: NetworkView) -> str:
-    """A sentence for each status of the honest nodes; empty if they have many."""
-    past, groups = moments.past, dict[str, list[str]]()
-    for node in view.nodes:
-        if node not in view.down | view.traitors and (status := past.statuses[node]):
-            groups.setdefault(status.name, []).append(node)
-    if not 0 < len(groups) <= STATUSES_MAX:
-        return ""
-    said = (
-        f"{nodes_named(past.machine.protocol, nodes)} {'have' if nodes[1:] else 'has'} "
-        f"the status “{name}”."
-        for name, nodes in groups.items()
-    )
-    return " ".join(map(capitalised, said))

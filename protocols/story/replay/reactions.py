@@ -8,9 +8,10 @@ from typing import Final
 
 from protocols.kernel.authoring.fault import Fault, counted_nodes
 from protocols.kernel.common.twins import identity
-from protocols.kernel.scenario.intervention import Twin, kind_of
+from protocols.kernel.scenario.intervention import Traitor, Twin, kind_of
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import BLOCKED, FaultSet, Finding, Group, NoEffect, Step, Weight
+from protocols.story.facts.guesses import is_office
 from protocols.story.readers.situation import TOLERANCE_TICKS
 from protocols.story.replay.causes import minimal_sets
 from protocols.story.replay.history import CALM_TICKS, History
@@ -90,11 +91,14 @@ class Comparison:
         """The group with all that the comparison shows."""
         group = self._group
         lasting = [one for one in group.episodes if one.end is None]
-        goes_on = not lasting and self._goes_on()
+        pending = None if lasting else self._pending()
+        goes_on = not (lasting or pending or self._has_only_truthful_traitors()) and self._goes_on()
         reactions, onset = self._reactions(), self._history.faults[group.acting[-1]].onset.tick
         # What follows a fault at once may have been on its way before.
         after = max([onset, *(one.at for one in lasting)]) + self._history.scenario.network.hi
-        progress = self._progress_after(after, () if lasting else reactions)
+        progress = self._progress_after(
+            max(after, self._acts_since()), () if lasting else reactions
+        )
         shows_progress = (
             goes_on
             or any(one.word in BLOCKED for one in lasting)
@@ -104,9 +108,21 @@ class Comparison:
             reactions=reactions,
             progress=progress if shows_progress else None,
             goes_on=goes_on,
-            pending=None if lasting else self._pending(),
-            is_unchanged=not group.episodes and self._is_unchanged(),
+            pending=pending,
             is_tolerated=self._is_tolerated(),
+        )
+
+    def _acts_since(self) -> int:
+        """The tick by which every fault has begun and has met its first message, if any."""
+        history, acting = self._history, self._group.acting
+        hits = (hit.at for one in acting for hit in history.hits[one][:1])
+        return max([history.faults[acting[-1]].onset.tick, *hits])
+
+    def _has_only_truthful_traitors(self) -> bool:
+        faults, hits = self._history.faults, self._history.hits
+        return all(
+            not hits[one] and {*map(type, faults[one].parts)} == {Traitor}
+            for one in self._group.acting
         )
 
     def _new_steps(self) -> list[Step]:
@@ -140,7 +156,7 @@ class Comparison:
         new = [*timeouts, *new] if new or not self._group.episodes else []
         ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
         after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
-        if back := next(after, None):
+        if back := next((one for one in after if one.label or is_office(one.name)), None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
         new = list({(one.at, one.label or one.name): one for one in new}.values())
         if len(new) > REACTIONS_MAX:
@@ -161,7 +177,9 @@ class Comparison:
         if step.weight is Weight.HOLDER and not step.label:  # they may have followed each other
             return step
         same = (
-            s for s in self._steps if (s.at, s.label, s.name) == (step.at, step.label, step.name)
+            one
+            for one in self._steps
+            if (one.at, one.is_honest) == (step.at, step.is_honest) and _deed(one) == _deed(step)
         )
         return step._replace(nodes=tuple(dict.fromkeys(one.nodes[0] for one in same)))
 
@@ -171,8 +189,7 @@ class Comparison:
         The ticks ahead can only withhold this, and are never told.
         """
         real, now, ahead, group = self._real, self._now, self._ahead, self._group
-        onset = self._history.faults[group.acting[-1]].onset.tick
-        after = max([onset, *(one.end - 1 for one in group.episodes if one.end)])
+        after = max([self._acts_since(), *(one.end - 1 for one in group.episodes if one.end)])
         has_progress = any(one.at > after for one in self._progress)
         unrepaired = (one for one in group.episodes if not one.is_repaired)
         causes = (self._history.faults[n] for one in unrepaired for n in one.latest.causes)
@@ -186,7 +203,8 @@ class Comparison:
             return False
         if self._never_rests:
             coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
-            return has_progress and any(one.at > now for one in coming)
+            arrival = max(after, self._acts_since() + self._history.scenario.network.hi)
+            return any(o.at > arrival for o in self._progress) and any(o.at > now for o in coming)
         if group.episodes:  # it has not recovered while a later request is open
             after = max(after, self._history.last_change - 1)
         since = [real.at(now), *real.between(max(after + 1, self._first), now)]
@@ -205,24 +223,6 @@ class Comparison:
     def _decisive(self, replay: Replay, last: int) -> list[Step]:
         return [one for tick in replay.between(self._first, last) for one in tick.decisive]
 
-    def _is_unchanged(self) -> bool:
-        state = self._real.at(self._now)
-        if self._first > self._onset or not (
-            state.is_idle or self._now >= self._onset + CALM_TICKS
-        ):
-            return False
-        faults = (self._history.faults[one.fault] for one in self._group.rows)
-        victims = {getattr(part, "node", "") for one in faults for part in one.parts}
-        real, other = (
-            sorted(
-                (s.nodes, s.label)
-                for s in self._decisive(one, self._now)
-                if s.nodes[0] not in victims
-            )
-            for one in (self._real, self._other)
-        )
-        return bool(real) and real == other
-
     def _is_tolerated(self) -> bool:
         """Whether the group's own faults are within the protocol's budget."""
         protocol = self._history.scenario.protocol
@@ -235,6 +235,10 @@ class Comparison:
         has_bug = protocol.mutation in protocol.mutations
         is_unexpected = has_bug or any(kind not in protocol.faults for _, kind in hits)
         return not (is_unexpected or budget.broken(used, sorted(counted_nodes(budget, hits))))
+
+
+def _deed(step: Step) -> object:
+    return step.label or (step.name, step.sent)
 
 
 def _weight(step: Step) -> Weight:

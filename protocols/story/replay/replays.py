@@ -235,16 +235,17 @@ class Replay:
     ) -> tuple[list[Step], list[ProblemKey | None]]:
         past, situation, moments = self.past, self._situation, self._situation.moments
         scenario, steps, problems = self.variant.scenario, [], []
-        is_kept, sent = events[start].at >= self.since, set()
+        is_kept, sent, delivery = events[start].at >= self.since, set(), None
         for number in range(start, len(events)):
             event = events[number]
+            delivery = event if event.kind == "message-delivered" else delivery
             if (
                 is_kept
                 and event.kind == "message-sent"
                 and (event.node, type(event.body)) not in sent
             ):
                 sent.add((event.node, type(event.body)))
-                steps.append(sending_of(past, event, offset + number))
+                steps.append(sending_of(past, event, offset + number, delivery))
             is_labelled = is_kept and self._may_have_label(event)
             if (node := event.node) and (is_labelled or event.state):
                 state, held = past.states.get(node, ()), held_by(past, node)

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from heapq import merge
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.message import Sending
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.twins import identity
 from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
@@ -52,16 +55,24 @@ class Line(NamedTuple):
 
 
 def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
-    """Its rows, then what has happened in the order of the events, then its verdict."""
+    """Its rows and what has happened, in the order of their ticks, and then its verdict.
+
+    A problem that lasts stands below all rows, since it is the present state of the group.
+    """
     protocol, faults = scenario.protocol, account.faults
-    yield from (_row(scenario, account, group, one) for one in group.rows)
+    rows = [_row(scenario, account, group, one) for one in group.rows]
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
+    lasting = lines[-1] if lines and group.episodes[-1].end is None else None
+
+    def tick_of(line: Line) -> int:
+        return max(line.tick, rows[-1].tick) if line is lasting else line.tick
+
     for before, step in zip([None, *group.reactions], group.reactions, strict=False):
         when = "" if before and before.at == step.at else f" (tick {step.at})"
         text = f"{step_clause(protocol, step)}{when}."
         lines.append(Line("outcome", step.seq, step.at, text))
-    lines.sort(key=lambda one: one.seq)
-    yield from lines
+    lines.sort(key=lambda one: (tick_of(one), one.seq))
+    yield from merge(rows, lines, key=tick_of)
     last = max([_place(faults[group.rows[-1].fault]), *((one.seq, one.tick) for one in lines)])
     for word, text, detail in _verdicts(protocol, account, group):
         yield Line("verdict", *last, text, word, detail)
@@ -72,22 +83,24 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
 
 def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
     """The word, the text and the detail of each."""
-    has_result = group.is_survived or group.is_unchanged or (group.goes_on and group.progress)
     word, is_bare = "Survived" * group.is_survived, not (group.episodes or group.reactions)
+    is_well = not (group.episodes or group.blockers or group.pending)
+    step = group.progress
+    progress = f"{step_clause(protocol, step)} (tick {step.at})." if step else ""
+    # A twin can leave a node behind in ways that the protocol does not report as a problem.
+    has_twin = any(isinstance(p, do.Twin) for n in group.acting for p in account.faults[n].parts)
     if group.saved and all(one.end is not None for one in group.episodes):
         yield word, group.saved, ""
-    elif has_result and not (group.episodes or group.blockers):
-        yield word, _going_on(protocol, account.faults, group), ""
-    elif (step := group.progress) and not (group.goes_on or group.episodes):
-        yield "", f"Meanwhile: {step_clause(protocol, step)} (tick {step.at}).", ""
+    elif group.is_survived:
+        yield word, progress, ""
+    elif progress and group.goes_on and is_well:
+        yield "", f"{'Meanwhile' if has_twin else 'The run goes on'}: {progress}", ""
+    elif progress and not (group.goes_on or group.episodes):
+        yield "", f"Meanwhile: {progress}", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
-    elif is_bare and group.acting and not (group.pending or group.blockers):
-        yield (
-            "",
-            "No problem so far." if group is account.groups[-1] else "No problem followed.",
-            "",
-        )
+    elif (is_bare or group.goes_on) and group.acting and is_well and not has_twin:
+        yield "", f"No problem {'so far' if group is account.groups[-1] else 'followed'}.", ""
     if group.pending:
         name, reason = group.pending
         yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
@@ -104,8 +117,12 @@ def step_clause(protocol: Protocol, step: Step) -> str:
         return (
             f"The {timer_title(protocol.places, f'{step.nodes[0]}.{step.name}')} expires at {who}"
         )
-    if step.weight is Weight.MESSAGE:
-        return f"{capitalised(who)} {'send' if is_plural else 'sends'} “{step.name}”"
+    if step.sent:
+        message, receiver, cause = step.sent
+        titles = {node: place.seat.title for node, place in protocol.places.items()}
+        sending = Sending(identity(step.nodes[0]), receiver, cause, titles.__getitem__)
+        label = str(message.drawn_as(sending).label or step.name).translate(INNER_QUOTES)
+        return f"{capitalised(who)} {'send' if is_plural else 'sends'} “{label}”"
     if plural := in_plural(step.label):
         return f"{capitalised(who)} {plural if is_plural else step.label}"
     if not step.label:
@@ -118,41 +135,24 @@ def step_clause(protocol: Protocol, step: Step) -> str:
     return f"At {who}: {step.label}"
 
 
-def _going_on(protocol: Protocol, faults: Sequence[RunFault], group: Group) -> str:
-    if group.is_unchanged:
-        parts = (part for one in group.rows for part in faults[one.fault].parts)
-        other = "other " * any(hasattr(one, "node") for one in parts)
-        so_far = "" if group.goes_on else "so far, "
-        return capitalised(f"{so_far}the {other}nodes reach the same results.")
-    if step := group.progress:
-        said = f"{step_clause(protocol, step)} (tick {step.at})."
-        return said if group.is_survived else f"The run goes on: {said}"
-    return ""
-
-
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
-    # While the problem stays as it began, the situation has its sentence.
-    text = (
-        one.text if one.end is not None else f"{one.text} That has changed since." * one.has_changed
-    )
+    # While the problem lasts, the situation has its sentence, or that of another violation.
+    text = one.text if one.end is not None or (one.broken and one.has_changed) else ""
     found = one.latest._replace(involved=one.finding.involved) if one.has_changed else one.latest
     if one.has_new_causes or one.broken or one.end is not None:
         is_worse = one.broken and one.finding.remaining == "Broken"
         found = one.finding if is_worse else one.finding._replace(others=())
     causes = causes_by_number(found, one.word)
     if one.broken:
-        text = f"“{_title(protocol, one.broken)}” is violated. {one.text}"
-        yield Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}").with_causes(
-            causes
-        )
+        violated = f"“{_title(protocol, one.broken)}” is violated."
+        line = Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}")
+        yield line.with_causes((f"{violated} ", *causes) if causes else (violated,))
         return
     when = f"since tick {one.at}" if one.end is None else f"at tick {one.at}"
     # The word of a problem may go long before the nodes have what they waited for.
-    if one.is_overtaken:
-        causes += (f" Unsolved at the next fault or request (tick {one.end}).",)
-    elif one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
-        causes += (f" The obstacle is gone at tick {one.end}.",)
-    elif one.end is not None and one.word == "Inconsistent" and not one.is_repaired:
+    if one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
+        causes += (" That obstacle is gone.",)
+    elif one.end and one.word == "Inconsistent" and not (one.is_repaired or one.is_overtaken):
         when = f"from tick {one.at} to {one.end}"
     line = Line("problem", one.seq, one.at, text, f"{one.word} {when}", is_over=one.end is not None)
     yield line.with_causes(causes)
@@ -168,7 +168,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     if isinstance(fault, Setting):
         text = setting_clause(scenario, fault.key)
     else:
-        text = _heading(protocol, fault, row)
+        text = _heading(protocol, fault, row, group.reactions)
         details += _circumstances(protocol, fault, row)
     # The reactions to a single harmless fault say more than the first message that it met.
     is_told = group.reactions and not (group.episodes or group.rows[1:])
@@ -180,7 +180,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
     if row.missed_at is not None:
-        details.append("It misses a request.")
+        details.append("It missed a request.")
     warning = fault_warning(protocol, faults[: row.fault + 1])
     detail = " ".join(filter(None, [*details, warning]))
     is_excess = bool(is_traitor and warning) and fault.until is None
@@ -219,7 +219,7 @@ def _place(fault: RunFault) -> tuple[int, int]:
     return fault.onset.event - is_delay, fault.onset.tick
 
 
-def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
+def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[Step]) -> str:
     at, until = fault.onset.tick, fault.until
     when = {None: f" since tick {at}", at: f", tick {at}"}.get(until, f", ticks {at}–{until}")
     match first := fault.parts[0]:
@@ -227,8 +227,6 @@ def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
             said = f"{_message(protocol, *row.hit)} was {FATES[type(first)]}"
         case do.Crash(node) if isinstance(fault.parts[-1], do.Recover):
             said = f"{nodes_named(protocol, [node])} was down"
-        case do.Twin(node):
-            said = f"{nodes_named(protocol, [node])} is a traitor with two copies"
         case do.Cut([one, other], False) if len(one) + len(other) == len(protocol.places):
             few = min(one, other, key=len)
             verb = (("is", "are") if until is None else ("was", "were"))[len(few) > 1]
@@ -242,9 +240,10 @@ def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
     held = dict(row.held)
     if (node := getattr(first, "node", "")) in held:
         who, status = nodes_named(protocol, [node]), held[node]
-        said = said.replace(
-            who, f"{who}, the {status}," if is_office(status) else f"{who} ({status})", 1
-        )
+        successors = (o for o in reactions if o.weight is Weight.HOLDER and node not in o.nodes)
+        then = "then " * (until is None and any(one.at >= at for one in successors))
+        named = f"{who}, {then}the {status}," if is_office(status) else f"{who} ({then}{status})"
+        said = said.replace(who, named, 1)
     return said + when
 
 
@@ -287,15 +286,15 @@ def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
     receiver = nodes_named(protocol, [event.receiver or ""])
     match fault.parts:
         case [do.Crash() | do.PowerLoss(), *_]:
-            said = f"It misses {_quoted(event, label)}"
+            said = f"It missed {_quoted(event, label)}"
         case [do.Traitor() | do.Twin(), *_] if event.body is None:
-            said = f"It withholds {_quoted(event, label)} from {receiver}"
+            said = f"It withheld {_quoted(event, label)} from {receiver}"
         case [do.Traitor() | do.Twin(), *_]:
-            said = f"It lies to {receiver}: {_quoted(event, label)}"
+            said = f"First lie: {_quoted(event, label)} to {receiver}"
         case [do.Pause() | do.Hold(), *_]:
-            said = f"{_quoted(event, label)} to {receiver} has to wait"
+            said = f"{_quoted(event, label)} to {receiver} had to wait"
         case [do.Cut(), *_] | []:
-            said = f"{_quoted(event, label)} to {receiver} is lost"
+            said = f"{_quoted(event, label)} to {receiver} was lost"
         case _:
             return ""  # the heading names the message
     return f"{said}."

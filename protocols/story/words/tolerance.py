@@ -37,6 +37,14 @@ DISKS: Final = {
     HardwareFault.EMPTY_DISK: FAULT_WORDS["wipe"][:2],
     HardwareFault.POWER_LOSS: FAULT_WORDS["powerloss"][:2],
 }
+# A delay may be within the bound, and so may a timeout or a partition that only delays.
+ASSUMPTIONS: Final[dict[type, str]] = {
+    do.Crash: "no node crashes",
+    do.Cut: "no link fails",
+    do.Drop: "no message is lost",
+    do.Copy: "no message arrives twice",
+    do.Pause: "no node pauses",
+}
 NO_FAULT: Final = "no fault"
 
 
@@ -100,10 +108,9 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
     if budget.nothing or kind in budget.free:
         return ""
     if kind not in budget.counting:
-        # A delay may be within the bound, and so may a timeout or a partition that only delays.
-        is_certain = isinstance(last.parts[0], do.Crash | do.Cut | do.Drop | do.Copy | do.Pause)
+        assumed = ASSUMPTIONS.get(type(last.parts[0]))
         is_first = all(each is not kind for _, each in kinds[:-1])
-        return "No guarantee covers this fault." * (is_certain and is_first)
+        return f"The guarantees assume that {assumed}." if assumed and is_first else ""
     present = [
         (str(one.parts[0][0]), each)
         for one, each in kinds
@@ -115,7 +122,8 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
         return ""
     if budget.stakes:
         return f"Faulty nodes have {excess_stake(budget, faulty)}."
-    return f"{quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
+    count = quantity(len(faulty), "faulty node", "faulty nodes at once")
+    return f"{count}; the protocol tolerates {budget.nodes}."
 
 
 def _of_turns(protocol: Protocol, turns: Sequence[do.Intervention]) -> str:
