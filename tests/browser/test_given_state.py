@@ -29,7 +29,6 @@ def test_logs_from_the_form_wait_for_the_first_timeout(person):
     stage.head("s2").click()
     stage.after(page.get_by_role("button", name="Trigger the election timeout now").click)
     assert stage.changes() == ["fire:s2.election@1"]
-    page.locator("#play").click()
     expect(page.locator("#narration")).to_contain_text("S2 leads term 4")
 
 

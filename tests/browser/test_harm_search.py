@@ -12,7 +12,7 @@ TWIN = "do=twin:s2:s1/s3@30"
 def test_the_button_opens_a_run_that_the_twin_breaks_and_undo_returns(profile: Profiles):
     page = profile(reduced_motion="reduce").new_page()
     page.goto(f"/raft/?n=3&t=6&h=3&seed=8&live=1&until=40&{TWIN}#e=9999")
-    button, situation = page.locator("#way-out"), page.locator("#situation")
+    button, situation = page.locator("#find-harm"), page.locator("#situation")
     expect(button).to_have_text("Search for a violation")
 
     button.click()

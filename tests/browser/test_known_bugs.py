@@ -9,7 +9,7 @@ from benchmarks.known_bugs import faults_of
 from benchmarks.support.bugs import BUGS
 from protocols import find, parse
 from protocols.search.analysis.shortest_violation import explained
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, unfold
 
 STATES = 20_000
 
@@ -29,6 +29,7 @@ def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page
         before = stage.page.locator(".property.broken").count()
         stage.seek(last["seq"] + 1)
         expect(stage.page.locator(".property.broken"), bug.name).to_have_count(before + 1)
-        stage.page.locator(f'[data-key="broken {bug.breaks}"]').click()
+        unfold(stage.page, "#properties-fold")
+        stage.page.locator(f'[data-key="property {bug.breaks}"]').click()
         reason = last["text"].partition(" This violates")[0]
         expect(stage.page.locator("#selected"), bug.name).to_contain_text(reason)

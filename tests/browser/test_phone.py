@@ -48,22 +48,21 @@ def whole(part: Locator, page: Page) -> bool:
 
 def test_controls_are_at_hand(stage: Stage):
     page = stage.page
-    for name in (
-        "view-map",
-        "share",
-        "replay",
-        "clear-faults",
-        "step-back",
-        "play",
-        "step-on",
-        "speed",
-        "scrubber",
-    ):
+    for name in ("share", "undo", "play", "scrubber"):
+        assert whole(page.locator(f"#{name}"), page), name
+    assert small(page) == []
+    expect(page.locator("#step-on")).to_be_hidden()
+    page.locator("[data-menu=more-menu]").tap()
+    for name in ("map-item", "replay", "clear-faults"):
+        assert whole(page.locator(f"#{name}"), page), name
+    page.get_by_role("button", name="Steps and speed").tap()
+    for name in ("step-back", "play", "step-on", "speed", "scrubber"):
         assert whole(page.locator(f"#{name}"), page), name
     assert wide(page) <= 0
     assert small(page) == []
     stage.seek(0)
     page.locator("#step-on").tap()
+    expect(stage.scrubber).to_have_value("1")
     page.locator("#play").tap()
     expect(page.locator("#play")).to_have_accessible_name("Pause")
     page.locator("#play").tap()
@@ -73,10 +72,14 @@ def test_controls_are_at_hand(stage: Stage):
 def test_panels_come_and_go_as_sheets(stage: Stage, accessible: Callable[[Page], None]):
     page = stage.page
     sheets = page.locator("#setup:visible, #side-panel:visible, .drop-menu:visible")
-    for item in ("drawer=scenarios", "tab=tab-why", "drawer=parameters", "tab=tab-log"):
-        page.locator("[data-menu=more-menu]").tap()
+    for menu, item in (
+        ("protocol-menu", "drawer=scenarios"),
+        ("more-menu", "drawer=parameters"),
+        ("more-menu", "tab=tab-log"),
+    ):
+        page.locator(f"[data-menu={menu}]").tap()
         expect(sheets).to_have_count(1)
-        page.locator(f"#more-menu [data-{item}]").tap()
+        page.locator(f"#{menu} [data-{item}]").tap()
         expect(sheets).to_have_count(1)
         assert wide(page) <= 0
         assert small(page) == [], item
@@ -85,6 +88,10 @@ def test_panels_come_and_go_as_sheets(stage: Stage, accessible: Callable[[Page],
     expect(sheets).to_have_count(0)
 
     page.locator("#sheet-open").tap()
+    expect(page.locator("#account")).to_be_visible()
+    assert wide(page) <= 0
+    assert small(page) == []
+    accessible(page)
     touch, handle = page.context.new_cdp_session(page), middle(page.locator("#sheet-handle"))
     press(touch, handle)
     lower = handle | {"y": handle["y"] + 80}
@@ -106,16 +113,40 @@ def test_a_long_press_takes_hold(stage: Stage):
     touch = page.context.new_cdp_session(page)
     point = middle(stage.head("2"))
     press(touch, point)
+    expect(page.locator("#selected")).to_be_visible()
+    expect(page.locator("#selected")).to_contain_text("Lieutenant 2")
+    lift(touch)  # lifting the finger does not close it
+    page.locator("#node-buttons").get_by_text("More…").tap()
     expect(stage.menu).to_be_visible()
-    expect(stage.page.locator("#selected")).to_contain_text("Lieutenant 2")
-    lift(touch)
-    expect(stage.menu).to_be_visible()  # lifting the finger does not close it
     assert small(page) == []
     stage.action("traitor").tap()
     submit = stage.menu.get_by_role("button", name="Make it lie", exact=True)
     stage.until(lambda: whole(submit, page))
     stage.after(submit.tap)
     assert len(stage.changes()) == 2
+
+
+def test_a_nodes_sheet_has_the_usual_faults(stage: Stage, accessible: Callable[[Page], None]):
+    page, buttons = stage.page, stage.page.locator("#node-buttons button")
+    page.emulate_media(reduced_motion="reduce")
+    stage.open("/raft/?n=5&seed=8&live=1&until=20#e=40")
+    stage.head("s1").tap()
+    expect(buttons).to_have_text(["Crash", "Traitor", "Partition…", "More…"])
+    expect(stage.menu).to_be_hidden()
+    assert all(whole(one, page) for one in buttons.all())
+    assert small(page) == []
+    accessible(page)
+    for name, status in (("Crash", "down"), ("Restart", "follower"), ("Traitor", "traitor")):
+        stage.after(buttons.get_by_text(name).tap)
+        expect(page.locator("#selected")).to_be_hidden()
+        expect(stage.head("s1")).to_contain_text(status)
+        stage.head("s1").tap()
+    expect(buttons.get_by_text("Traitor")).to_be_checked()
+    buttons.get_by_text("Partition…").tap()
+    submit = stage.menu.locator("[type=submit]")
+    stage.until(lambda: whole(submit, page))
+    submit.tap()
+    stage.until(lambda: "do=cut:s1/s2,s3,s4,s5@" in stage.text())
 
 
 def test_a_tap_on_a_message_and_on_more_opens_its_menu(stage: Stage):
@@ -135,12 +166,12 @@ def test_a_tap_on_a_message_and_on_more_opens_its_menu(stage: Stage):
 
 
 def test_many_lanes_scroll_sideways_under_their_heads(stage: Stage):
-    stage.open("/bully/?n=8&seed=3&do=request:2:elect@0")
+    stage.open("/byzantine-generals/?n=10&m=1")
     box = stage.page.locator(".dg-scroll")
     assert wide(stage.page) <= 0
     assert box.evaluate("box => box.scrollWidth > box.clientWidth")
     box.evaluate("box => box.scrollTo({ left: 9999, top: 200, behavior: 'instant' })")
-    expect(stage.head("8")).to_be_in_viewport()
+    expect(stage.head("9")).to_be_in_viewport()
 
 
 def test_no_page_is_wider_than_the_screen(stage: Stage):
@@ -171,7 +202,7 @@ def test_the_words_of_a_violation_are_in_sight(stage: Stage):
     page.keyboard.press("End")
     plate = page.locator(".dg-plate")
     expect(plate).to_be_in_viewport(ratio=WHOLE)
-    stage.open("/byzantine-generals/?n=6&m=1&order=attack&seed=1&do=traitor:0:split_odd"
+    stage.open("/byzantine-generals/?n=10&m=1&order=attack&seed=1&do=traitor:0:split_odd"
                "&do=traitor:3:split_odd")  # fmt: skip
     page.keyboard.press("End")
     expect(page.locator("#diagram")).to_have_attribute("data-more", "")
@@ -185,7 +216,7 @@ def test_the_chosen_scenario_is_wholly_in_sight(stage: Stage):
     page = stage.page
     link = page.locator("#presets a").last.get_attribute("href")
     stage.open(link or "")
-    choose(page, "[data-drawer=scenarios]:not(.narrow-only)")
+    choose(page, "[data-drawer=scenarios]")
     expect(page.locator("#presets a[aria-current]")).to_be_in_viewport(ratio=WHOLE)
 
 

@@ -118,10 +118,11 @@ def test_the_playhead_is_in_the_address_and_comes_back(stage: Stage):
     assert stage.at() == 17
 
 
-def test_narration_and_reason_follow_the_playhead(stage: Stage):
+def test_narration_and_reason_follow_each_step(stage: Stage):
     run = promised(RUN)
     for count in (6, 20, 30):
-        stage.seek(count)
+        stage.seek(count - 1)
+        stage.page.locator("#step-on").click()
         expect(stage.page.locator("#narration")).to_contain_text(run.texts[count - 1])
         expect(stage.page.locator("#why")).to_contain_text(run.events[count - 1].why[1:])
 

@@ -27,6 +27,13 @@ CHANGES_PER_LIVE_WALK = 12
 CHANGES_PER_SHORT_WALK = 8
 MOVES_MAX = 300
 SOAK_SEEDS = (1, 2)
+NOTE_COMMANDS = """{
+    const send = WebSocket.prototype.send;
+    WebSocket.prototype.send = function (text) {
+        window.lastCommand = JSON.parse(text).id ?? window.lastCommand;
+        send.call(this, text);
+    };
+}"""
 
 
 @lru_cache(maxsize=4)
@@ -107,6 +114,7 @@ class RandomUser:
         if self.page.locator("#undo").is_enabled():
             link = self.stage.text()
             self.undo()
+            self.page.locator("[data-menu=more-menu]").press("Enter")
             self.submit(self.page.locator("#redo"))
             assert self.stage.text() == link
 
@@ -138,11 +146,19 @@ class RandomUser:
         def answers() -> list[dict[str, Any]]:
             return [one for one in stage.frames[before:] if "ack" in one or "refusal" in one]
 
+        def has_arrived(command: str) -> bool:
+            acks = (one["ack"] for one in answers())
+            return any(one["id"] == command and one["revision"] <= stage.revision() for one in acks)
+
         button.press("Enter")
         stage.until(answers)
         assert "ack" in answers()[0], f"the server refused what the page offered: {answers()}"
-        stage.until(lambda: stage.last()["revision"] >= answers()[0]["ack"]["revision"])
-        stage.settle()
+        # To show the consequence, the page may extend the run and add a request.
+        answered = None
+        while answered != (sent := self.page.evaluate("lastCommand")):
+            stage.until(lambda: has_arrived(sent))
+            stage.settle().until(lambda: stage.place()[0] == stage.text())
+            answered = sent
 
 
 def select_node(stage: Stage, node: str) -> None:
@@ -221,6 +237,7 @@ def walk(page: Page, slug: str, seed: int, changes_max: int, *, live: bool = Fal
     """Prints each move with its link, which pytest shows if the walk fails."""
     rng = Random(f"{slug} {seed}")
     page.emulate_media(reduced_motion="reduce")
+    page.add_init_script(NOTE_COMMANDS)
     about = protocols.describe(slug)
     start = about["free_play"] if live else rng.choice(about["presets"])["query"]
     stage = Stage(page).open(f"/{start}")

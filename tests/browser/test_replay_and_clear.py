@@ -1,4 +1,4 @@
-"""The stage's bars: Replay, “Clear faults”, the switch to the map, and traitors who collude."""
+"""The menu's “From the start”, “Clear faults” and “Map”, and traitors who collude."""
 
 from playwright.sync_api import Page, expect
 
@@ -14,22 +14,23 @@ def test_a_phone_clears_the_faults_undoes_that_and_replays_them(person):
     page = person(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
     stage = Stage(page).open(f"{RAFT}#e=9999")
     changes, now, clear = stage.changes(), tick(page), page.locator("#clear-faults")
-    assert stage.after(clear.click).changes() == [REQUEST]
+    assert stage.after(lambda: choose(page, "#clear-faults")).changes() == [REQUEST]
     expect(page.locator("#toasts")).to_contain_text("Removed 1 fault and 1 repair.")
     expect(clear).to_be_disabled()
-    expect(page.locator("#play")).to_be_focused()
+    expect(page.locator("[data-menu=more-menu]")).to_be_focused()
     assert now - 5 < tick(page) <= now
     assert stage.after(page.locator("#undo").click).changes() == changes
 
+    choose(page, "#step-controls")
     page.locator("#speed").select_option("0.25")
-    page.get_by_role("button", name="Replay").click()
+    choose(page, "#replay")
     expect(page.locator("#play")).to_have_accessible_name("Pause")
     assert (tick(page) < 30, stage.changes()) == (True, changes)
 
-    for name, other in (("map", "diagram"), ("diagram", "map")):
-        page.locator(f"#view-{name}").click()
+    for name, pressed in (("map", "true"), ("diagram", "false")):
+        choose(page, "#map-item")
         expect(page.locator(f"#{name}")).to_be_visible()
-        expect(page.locator(f"#view-{other}")).to_have_attribute("aria-pressed", "false")
+        expect(page.locator("#map-item")).to_have_attribute("aria-pressed", pressed)
 
 
 def test_traitors_collude_and_clearing_takes_back_the_way_out(page: Page):

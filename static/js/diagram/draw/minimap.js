@@ -43,6 +43,7 @@ export function createMinimap(root, stand, times) {
     const size = sizes();
     drawn = { events, places, length: places.length };
     setAttributes(root, { "data-long": isLong(size) });
+    strip.root.style.top = `${high(heads)}px`;
     if (size.tall === 0) return;
     const { density, bar, marks } = drawingOf(places, events, size.paper, size.tall);
     setAttributes(strip.density, { d: density, "stroke-width": bar });
