@@ -27,6 +27,7 @@ from readme_animation import record_animation  # noqa: E402
 from tutorial_pictures import take_tutorial_pictures  # noqa: E402
 
 from protocols import preset  # noqa: E402
+from tests.support.browser.stage import Stage  # noqa: E402
 from tests.support.chromium import launched  # noqa: E402
 from tests.support.serving import Site, static_root  # noqa: E402
 
@@ -52,7 +53,7 @@ def select(node: str) -> Callable[[Page], object]:
 
 
 def form(page: Page) -> None:
-    select("2")(page)
+    Stage(page).seize("2")
     page.locator("#actions [data-action=traitor]").click()
 
 

@@ -21,7 +21,6 @@ from tests.support.browser.saved_pages import (
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import (
     Stage,
-    choose,
     large_sentence,
     open_search,
     promised,
@@ -72,7 +71,10 @@ def shows(page, text, count=None):
 
 def offers_nothing_missing(page):
     assert not OFFERS.findall(page.locator("body").inner_text())
-    missing = ".node-control, .dg-part, .dg-grip, .dg-edge, #actions, #way-out, #try-this, #faults"
+    missing = (
+        ".node-control, .node-switch, .dg-part, .dg-grip, .dg-edge, #actions, #node-buttons button,"
+        " #way-out, #try-this, #faults, .repair, .copy-picture, #find-harm"
+    )
     expect(page.locator(missing).locator("visible=true")).to_have_count(0)
     expect(page.locator("a[href^='/']:visible")).to_have_count(0)
 
@@ -275,7 +277,7 @@ def test_an_embed_starts_python_only_for_a_fault(reader):
     expect(page.locator("iframe")).to_have_count(0)
     page.locator(".node-control").first.click()
     expect(page.locator("#clear-faults")).to_be_enabled(timeout=PYTHON_START_MS)
-    choose(page, "#clear-faults")
+    page.locator("#clear-faults").click()
     shows(page, COMMIT)
 
 

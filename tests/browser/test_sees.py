@@ -11,7 +11,7 @@ from tests.support.browser.stage import Stage, choose
 
 TWIN = "/tendermint/?too_few=1&do=twin:2:0/1@0&do=hold:0/1@0&do=heal@20"
 TELLING = re.compile(
-    r"traitor|twin|copies|\blie\b|broken|guilty|partition|\N{PRIME}", re.IGNORECASE
+    r"traitor|twin|copies|\blie\b|broken|guilty|partition|withheld|\N{PRIME}", re.IGNORECASE
 )
 
 
@@ -37,6 +37,20 @@ def test_one_run_and_then_a_pair(page: Page, accessible: Callable[[Page], None])
     expect(page.locator(".sees-pane").first).to_contain_text("traitor")
     page.get_by_title("Step 10").click()
     expect(page.locator("#sees")).to_be_hidden()
+
+
+def test_a_phone_hides_the_newest_fault_and_opens_what_the_node_has_seen(person):
+    page = person(viewport={"width": 390, "height": 844}, has_touch=True)
+    Stage(page).open(TWIN)
+    body = page.locator("body")
+    expect(page.locator("#newest-text")).to_contain_text(TELLING)
+    expect(page.locator("#diagram")).to_contain_text("withheld")
+    choose(page, "#view-sees")
+    expect(page.locator("#sees .dg-arrow").first).to_be_attached()
+    tooltips = " ".join(page.locator("#sees title").all_text_contents())
+    assert not TELLING.search(body.inner_text() + body.aria_snapshot() + tooltips)
+    page.locator("#sheet-open").tap()
+    expect(page.locator("#seen")).to_be_in_viewport()
 
 
 @pytest.mark.soak

@@ -4,12 +4,13 @@ import json
 import re
 
 import pytest
-from playwright.sync_api import Page, WebSocketRoute, expect
+from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 import protocols
 from protocols.own_file.template import protocol_text
 from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.editor import write
+from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import FAST_FORWARD, let_ticks_pass, tick
 from tests.support.browser.stage import Stage, account_of, choose, line_texts, unfold
@@ -22,6 +23,7 @@ LONGEST = (
     "3 confirmed writes of Client 1 and Client 2 are gone, because Replica 2 became the master "
     "without them while a partition lasted."
 )
+IS_CUT = "one => one.scrollHeight > one.clientHeight + 1"
 FILLED = """() => {
     const fill = (one) => getComputedStyle(one).backgroundColor;
     const shown = [...transport.querySelectorAll("button")].filter((one) => one.offsetWidth);
@@ -39,7 +41,7 @@ def test_a_fault_replays_the_latest_transaction_and_the_way_out_repairs_it(perso
     requests = stage.changes()
     let_ticks_pass(stage, 40)
     expect(page.locator(".dg-heading")).to_have_text("Transaction 2")
-    expect(page.locator("#try-this-caption")).to_contain_text("Each replays transaction 2")
+    expect(tries.first).to_have_attribute("title", "Replays transaction 2")
     footer = page.locator("#transport").bounding_box()
 
     stage.after(tries.nth(2).click)
@@ -121,30 +123,48 @@ def test_an_added_parameter_leaves_the_link_at_its_default_and_comes_back(person
     expect(page.locator("#p-rejoin")).to_be_checked()
 
 
-@pytest.mark.parametrize(("size", "least_px"), [(LAPTOP, 13), (PHONE, 12)], ids=["laptop", "phone"])
-def test_the_longest_sentence_fits_beside_its_button(person, size, least_px):
+def show_sentence(page: Page, sentence: str) -> Locator:
+    """Opens a run whose problem has this sentence."""
+
     def lengthen(route: WebSocketRoute) -> None:
         def hear(text: str | bytes) -> None:
             frame = json.loads(text)
             for event in frame.get("trace", {}).get("events", []):
                 if event.get("situation", {}).get("word"):
-                    event["situation"] |= {"word": "Inconsistent", "text": LONGEST}
+                    event["situation"] |= {"word": "Inconsistent", "text": sentence}
                     event["situation"]["way_out"]["label"] = "Restart the Coordinator"
             route.send(json.dumps(frame))
 
         route.connect_to_server().on_message(hear)
 
-    page = person(viewport=size)
     page.route_web_socket("**/ws/", lengthen)
     page.goto(f"/{BLOCKED}")
     situation = page.locator("#situation")
-    expect(situation).to_contain_text(LONGEST)
+    expect(situation).to_contain_text(sentence)
     if page.locator("body[data-watch]").count():  # a phone first shows what happened
         page.locator("#watch-card").wait_for()
         page.keyboard.press("Escape")
+    return situation
+
+
+@pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])
+def test_a_long_sentence_fits_and_a_longer_one_opens_on_a_tap_at_the_same_size(person, size):
+    page = person(viewport=size, has_touch=True)
+    situation = show_sentence(page, LONGEST)
     expect(page.locator("#way-out")).to_be_in_viewport(ratio=1)
-    page.wait_for_function("situation.scrollHeight <= situation.clientHeight + 1")
-    assert situation.evaluate("one => parseFloat(getComputedStyle(one).fontSize)") >= least_px
+    expect(situation.locator(".long-sentence")).to_have_count(0)
+    assert not situation.evaluate(IS_CUT)
+    font_size = situation.evaluate("one => getComputedStyle(one).fontSize")
+    assert float(font_size.removesuffix("px")) >= 13
+
+    page.goto("about:blank")
+    words = show_sentence(page, f"{LONGEST} {LONGEST}").locator(".long-sentence > span")
+    for is_cut in (True, False, True):
+        assert words.evaluate(IS_CUT) == is_cut
+        expect(words).to_have_css("font-size", font_size)
+        for part in (words, page.locator("#way-out"), page.locator("#play")):
+            expect(part).to_be_in_viewport(ratio=WHOLE)
+        words.tap()
 
 
 def test_a_phone_reaches_try_this_and_sees_the_replay(person):
@@ -196,7 +216,7 @@ def test_an_own_protocol_has_both_buttons_and_is_told_its_mistakes(python_page: 
     page.goto("/new/?n=2&live=1")
     status, situation = page.locator("#source-status"), page.locator("#situation")
     expect(status).to_contain_text("No errors", timeout=PYTHON_START_MS)
-    page.get_by_role("button", name="Why?").click()
+    page.locator("#sheet-open").click()
     page.get_by_role("button", name="The server crashes").click()
     expect(situation).to_contain_text("gets no answer. Cause: the Server is down.")
     page.get_by_role("button", name="Undo the crash").click()

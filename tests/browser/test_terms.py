@@ -108,7 +108,7 @@ def test_the_keyboard_reaches_terms_and_the_link_to_the_glossary(
     page.keyboard.press("Tab")
     expect(page.locator(".term:focus")).not_to_have_text("ballot")
     expect(note(page)).to_be_visible()
-    page.locator("#tab-why").focus()
+    page.locator("#play").focus()
     expect(note(page)).to_have_count(0)
 
 
@@ -146,7 +146,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
     expect(note(page)).to_have_count(0)
     one.tap()
     expect(note(page)).to_be_visible()
-    page.locator("#tab-why").tap()
+    page.locator("#account-heading").tap()
     expect(note(page)).to_have_count(0)
 
 
@@ -155,6 +155,8 @@ def test_a_word_stays_while_its_definition_is_read_though_the_run_plays(
 ):
     stage = desk(person)
     page = stage.page
+    page.keyboard.press("ArrowLeft")  # only a step explains its event
+    page.keyboard.press("ArrowRight")
     word = term(page, "#why")
     expect(word).to_be_visible()
     word.hover()

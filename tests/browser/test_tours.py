@@ -68,6 +68,8 @@ def predict(page: Page, question: LessonQuestion, *, wrong_first: bool) -> None:
     if not page.locator("body[data-sees]").count():  # a node's view has two sentences of its own
         expect(page.locator("#narrated")).to_have_text(re.compile("^$|Press Play"))  # no situation
     expect(page.locator("#way-out")).to_be_hidden()
+    expect(page.locator("#newest-fault, .account-link")).to_have_count(0)
+    expect(page.locator("#diagram :is(.dg-arrow, .dg-mark)[data-stage=future]")).to_have_count(0)
     wrong = (right + 1) % len(options)
     choices = [wrong, right] if wrong_first else [right, wrong]
     for choice in choices:
@@ -122,6 +124,7 @@ def cut(stage: Stage, sides: str) -> None:
     """One link, or a partition whose first side is on the left of the diagram."""
     if "," in sides:
         handle = stage.page.locator(".dg-part").nth(sides.partition("/")[0].count(","))
+        handle.focus()  # it shows only on pointing or focus
         click_in_sight(handle)
     else:
         arrows = stage.page.locator(f'.dg-arrow[data-name^="{sides.replace("/", "~")}."]')

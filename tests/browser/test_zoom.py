@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.labels import WHOLE
+from tests.support.browser.stage import choose
 from tests.support.variants import in_soak
 
 WINDOWS = [(683, 325), (455, 217), (341, 162)]
@@ -37,6 +38,10 @@ def test_the_diagram_and_the_controls_have_room(person: Callable[..., Page], lin
         # The wheel, because a script can also scroll what a person cannot.
         page.mouse.move(width / 2, 1)
         page.mouse.wheel(0, 1000)
-        for control in ("#usual-request", "#replay", "#clear-faults", "#play", "#speed"):
+        for control in ("#usual-request", "#sheet-open", "#play", "#scrubber"):
             expect(page.locator(control)).to_be_in_viewport(ratio=WHOLE)
         page.evaluate("scrollTo(0, 0)")
+    for item in ("#replay", "#step-controls"):
+        choose(page, item)
+    page.mouse.wheel(0, 1000)
+    expect(page.locator("#speed")).to_be_in_viewport(ratio=WHOLE)

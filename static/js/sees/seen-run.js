@@ -67,6 +67,8 @@ function seenEvent(event, message, observer) {
   if (kind === "message-withheld" || !(isOwn || message)) return null;
   const own = isOwn && Object.fromEntries(Object.entries(event).filter(([field]) => OWN_FIELDS.has(field)));
   const seen = { at, kind, node: node && identity(node), text: "", ...own, ...(message && envelopeOf(message)) };
+  if (isOwn && event.status && hasBranches(observer.description))
+    Object.assign(seen, { status: { ...event.status, colour: "", hue: null } });
   if (!message || kind === "message-delivered") return seen;
   return kind === "message-dropped" ? { ...seen, ...LEAVES_SIGHT } : { ...seen, arrow: lookOf(message, observer) };
 }
@@ -74,14 +76,24 @@ function seenEvent(event, message, observer) {
 /** @param {Message} message */
 const envelopeOf = ({ name, from, to }) => ({ message: name, from: identity(from), to: identity(to) });
 
-/** @param {Message} message @param {Observer} observer @returns {ArrowLook} */
+/** The name of a colour may know too much, such as “attacker”.
+ * @param {Message} message @param {Observer} observer @returns {ArrowLook} */
 function lookOf(message, { id, title, description }) {
   const isSeen = message.from === id || (message.to === id && message.fate === "delivered");
   if (!isSeen) return { label: `hidden from ${title}`, colour: "", hue: null, weight: "quiet" };
-  const { colour = "", hue = null, weight = "request" } = message.look ?? {};
+  const { hue = null, weight = "request" } = message.look ?? {};
   const label = labelOf({ ...message, lie: false, copy: false }, description);
-  return { label, colour, hue, weight: weight === "quiet" ? "reply" : weight };
+  return {
+    label,
+    colour: "",
+    hue: hasBranches(description) ? null : hue,
+    weight: weight === "quiet" ? "reply" : weight,
+  };
 }
+
+/** The hues of a chain follow its branches, so they tell of forks that the node has not seen.
+ * @param {Observer["description"]} description */
+const hasBranches = (description) => description?.views.some(({ wide }) => wide);
 
 /** The run's own marks may tell what no single node knows, such as “x is chosen”. A status follows from one node's state.
  * @param {WireEvent[]} events @returns {WireEvent[]} */

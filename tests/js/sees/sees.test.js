@@ -96,3 +96,15 @@ test("a value gets the hue that it has in the other run, and no two values share
     [1, 0],
   );
 });
+
+test("a colour does not tell of an attacker or of a fork", () => {
+  const [sent, delivered] = vote("b", "a", "x");
+  const look = { colour: "branch of secret", hue: 2 };
+  const whole = run([
+    { ...sent, arrow: { ...sent.arrow, ...look } },
+    { ...delivered, status: { name: "mines", ...look } },
+  ]);
+  assert.deepEqual(seenByA(whole).story.messages[0].look, { ...sent.arrow, colour: "", hue: 2 });
+  const chain = seenRun(whole, { id: "a", title: "A", description: { messages: [], views: [{ wide: true }] } });
+  assert.doesNotMatch(JSON.stringify(chain.trace), /secret|"hue":2/);
+});
