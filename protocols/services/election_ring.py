@@ -10,7 +10,6 @@ from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
     FINAL,
-    Arrow,
     Cell,
     Explanation,
     Message,
@@ -19,7 +18,6 @@ from protocols.kernel import (
     Problem,
     Protocol,
     Repeating,
-    Sending,
     Step,
     View,
     WayOut,
@@ -39,10 +37,6 @@ _TOO_FEW: Final = "Needs two running nodes."
 
 class Ack(Message, says="I am running and take part in this election", reply=True, quiet=True):
     """A node confirms the first message of an election, so that the sender does not skip it."""
-
-    def drawn_as(self, sending: Sending) -> Arrow:
-        """Says why the later messages get none."""
-        return super().drawn_as(sending)._replace(label="Ack, first message only")
 
 
 class RingMember(Repeating[_P], added=("skipped", "unconfirmed", "is_linked", "heard_from")):

@@ -145,7 +145,9 @@ class _Join:
         if not isinstance(self.first, Grid) or self.retained:
             return False
         pairs = ((one[column], two[column]) for column in one.keys() & two.keys())
-        return all(a.text == b.text or MISSING in (a.state, b.state) for a, b in pairs)
+        return all(
+            a.text == b.text or (a.state == MISSING) != (b.state == MISSING) for a, b in pairs
+        )
 
     def _other_fields(self) -> dict[str, Any]:
         first, second = self.first, self.second

@@ -59,7 +59,7 @@ def proposal_drawn_as(message: Proposal, sending: Sending) -> Arrow:
 @message_phase
 def message_phases(protocol: BenOr, message: Message, sending: Sending) -> Phase | None:
     """A decision has none, because other nodes begin the next phase in the same tick."""
-    detail = f"first {protocol.enough} count, with own"
+    detail = f"first {protocol.enough} count, its own too"
     if isinstance(message, Report):
         return Phase(f"Phase {message.phase}: Report", detail, replaces_label=True)
     if isinstance(message, Proposal):

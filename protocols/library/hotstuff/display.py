@@ -129,7 +129,8 @@ def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
         what = f"{len(commands)} commands" if commands[1:] else commands
         first = "catches up" if isinstance(step.message, Blocks) else leads
         note = f"{first} and executes {what}" if first else f"executes {what}"
-        return Cell(commands[-1], _colour(me.executed), FINAL, note)
+        last = next(at for at in range(len(me.executed), 0, -1) if me.executed[at - 1][-1] != EMPTY)
+        return Cell(commands[-1], _colour(me.executed[:last]), FINAL, note)
     voters = me.votes.get(me.high, ()) if me.high != was.high else ()
     if len(voters) >= protocol.quorum:
         note = f"has a quorum and {leads}" if leads else "has a quorum"

@@ -94,8 +94,9 @@ def held_locks(protocol: Maekawa, view: Scene) -> Grid:
     is_large = protocol.n > WORDS_MAX_NODES
     if view.faulty or any(map(view.dropped, peers)):  # otherwise such a lock is only on its way
         for lock, owner in peers.items():
-            if owner.lent and lock not in peers[owner.lent[1]].locks:
-                rows[owner.lent[1]][lock] = Cell("G" if is_large else "granted", state=MISSING)
+            node = owner.lent[1] if owner.lent else ""
+            if node and node not in view.traitors and lock not in peers[node].locks:
+                rows[node][lock] = Cell("G" if is_large else "granted", state=MISSING)
     shown = {cell.text for row in rows.values() for cell in row.values()}
     caption = " ".join(meaning for sign, meaning in SIGNS.items() if sign in shown)
     caption = caption or "A node enters with all locks of its row, including its own."

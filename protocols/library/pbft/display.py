@@ -237,7 +237,9 @@ def reporters(me: Replica) -> list[str]:
     op = me.reported(number)
     is_repeated = me.certificates.get(number, (me.view,))[0] < me.view
     has_later = any(later > number for _, later in me.accepted)
-    if op is None or is_repeated or has_later or me.has_commit_quorum(number, op):
+    if op is None or is_repeated or has_later:
+        return []
+    if (me.view, number) in me.accepted and me.has_commit_quorum(number, op):
         return []
     return [one for one, report in me.reports.items() if report.get(number) == op]
 

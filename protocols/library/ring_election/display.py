@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -104,4 +105,6 @@ def result_of(protocol: RingElection, view: View) -> str:
 @state_view("Who is still a candidate?", final="elected")
 def candidates(protocol: RingElection, view: Scene) -> Intervals:
     """A candidate does not learn that another node has discarded its number."""
-    return role_intervals(view)
+    roles = role_intervals(view)
+    acks = "Only a node's first message gets an Ack, which shows that the next node is up."
+    return replace(roles, caption=roles.caption or acks) if protocol.skips() else roles

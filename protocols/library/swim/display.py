@@ -213,5 +213,5 @@ def membership(protocol: Swim, view: Scene) -> Grid:
     if any(one.incarnation for one in view.each(Member)):
         caption += " A number is an incarnation."
     if protocol.rejoin and any(one.dead() for one in view.up(Member)):
-        caption += " Grey arrows ask a dead member to rejoin; the paper has none."
+        caption += " Faint arrows ask a dead member to rejoin; the paper has none."
     return Grid(rows, {one: one.upper() for one in rows}, caption=caption)
