@@ -30,7 +30,7 @@ SOAK_SEEDS = (1, 2)
 NOTE_COMMANDS = """{
     const send = WebSocket.prototype.send;
     WebSocket.prototype.send = function (text) {
-        window.lastCommand = JSON.parse(text).id ?? window.lastCommand;
+        if (JSON.parse(text).id) window.lastCommand = JSON.parse(text);
         send.call(this, text);
     };
 }"""
@@ -146,9 +146,11 @@ class RandomUser:
         def answers() -> list[dict[str, Any]]:
             return [one for one in stage.frames[before:] if "ack" in one or "refusal" in one]
 
-        def has_arrived(command: str) -> bool:
-            acks = (one["ack"] for one in answers())
-            return any(one["id"] == command and one["revision"] <= stage.revision() for one in acks)
+        def has_arrived(command: dict[str, Any]) -> bool:
+            if "extend" in command:
+                return stage.last().get("until", 0) >= command["extend"]
+            acks = (one["ack"] for one in answers() if one["ack"]["id"] == command["id"])
+            return any(one["revision"] <= stage.revision() for one in acks)
 
         button.press("Enter")
         stage.until(answers)

@@ -22,6 +22,9 @@ const HELP =
 export function createDrawingStage(options = {}) {
   const [page, diagram] = [byId("stage").ownerDocument, byId("diagram")];
   set(page.body, { "data-drawn": true });
+  // A saved page has the same markup for every protocol, but a drawn diagram has no faults.
+  page.querySelector("#newest-fault > #sheet-open")?.setAttribute("class", "button sheet-open");
+  page.getElementById("newest-fault")?.replaceWith(byId("sheet-open"));
   const stage = createStage({ ...options, withoutKeys: [], changeKeys: (usual) => bindings(usual, () => editor) });
   const { store, session, history, toast } = stage;
   const requested = session.withSent;
