@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser import live
-from tests.support.browser.stage import Stage, large_sentence, situation_of
+from tests.support.browser.stage import Stage, situation_of
 
 GENERALS = "byzantine-generals/?n=3&m=1&live=1"
 # Collects what is added to the live regions that are switched on, as a screen reader would.
@@ -65,6 +65,7 @@ def test_space_pauses_and_plays_after_a_click_on_any_button(raft: Page):
 def test_space_plays_after_a_click_has_dropped_a_message(page: Page):
     stage = Stage(page).open("/raft/")
     stage.seek(0)
+    page.locator("#step-on").click()  # after a step, a fault does not start play
     stage.grasp(page.locator(".dg-arrow").first.get_attribute("data-name"))
     stage.after(stage.action("drop").click)
     page.keyboard.press("Space")
@@ -83,12 +84,12 @@ def test_space_presses_a_button_that_the_keyboard_has_reached(raft: Page):
 
 def test_a_violation_and_the_end_are_announced_once(page: Page):
     link = f"{GENERALS}&do=traitor:2:flip"
-    reason = situation_of(link)["text"]
+    reason, causes = situation_of(link)["text"], situation_of(link)["causes"]["text"]
     page.add_init_script(LISTEN)
     page.goto(f"/{link}")
     expect_place(page, "waiting")
     *_, broken, end = said = heard(page)
-    assert broken == large_sentence(situation_of(link))
+    assert broken == f"Broken: {reason} {causes}"
     assert end.startswith("Nothing more happens until you act")
     assert sum(reason in one for one in said) == 1
 

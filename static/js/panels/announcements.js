@@ -1,5 +1,5 @@
 // What a screen reader hears while a run plays: changes, another tone of the situation and the outcome, but no routine events.
-// While the run is paused, the caption is a live region and speaks for itself; see narration.js.
+// While the run is paused, only changes are announced: the caption is then a live region itself; see narration.js.
 import { plainText } from "./situation.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
@@ -15,17 +15,14 @@ const SENTENCES_KEPT_MAX = 5;
 const CHANGES_NAMED_MAX = 3;
 
 /** Adds a live region after the caption.
- * @param {import("../store.js").Store} store @param {HTMLElement} caption
- * @param {(state: State) => string | undefined} captionOf what the caption of a paused run says */
-export function createAnnouncements(store, caption, captionOf) {
+ * @param {import("../store.js").Store} store @param {HTMLElement} caption */
+export function createAnnouncements(store, caption) {
   const region = el("div", { id: "announcements", class: "visually-hidden", role: "log" });
   caption.parentElement?.after(region);
   let before = store.get();
   store.watch(["trace", "count"], (state) => {
     const changes = changeSentences(before.trace.header, state.trace.header);
-    // Some changes, such as a delay, leave the caption of a paused run as it is.
-    const unspoken = changes.length > 0 && captionOf(before) === captionOf(state) ? changes : [];
-    const sentences = state.playing ? [...changes, ...situationSentences(before, state)] : unspoken;
+    const sentences = state.playing ? [...changes, ...situationSentences(before, state)] : changes;
     before = state;
     region.append(...sentences.map((text) => el("p", {}, text)));
     while (region.childElementCount > SENTENCES_KEPT_MAX) region.firstElementChild?.remove();

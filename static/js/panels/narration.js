@@ -55,7 +55,7 @@ export function createNarration(store, startNewRun) {
     writeSentence(byId("narrated"), small);
     drawSituation(large);
   });
-  createAnnouncements(store, byId("narration"), (state) => JSON.stringify(sentencesAt(state)));
+  createAnnouncements(store, byId("narration"));
   store.watch(["playing"], ({ playing }) => {
     byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
