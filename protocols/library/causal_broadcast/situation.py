@@ -36,8 +36,8 @@ def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Prob
         return _progress(protocol, view)
     running = [one for one in live if one.id not in view.paused]
     is_split = not all(view.reaches(one, other) for one in running for other in running)
-    new = " A new broadcast would not reach every node." * is_split
-    return _behind_partition(view) or _progress(protocol, view) + new
+    new = ("A new broadcast would not reach every node.", "The network is split.") * is_split
+    return _behind_partition(view) or as_far_as_fits(_progress(protocol, view), *new)
 
 
 def _behind_partition(view: NetworkView) -> Problem | None:
