@@ -1,20 +1,27 @@
 """The page shows the account that Python sends, and numbers the faults."""
 
 import json
+import re
 from collections.abc import Callable
 
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
+from tests.support.browser.live import tick
 from tests.support.browser.saved_pages import offline_page, page_of
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, account_of, is_last_frame, line_texts, promised
 
 CRASH, RESTART, CUT = "crash:s5@17", "recover:s5@30", "cut:s1,s2/s3,s4,s5@33"
-REQUEST = "request:s3:submit:command=b@35"
+REQUEST, NEWEST = "request:s3:submit:command=b@35", "crash:s4@35"
 CALM = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60"
-RUN = f"{CALM}&do={CRASH}&do={RESTART}&do={CUT}&do={REQUEST}&do=crash:s4@35"
+RUN = f"{CALM}&do={CRASH}&do={RESTART}&do={CUT}&do={REQUEST}&do={NEWEST}"
 LINK = f"/{RUN}#e=9999"
 PHONE = {"viewport": {"width": 390, "height": 844}, "reduced_motion": "reduce"}
+CUT_LINES = """list => [...list.children].filter((line) => {
+    const [box, { top, bottom }] = [list, line].map((one) => one.getBoundingClientRect());
+    return line.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+        && [box.top, box.bottom].some((edge) => top < edge - 2 && bottom > edge + 2);
+}).map((line) => line.textContent)"""
 
 
 def shows_the_account(place: Locator, count: int | None = None) -> None:
@@ -28,13 +35,12 @@ def scrubs_through_the_account(page: Page) -> None:
         shows_the_account(page.locator("#account"), count)
 
 
-def test_a_fault_is_visited_from_the_list_the_margin_and_the_slider(page: Page, accessible):
+def test_a_fault_is_visited_from_the_list_and_the_margin(page: Page, accessible):
     stage, place = Stage(page).open(LINK), page.locator("#place")
     shows_the_account(page.locator("#account"))
     expect(page.locator("#account-title")).to_have_text(account_of(RUN)["title"])
     expect(page.locator(".account-line").last).to_be_in_viewport()
     expect(stage.row(CUT)).to_have_attribute("data-box", "faults first")
-    expect(page.locator("#marks .fault-number")).to_have_text(["1", "2", "3"])
     assert "--gaps" in stage.scrubber.get_attribute("style")
     accessible(page)
 
@@ -46,19 +52,57 @@ def test_a_fault_is_visited_from_the_list_the_margin_and_the_slider(page: Page, 
 
     page.locator("#diagram .fault-number", has_text="3").first.click()
     expect(place).to_have_text("Tick 35, paused")
-    box = page.locator("#marks .fault-number").first.bounding_box()
-    page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
-    expect(place).to_have_text("Tick 17, paused")
 
 
 def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: Page):
-    stage = Stage(page).open(LINK)
+    stage = Stage(page).open(LINK.replace("&live=1", ""))
     expect(page.locator("#other-changes-title")).to_have_text("1 request")
     assert REQUEST not in stage.remove(REQUEST).changes()
-    assert stage.remove(CRASH).changes() == ["crash:s4@35", CUT]
-    assert stage.remove(CUT).remove("crash:s4@35").changes() == []
+    assert stage.remove(CRASH).changes() == [NEWEST, CUT]
+    assert stage.remove(CUT).remove(NEWEST).changes() == []
     expect(page.locator(".account-line, .fault-number")).to_have_count(0)
     expect(page.locator("#account-title")).to_be_empty()
+
+
+def test_a_row_has_its_repair_while_the_fault_lasts(page: Page):
+    page.emulate_media(reduced_motion="reduce")
+    stage = Stage(page).open(LINK)
+    button, before, now = stage.row(CUT).locator(".button"), stage.changes(), tick(page)
+    expect(button).to_have_text("Heal")
+    stage.after(lambda: button.press("Enter"))
+    assert stage.changes() == sorted([*before, f"heal@{now + 1}"])
+    expect(page.locator("#why-panel")).to_be_focused()
+    expect(button).to_have_accessible_name(re.compile("^Remove: "))
+    expect(stage.row(NEWEST).locator(".button")).to_have_text("Restart")
+
+
+def test_a_long_list_keeps_the_newest_row_whole_and_more_shows_older_ones(person):
+    page = person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
+    older = "".join(f"&do=crash:s1@{at}&do=recover:s1@{at + 2}" for at in range(10, 50, 5))
+    stage = Stage(page).open(f"/{CALM}{older}&do=crash:s2@55#e=9999")
+    more, heights = page.locator("#account-more"), []
+    expect(stage.rows().first).not_to_be_in_viewport()
+    for label in ("More", "Less", "More"):
+        expect(more).to_have_text(label)
+        for part in (stage.row("crash:s2@55"), page.locator("#account .copy-picture")):
+            expect(part).to_be_in_viewport(ratio=0.99)
+        stage.until(lambda: page.locator("#account-lines").evaluate(CUT_LINES) == [])
+        heights.append(page.locator("#account-lines").bounding_box()["height"])
+        more.click()
+    assert heights[0] == heights[2] < heights[1]
+
+
+def test_a_phone_shows_the_newest_row_with_its_repair(person):
+    page = person(**PHONE, has_touch=True)
+    stage, newest = Stage(page).open(LINK), page.locator("#newest-fault")
+    expect(newest).to_contain_text("S4, the leader, is down since tick 35")
+    repair, now = newest.get_by_role("button", name="Restart"), tick(page)
+    expect(repair).to_be_in_viewport(ratio=1)
+    assert f"recover:s4@{now + 1}" in stage.after(repair.tap).changes()
+    expect(newest).to_contain_text("S4, the leader, was down")
+    expect(repair).to_have_count(0)
+    page.locator("#sheet-open").tap()
+    expect(stage.row(CUT).get_by_role("button", name="Heal")).to_be_visible()
 
 
 def test_scrubbing_shows_the_account_of_each_tick_and_asks_for_nothing(page: Page):

@@ -25,7 +25,7 @@ def falls(stage: Stage) -> None:
     assert stage.digest() == promised(BROKEN).digest()
     card = stage.card(AGREEMENT)
     expect(stage.page.locator("#narration")).to_contain_text(SENTENCE)
-    red, plain = (colour(card.locator(part)) for part in ("h3", "p"))
+    red, plain = (colour(card.locator(part)) for part in (".verdict", ".property-name"))
     assert red != plain
     expect(stage.page.locator("#budget .budget-word")).to_contain_text("does not tolerate")
 
@@ -131,11 +131,15 @@ def walk_to(stage: Stage, name: str) -> None:
 
 
 def test_the_broken_property_and_its_cells_are_in_sight(person: Page):
-    """What holds is folded to one line, which leaves space for the violation."""
+    """The properties are folded to one line, which leaves space for the violation."""
     stage = Stage(person).open(f"/{BROKEN}")
     kinds = [event.kind for event in promised(stage.text()).events]
     stage.seek(kinds.index("property-violated") + 1)
-    for part in (".broken-card h3", "[aria-label*='breaks a property']"):
+    for part in (
+        "#situation .tone-bad",
+        "#account li[data-sort=violation]",
+        "[aria-label*='breaks a property']",
+    ):
         expect(person.locator(part).first).to_be_in_viewport(ratio=0.99)
     validity = person.locator(".property", has_text=VALIDITY)
     expect(validity).to_be_hidden()

@@ -27,6 +27,8 @@ def stage(page: Page) -> Stage:
 
 
 def test_a_step_of_the_chain_leads_there(stage: Stage):
+    stage.seek(DECIDES - 1)
+    stage.page.click("#step-on")
     stage.page.click("#why-fold > summary")
     steps = stage.page.locator("#why .step")
     assert steps.count() > 4
@@ -124,6 +126,7 @@ def test_axe_finds_nothing_in_it(
     )
     stage.page.keyboard.press("v")
     accessible(stage.page)
+    stage.page.keyboard.press("ArrowLeft")
     stage.page.locator("#sheet-open").click()
     expect(stage.page.locator("#why")).to_be_visible()
     accessible(stage.page)

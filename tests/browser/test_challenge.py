@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from protocols.__main__ import main
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, unfold
 
 CALM: dict[str, Any] = {"reduced_motion": "reduce", "viewport": {"width": 1440, "height": 900}}
 ALONE = "/two-generals/?r=3#goal=agreement&with=drop.1"
@@ -128,7 +128,8 @@ def test_a_teacher_sets_a_locked_challenge(
     Stage(other).open(link)
     challenge, said = banner(other)
     expect(challenge).to_contain_text("Either both generals attack, or neither general attacks")
-    for hidden in ("#scenario-open", "#parameters-open", "#tab-counterexample"):
+    unfold(other, "#properties-fold")
+    for hidden in ("#scenario-open", "#parameters-open", "[data-tab=tab-counterexample]"):
         expect(other.locator(hidden)).to_be_hidden()
     expect(challenge.locator("button:visible")).to_have_count(0)
     other.goto(link.replace("drop.1", "quake.1"))

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.support.browser.profiles import Profiles
-from tests.support.browser.stage import Stage, promised
+from tests.support.browser.stage import Stage, choose, promised
 
 LOYAL = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 ONE, TWO = "drop:0~1.Order", "drop:1~2.Order"
@@ -37,7 +37,7 @@ def test_undo_and_redo_by_button_key_and_browser(stage: Stage):
     assert stage.text() == LOYAL
     assert stage.digest() == promised(LOYAL).digest()
     expect(undo).to_be_disabled()
-    stage.after(redo.click)
+    stage.after(lambda: choose(page, "#redo"))
     stage.after(lambda: page.keyboard.press("Control+Shift+Z"))
     assert stage.changes() == [ONE, TWO]
     expect(redo).to_be_disabled()
@@ -72,7 +72,7 @@ def test_a_change_is_taken_back_in_the_list(stage: Stage):
     stage.remove(TWO)
     assert stage.changes() == [ONE]
     expect(stage.rows()).to_have_count(1)
-    expect(stage.page.locator("#account-heading")).to_be_focused()
+    expect(stage.page.locator("#why-panel")).to_be_focused()
     stage.after(stage.page.locator("#undo").click)
     assert stage.changes() == [ONE, TWO]
 

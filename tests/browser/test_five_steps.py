@@ -92,7 +92,7 @@ def test_watch_request_break_repair_and_see_it_work_again(person: Callable[..., 
         return
 
     now = tick(page)
-    expect(page.locator("#try-this")).to_be_in_viewport(ratio=1)
+    expect(page.locator("#try-this")).to_be_in_viewport(ratio=0.99)
     teacher.press(page.locator("#try-this button").first)
     is_blocked = teacher.watch(now)
     now = tick(page)

@@ -45,11 +45,12 @@ def test_labels_do_not_collide_in_another_font(page: Page, slug: str, name: str)
     assert page.evaluate(JUDGE_DRAWN) == []
 
 
-def test_a_short_situation_keeps_its_size_in_another_font(page: Page):
+def test_a_presented_situation_is_whole_in_another_font(page: Page):
     use_other_font(page)
     page.goto("/raft/?n=5&seed=8&live=1&until=40#e=60")
     expect(page.locator("#situation")).to_contain_text("leads")
     page.get_by_role("button", name="Present").click()
     expect(page.locator("#present-leave")).to_be_visible()
     page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
-    expect(page.locator("#situation")).to_have_css("--fit", "1")
+    expect(page.locator("#situation")).to_be_in_viewport(ratio=0.99)
+    assert page.locator("#narration").evaluate("box => box.scrollHeight <= box.clientHeight")
