@@ -53,15 +53,21 @@ def dialog(page):
     return page.locator("#share-dialog")
 
 
+def named(page, button):
+    """A button of the dialog if that is open, because the stage has one with a similar name."""
+    within = dialog(page) if dialog(page).is_visible() else page
+    return within.get_by_role("button", name=button)
+
+
 def saved(page, button):
     with page.expect_download() as download:
-        page.get_by_role("button", name=button).click()
+        named(page, button).click()
     return download.value.suggested_filename, download.value.path().read_bytes()
 
 
 def copied(page, button):
-    page.get_by_role("button", name=button).click()
-    expect(page.get_by_role("button", name=button)).to_have_text("Copied")
+    named(page, button).click()
+    expect(named(page, button)).to_have_text("Copied")
     return page.evaluate("navigator.clipboard.readText()")
 
 

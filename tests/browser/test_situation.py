@@ -13,7 +13,7 @@ from tests.support.browser.editor import write
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, start_free_play
 from tests.support.browser.live import FAST_FORWARD, let_ticks_pass, tick
-from tests.support.browser.stage import Stage, account_of, choose, line_texts, unfold
+from tests.support.browser.stage import Stage, account_of, choose, line_texts, promised, unfold
 from tests.support.variants import in_soak
 
 LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}
@@ -24,6 +24,10 @@ LONGEST = (
     "without them while a partition lasted."
 )
 IS_CUT = "one => one.scrollHeight > one.clientHeight + 1"
+RECORD_PLACES = """() => {
+    window.places = [];
+    new MutationObserver(() => places.push(place.textContent)).observe(place, {childList: true});
+}"""
 FILLED = """() => {
     const fill = (one) => getComputedStyle(one).backgroundColor;
     const shown = [...transport.querySelectorAll("button")].filter((one) => one.offsetWidth);
@@ -72,9 +76,7 @@ def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person)
     faults = "do=cut:s1,s2/s3,s4,s5@30&do=request:s5:submit:command=a@35&do=crash:s5@42"
     stage = Stage(page).open(f"/raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60&{faults}#e=999")
     causes = page.locator("#situation .causes")
-    expect(causes).to_have_text(
-        "Causes: a partition separates S1 and S2 from S3, S4 and S5; S5 is down."
-    )
+    expect(causes).to_have_text("Cause: 1 the partition and 2 the crash of S5.")
     stage.after(page.locator("#way-out").click)
     stage.open(f"/{re.sub(r'until=[0-9]+', 'until=120', stage.text())}#e=9999")
     expect(causes).to_have_count(0)
@@ -96,19 +98,23 @@ def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person
     stage.after(page.locator("#way-out").click)
     assert "tries=0" in stage.text()
     assert stage.changes() == ["crash:c@3", f"recover:c@{now + 1}"]
-    expect(page.locator("#place")).to_contain_text(f"Tick {now},")
+    expect(page.locator("#place")).to_have_text(
+        f"Tick {promised(stage.text()).events[-1].at}, paused"
+    )
+    expect(page.locator("#situation")).not_to_contain_text("Waiting")
     assert stage.after(page.locator("#undo").click).text() == before
 
 
 def test_a_parameter_as_the_way_out_keeps_the_fault_and_plays_from_before_the_trouble(person):
-    page = person(viewport=LAPTOP, reduced_motion="reduce")
+    page = person(viewport=LAPTOP)
     stage = Stage(page).open("/token-ring/?live=1&until=60&do=drop:4~0.Token.8#e=999")
     expect(page.locator("#situation")).to_contain_text("Stuck: ")
     lost_at = tick(page)
+    page.evaluate(RECORD_PLACES)
     stage.after(page.locator("#way-out").click)
     assert "regeneration=1" in stage.text()
     assert stage.changes() == ["drop:4~0.Token.8"]
-    expect(page.locator("#place")).to_contain_text(f"Tick {lost_at - 1},")
+    stage.until(lambda: f"Tick {lost_at - 1}, running" in page.evaluate("places"))
 
 
 def test_an_added_parameter_leaves_the_link_at_its_default_and_comes_back(person):
@@ -179,7 +185,9 @@ def test_a_phone_reaches_try_this_and_sees_the_replay(person):
 
 def test_an_embed_waits_for_the_causes(page: Page):
     page.goto(f"/embed/{BLOCKED}")
-    expect(page.locator("#situation .causes")).to_have_text("Cause: the Coordinator is down.")
+    expect(page.locator("#situation .causes")).to_have_text(
+        "Cause: 1 the crash of the Coordinator."
+    )
 
 
 @pytest.mark.parametrize(
@@ -218,7 +226,7 @@ def test_an_own_protocol_has_both_buttons_and_is_told_its_mistakes(python_page: 
     expect(status).to_contain_text("No errors", timeout=PYTHON_START_MS)
     page.locator("#sheet-open").click()
     page.get_by_role("button", name="The server crashes").click()
-    expect(situation).to_contain_text("gets no answer. Cause: the Server is down.")
+    expect(situation).to_contain_text("gets no answer. Cause: 1 the crash of the Server.")
     page.get_by_role("button", name="Undo the crash").click()
     expect(situation).to_have_text("No client waits for an answer.")
 
