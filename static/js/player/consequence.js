@@ -21,6 +21,7 @@ import { goesOn, isLive } from "./live.js";
 const CONSEQUENCE_TICKS = 40;
 /** The faults that a later request can meet. The strategy `person` tells no lie by itself. */
 const LASTING_FAULT = /^(crash|powerloss|wipe|pause|clock|cut|hold|twin|traitor(?!:\w+:person)):/;
+const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 
 /** @param {WireEvent[]} events @param {number} tick */
 const countAfter = (events, tick) => countWhile(events, ({ at }) => at <= tick);
@@ -34,14 +35,17 @@ const eventsFrom = (events, tick) =>
  * @param {import("../store.js").State} state @param {number} tick of the fault */
 function requestIfIdle({ trace: { events }, story }, tick) {
   const count = countAfter(events, tick);
+  // Retries to a node that was already out of reach go on for ever, and show nothing of this fault.
+  const earlier = events.slice(countAfter(events, tick - CONSEQUENCE_TICKS), countAfter(events, tick - 1));
+  const isRetry = (/** @type {WireEvent} */ { from, to }) =>
+    earlier.findLast((one) => one.from === from && one.to === to && ARRIVALS.has(one.kind))?.kind === "message-dropped";
+  const isLoud = (/** @type {WireEvent} */ { kind, arrow, message = "" }) =>
+    (arrow || kind === "message-dropped") && (arrow ?? story.byName.get(message)?.look)?.weight !== "quiet";
   // An outcome in the fault's own tick only finishes earlier work.
-  const isLoss = (/** @type {WireEvent} */ { kind, message = "" }) =>
-    kind === "message-dropped" && story.byName.get(message)?.look?.weight !== "quiet";
-  const isBusy = eventsFrom(events, tick).some(
-    ({ arrow, moment, situation, at }) =>
-      (moment && (at > tick || moment.sort !== "outcome")) || situation?.word || (arrow && arrow.weight !== "quiet"),
-  );
-  if (isBusy || eventsFrom(events, tick).some(isLoss) || situationAt(events, count)?.word) return null;
+  const isNews = (/** @type {WireEvent} */ { moment, situation, at }) =>
+    (moment && (at > tick || moment.sort !== "outcome")) || situation?.word;
+  const isBusy = eventsFrom(events, tick).some((one) => isNews(one) || (isLoud(one) && !isRetry(one)));
+  if (isBusy || situationAt(events, count)?.word) return null;
   const button = events.findLast((one, seq) => one.button && seq < count)?.button;
   return button?.do[0] ? { text: `${button.do[0]}@${tick + 1}`, label: button.label } : null;
 }
