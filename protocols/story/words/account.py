@@ -99,8 +99,9 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
         yield "", f"Meanwhile: {progress}", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
-    elif (is_bare or group.goes_on) and group.acting and is_well and not has_twin:
-        yield "", f"No problem {'so far' if group is account.groups[-1] else 'followed'}.", ""
+    elif (is_bare or group.goes_on) and group.acting and is_well:
+        harm = "violation" if has_twin else "problem"
+        yield "", f"No {harm} {'so far' if group is account.groups[-1] else 'followed'}.", ""
     if group.pending:
         name, reason = group.pending
         yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
