@@ -41,7 +41,7 @@ def test_a_fault_is_visited_from_the_list_and_the_margin(page: Page, accessible)
     expect(page.locator("#account-title")).to_have_text(account_of(RUN)["title"])
     expect(page.locator(".account-line").last).to_be_in_viewport()
     expect(stage.row(CUT)).to_have_attribute("data-box", "faults first")
-    assert "--gaps" in stage.scrubber.get_attribute("style")
+    expect(page.locator("#marks > *")).to_have_text(["", "", ""])
     accessible(page)
 
     stage.row(CUT).locator(".account-link").click()

@@ -146,7 +146,7 @@ def test_the_first_screen_has_six_protocols_the_whole_run_and_few_controls(
     expect(demo.locator(".dg-arrow")).to_have_count(9)
     expect(demo.locator(".dg-heads")).not_to_have_attribute("data-covers", re.compile(""))
     expect(page.locator(".featured")).to_be_in_viewport(ratio=0.99)
-    inside = demo.locator(".node-control, .transport :is(button, input)")
+    inside = demo.locator(".node-controls > *, .transport :is(button, input)")
     counts = [one.evaluate_all(ON_FIRST_SCREEN) for one in (page.locator(CONTROLS), inside)]
     assert sum(counts) <= CONTROLS_MAX
 

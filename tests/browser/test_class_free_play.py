@@ -46,7 +46,9 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     play_on(phone)
     assert sum("header" in frame for frame in phone.traces()) == 1
     expect(phone.page.locator(RINGS).first).to_be_visible()
-    expect(screen.page.locator(".node-control:visible, #usual-request:visible")).to_have_count(0)
+    expect(screen.page.locator(".node-controls > :visible, #usual-request:visible")).to_have_count(
+        0
+    )
 
     host.page.locator("#usual-request").click()
     site.kill()
@@ -115,4 +117,4 @@ def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile)
     host.page.get_by_role("dialog", name="Traitor game").get_by_text("Start the game").click()
     expect(phone.page.locator("#game")).to_contain_text("You are")
     expect(host.page.locator("#map")).to_be_hidden()
-    expect(host.page.locator(".node-control:visible, #clear-faults:visible")).to_have_count(0)
+    expect(host.page.locator(".node-controls > :visible, #clear-faults:visible")).to_have_count(0)

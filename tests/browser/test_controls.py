@@ -72,10 +72,10 @@ def test_switching_a_traitor_off_keeps_the_lies_so_far(page: Page):
     assert stage.changes() == []
 
 
-def test_ben_or_offers_crash_unless_it_is_set_up_for_lies(page: Page):
+def test_ben_or_offers_crash_and_a_traitor_who_lies_from_now_on(page: Page):
     stage = free_play_at(page, "ben-or", 1)
     expect(page.get_by_role("button", name="Crash Node 0")).to_be_visible()
     stage.open("/ben-or/?n=6&against=lies&live=1#e=0")
     seek_tick(stage, 1)
     stage.after(page.get_by_role("switch", name="Traitor: Node 0").click)
-    assert stage.changes() == ["traitor:0:split"]
+    assert stage.changes() == ["traitor:0:split@2"]

@@ -111,7 +111,7 @@ def test_an_embedded_run_plays_and_leaves_its_host_alone(page: Page, host: Host)
     frame.locator(".dg-node").first.click()
     expect(frame.get_by_role("dialog")).to_be_hidden()
     expect(frame.get_by_role("button", name="Clear faults")).to_be_hidden()
-    expect(frame.locator(".node-control:visible")).to_have_count(0)
+    expect(frame.locator(".node-controls > :visible")).to_have_count(0)
     assert [socket.is_closed() for socket in sockets] == [True]
 
 

@@ -53,4 +53,4 @@ def test_a_presented_situation_is_whole_in_another_font(page: Page):
     expect(page.locator("#present-leave")).to_be_visible()
     page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
     expect(page.locator("#situation")).to_be_in_viewport(ratio=0.99)
-    assert page.locator("#narration").evaluate("box => box.scrollHeight <= box.clientHeight")
+    assert page.locator("#transport").evaluate("box => box.scrollHeight <= box.clientHeight")
