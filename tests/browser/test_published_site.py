@@ -129,7 +129,10 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     assert parse(stage.place()[0]).until >= parse(grown).until
 
     page.evaluate("sessionStorage.clear()")
-    assert len(give_raft_lecture(page).listed()) == 15
+    listed = give_raft_lecture(page).listed()
+    requests = sum(one.startswith("request:") for one in listed)
+    assert len(listed) - requests == 9
+    assert requests >= 6  # a crash in an idle cluster adds one
 
 
 def test_a_link_that_was_never_recorded_is_repaired_and_searched(folder_page: Page):

@@ -19,7 +19,7 @@ import protocols
 from protocols.__main__ import main
 from protocols.kernel.common.twins import is_second_copy
 from protocols.kernel.common.values import plain
-from tests.support.browser.stage import Stage, unfold
+from tests.support.browser.stage import Stage, choose, unfold
 from tests.support.world_states import Moment, moments
 
 CHANGES_PER_WALK = 30
@@ -30,7 +30,8 @@ SOAK_SEEDS = (1, 2)
 NOTE_COMMANDS = """{
     const send = WebSocket.prototype.send;
     WebSocket.prototype.send = function (text) {
-        if (JSON.parse(text).id) window.lastCommand = JSON.parse(text);
+        const command = JSON.parse(text);
+        if (!command.ping) window.lastCommand = command;
         send.call(this, text);
     };
 }"""
@@ -104,6 +105,8 @@ class RandomUser:
         if button := self.pick(self.stage.rows().locator("[aria-label^=Remove]")):
             if self.page.locator("#other-changes").is_visible():
                 unfold(self.page, "#other-changes")
+            elif not button.is_visible():
+                choose(self.page, "#changes-open")
             self.submit(button)
 
     def undo(self) -> None:

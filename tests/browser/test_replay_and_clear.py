@@ -51,4 +51,4 @@ def test_compare_opens_from_the_menu_and_gives_the_focus_back(page: Page):
     choose(page, "#compare-open")
     expect(page.locator("#ghosts")).to_be_focused()
     page.keyboard.press("Escape")
-    expect(page.get_by_role("button", name="More", exact=True)).to_be_focused()
+    expect(page.locator("[data-menu=more-menu]")).to_be_focused()
