@@ -142,7 +142,8 @@ def test_free_play_runs_only_in_sight_and_takes_requests_and_crashes(page: Page,
     expect(frame.locator("#clear-faults")).to_be_disabled()
 
     frame.get_by_role("button", name="Send a command").click()
-    frame.get_by_role("button", name="Crash S1").click()
+    frame.locator(".dg-node").first.click()  # so narrow a head is one button
+    frame.get_by_role("dialog").locator("[data-action=crash]").click()
     frame.locator(".dg-node").nth(1).press("Enter")
     frame.get_by_role("dialog").locator("[data-action=crash]").click()
     expect(play).to_have_text("Pause")
