@@ -67,7 +67,7 @@ def text_boxes(layout):
     """Left, top, right and bottom of each text but the small badges on cells."""
     for group in layout.groups.values():
         for one in group.shapes:
-            if isinstance(one, Text) and one.text not in ("", "!", "lie"):
+            if isinstance(one, Text) and one.text not in ("", "lie"):
                 width = text_width(one.text, one.size, one.bold)
                 x = group.x + one.x - width * {"start": 0, "middle": 0.5, "end": 1}[one.anchor]
                 y = group.y + one.y

@@ -131,8 +131,9 @@ def cell_shapes(
     if look.broken:
         boxes.append(Box(x, y, width + 5, height + 5, "none", "bad", 0, radius + 2, 2))
     if look.broken and height > LINE_PX:
-        boxes.append(Box(width - 1, -1, 14, 14, "bad", "panel", 0, 7))
-        texts.append(Text(width - 1, -1, "!", "panel", True))
+        # A letter of 12 px would reach into the texts around the corner.
+        boxes.append(Box(width, 0, 11, 11, "bad", "panel", 0, 5.5))
+        lines += [Line(width, top, width, end, "panel") for top, end in ((-3.5, 1), (2, 3.5))]
     if look.lie and width > 3 * LINE_PX and height > 2 * LINE_PX and len(words) == 1:
         boxes.append(Box(width - 12, height - 2, 22, 13, "traitor", "", 0, 5))
         texts.append(Text(width - 12, height - 2, "lie", "panel", True))

@@ -177,7 +177,8 @@ def _edge(x: float, y: float, hue: int | None, is_direct: bool) -> tuple[parts.S
     if y and is_direct:
         return (Symbol(0, 0, f"M{x} {y}q6 0 6 6V-6q0 6 6 6H0", colour, width=1.5),)
     corners = [(x, y, bend, y), (bend, y, bend, 0), (bend, 0, 0, 0)] if y else [(x, 0, 0, 0)]
-    return tuple(Line(*one, colour, dashes="" if is_direct else "2 2") for one in corners)
+    dashes = "" if is_direct else "2 2"
+    return tuple(Line(x1, y1, x2, y2, colour, dashes=dashes) for x1, y1, x2, y2 in corners)
 
 
 @lru_cache(256)
