@@ -101,7 +101,8 @@ def test_a_recording_opens_at_its_moment_and_every_control_works(reader, accessi
     shows(page, preset["action"]["query"])
     expect(page.locator("#whatif-title")).to_have_text("Compared with the original run")
     pressed = press_every_control(page)
-    assert pressed >= {"play", "tab-log", "view-map", "present-open", "theme", "ghosts", "deselect"}
+    assert pressed >= {"play", "rows", "view-map", "present-open", "theme", "ghosts", "deselect"}
+    assert any("tab-log" in kind for kind in pressed)
     assert page.url == address
 
     page.evaluate("dispatchEvent(new Event('beforeprint'))")

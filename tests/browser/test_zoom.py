@@ -43,5 +43,6 @@ def test_the_diagram_and_the_controls_have_room(person: Callable[..., Page], lin
         page.evaluate("scrollTo(0, 0)")
     for item in ("#replay", "#step-controls"):
         choose(page, item)
+    page.mouse.move(width / 2, 1)
     page.mouse.wheel(0, 1000)
     expect(page.locator("#speed")).to_be_in_viewport(ratio=WHOLE)

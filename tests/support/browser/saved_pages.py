@@ -11,14 +11,15 @@ from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
 
 PATIENCE_MS = 10_000
-OPENERS = ("", ".bar-more", "[data-opens=view-menu]", "#compare-open", "#tab-why", "#sheet-open")
+IN_CLOSED_MENU = ("[data-opens=view-menu]", "#compare-open")
+OPENERS = ("", ".bar-more", *IN_CLOSED_MENU, "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
     const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],
         one.dataset.menu, one.dataset.opens, one.dataset.tab, one.dataset.drawer,
         one.dataset.key?.split(" ")[0].replace(/\\d+/, "")].join(" ");
     const controls = "button, a[href], summary, input[type=checkbox], [role=button]";
     const isOn = ":disabled, [aria-disabled=true], [aria-current], [aria-selected=true], #skip, "
-        + ":is(.versions, .view-switch, .sees-runs) [aria-pressed=true]";
+        + ":is(.versions, .view-switch, .sees-runs) [aria-pressed=true], #sees [data-chosen]";
     const within = document.querySelector("dialog[open], .drop-menu:not([hidden])") ?? document;
     for (const one of within.querySelectorAll(controls)) {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
@@ -82,6 +83,8 @@ def press_every_control(page: Page) -> set[str]:
             while _press_next(page, pressed, opener):
                 pass
             page.keyboard.press("Escape")
+            if page.locator("body[data-sees]").count():  # it hides many other controls
+                page.locator("#view-sees").dispatch_event("click")
         has_new = len(pressed) > count
     return set(pressed)
 
@@ -95,8 +98,7 @@ def _press_next(page: Page, pressed: list[str], opener: str) -> bool:
             scrubber.value = Math.ceil(scrubber.max * 0.8);
             scrubber.dispatchEvent(new Event("input", {bubbles: true}));
         }""")
-        # “Compare…” is an item of a closed menu.
-        if opener and (opener == "#compare-open" or page.locator(opener).is_visible()):
+        if opener and (opener in IN_CLOSED_MENU or page.locator(opener).is_visible()):
             page.locator(opener).dispatch_event("click")  # the side panel may cover it
     if not (found := page.evaluate(NEXT_CONTROL, pressed)):
         return False
