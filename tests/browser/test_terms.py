@@ -146,7 +146,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
     expect(note(page)).to_have_count(0)
     one.tap()
     expect(note(page)).to_be_visible()
-    page.locator("#account-heading").tap()
+    page.locator("#sheet-handle").tap()
     expect(note(page)).to_have_count(0)
 
 

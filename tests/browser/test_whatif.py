@@ -51,6 +51,8 @@ def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
     panel.get_by_role("button", name="Go to tick 3").click()
     run = promised(stage.text())
     assert run.events[stage.at() - 1].kind == "message-dropped"
+    page.keyboard.press("ArrowLeft")  # only a step tells its event
+    page.keyboard.press("ArrowRight")
     expect(page.locator("#narration")).to_contain_text(run.tell(stage.at() - 1))
 
     page.keyboard.press("g")
