@@ -27,7 +27,6 @@ from readme_animation import record_animation  # noqa: E402
 from tutorial_pictures import take_tutorial_pictures  # noqa: E402
 
 from protocols import preset  # noqa: E402
-from tests.support.browser.stage import Stage  # noqa: E402
 from tests.support.chromium import launched  # noqa: E402
 from tests.support.serving import Site, static_root  # noqa: E402
 
@@ -53,7 +52,9 @@ def select(node: str) -> Callable[[Page], object]:
 
 
 def form(page: Page) -> None:
-    Stage(page).seize("2")
+    select("2")(page)
+    if (more := page.locator("#node-buttons [data-key=more]")).is_visible():
+        more.click()
     page.locator("#actions [data-action=traitor]").click()
 
 

@@ -1,5 +1,5 @@
 // The playback controls: buttons, speed, and the slider.
-import { isLive } from "../player/live.js";
+import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { isFault } from "../run/account.js";
 import { isComplete } from "../run/trace.js";
@@ -18,7 +18,7 @@ import { LONG_TICKS } from "../wire.js";
  */
 
 /** @param {State} state */
-const isAtRest = (state) => isLive(state.trace) && isAtEnd(state);
+const isAtRest = (state) => isLive(state.trace) && isAtEnd(state) && !limitOf(state.trace);
 
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {

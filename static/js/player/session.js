@@ -5,7 +5,7 @@ import { hasEffectArrived, tickOf } from "./after-change.js";
 import { createConsequence } from "./consequence.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
-import { AHEAD_TICKS, goesOn, isLive, playbackOptions, sameSettings, untilNeeded } from "./live.js";
+import { AHEAD_TICKS, goesOn, isLive, limitOf, playbackOptions, sameSettings, untilNeeded } from "./live.js";
 import { createLongRun, isFarFromWanted } from "./long-run.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
@@ -351,11 +351,12 @@ function seek(session, count, stepped = false) {
   writeAddressSoon(session);
 }
 
-/** Plays from the playhead. Only a run that is not live begins again at its end.
+/** Plays from the playhead. Only a recording or a run that is not live begins again at its end.
  * @param {Session} session */
 function toggle(session) {
   const { playback, store } = session.parts;
-  if (!playback.playing && !isLive(session.trace) && isAtEnd(store.get())) playback.seek(0);
+  const rewinds = !isLive(session.trace) || limitOf(session.trace) === "recording";
+  if (!playback.playing && rewinds && isAtEnd(store.get())) playback.seek(0);
   // An action that is arriving still has to move the playhead to its effect.
   if (typeof session.wanted !== "object") session.wanted = null;
   Object.assign(session, { untouched: false, stepped: false });
