@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from protocols.__main__ import main
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage, unfold
+from tests.support.browser.stage import Stage, promised, unfold
 
 CALM: dict[str, Any] = {"reduced_motion": "reduce", "viewport": {"width": 1440, "height": 900}}
 ALONE = "/two-generals/?r=3#goal=agreement&with=drop.1"
@@ -86,7 +86,7 @@ def test_a_challenge_on_a_nodes_state_opens_at_a_named_message(page: Page):
     stage = Stage(page).open("/two-generals/?r=3#goal=a.decision=hold&with=drop.1&e=a%7Eb.Attack")
     challenge, said = banner(page)
     expect(challenge).to_contain_text("Make node a end with decision = hold")
-    expect(page.locator("#narration")).to_contain_text("Attack at dawn")
+    assert promised(stage.text()).events[stage.at() - 1].name == "sent a~b.Attack"
     challenge.get_by_role("button", name="Hint").click()
     expect(challenge.get_by_role("list", name="Hints")).to_contain_text("is dropped")
     lose(stage, "a~b.Attack")

@@ -78,7 +78,8 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
     write(page, rules.replace("promise.ballot != self.ballot", "promise.ballot == self.ballot"))
     expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
     link = shared_link(page)
-    assert set(source_in(link)["files"]) == {f"library/paxos/{p.name}" for p in folder.glob("*.py")}
+    own = {f"library/paxos/{path.name}" for path in folder.glob("*.py")}
+    assert set(source_in(link)["files"]) == own | {"library/_shared/remarks.py"}
 
     python_profile.close_pages()
     python_profile.clear("local_storage")
