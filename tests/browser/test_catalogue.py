@@ -19,7 +19,7 @@ ON_FIRST_SCREEN = """all => all.filter(one => {
 }).length"""
 # The run is short, and at rest the button says Play again.
 NOTE_PLAYING = """new MutationObserver(() => {
-    if (document.querySelector("#play[aria-label=Pause]")) window.play.hasPlayed = true;
+    document.querySelector("#play[aria-label=Pause]")?.setAttribute("data-played", "");
 }).observe(document, { subtree: true, attributeFilter: ["aria-label"] })"""
 
 
@@ -35,7 +35,7 @@ def test_the_diagram_plays_and_connects_only_when_the_visitor_acts(page: Page):
     page.goto("/")
     demo = page.frame_locator("#demo iframe")
     expect(demo.locator(".dg-arrow")).not_to_have_count(0)
-    expect(demo.locator("#play")).to_have_js_property("hasPlayed", True)
+    expect(demo.locator("#play")).to_have_attribute("data-played", "")
     assert sockets == []
     demo.get_by_role("switch", name="Lieutenant 3").click()
     expect(page.locator("#open-demo")).to_have_attribute("href", re.compile("do=traitor:3"))
@@ -57,11 +57,11 @@ def test_with_reduced_motion_a_phone_shows_the_whole_run_and_drops_a_message(
     page.goto("/")
     demo = page.frame_locator("#demo iframe")
     expect(demo.locator(".dg-arrow")).to_have_count(9)
-    expect(demo.locator("#play")).not_to_have_js_property("hasPlayed", True)
+    expect(demo.locator("#play")).not_to_have_attribute("data-played", "")
     demo.locator(".dg-arrow").last.tap(force=True)
     demo.get_by_role("button", name="Drop").tap()
     expect(page.locator("#open-demo")).to_have_attribute("href", re.compile("do=drop:"))
-    expect(demo.locator("#play")).to_have_js_property("hasPlayed", True)
+    expect(demo.locator("#play")).to_have_attribute("data-played", "")
 
 
 def test_results_replace_the_families_while_one_types(page: Page):
