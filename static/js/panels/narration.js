@@ -48,9 +48,12 @@ const STEP_MAX_EVENTS = 10;
 /** @param {Store} store @param {() => void} [startNewRun] offered at the limits of a live run */
 export function createNarration(store, startNewRun) {
   const drawSituation = createSituationLine(byId("situation"));
+  const isProjector = byId("narration").closest(".in-room-screen") !== null;
   followStepping(store);
   store.watch(["trace", "count", "whatif", "playing", "stepping", "hidesSituation", "sees", "seenSentences"], (state) => {
-    const [large, small] = sentencesAt(state);
+    // A student's run opens at its first fault, and the projector has no list of faults.
+    const tellsFault = isProjector && !state.playing && state.trace.events[state.count - 1]?.by === "you";
+    const [large, small] = sentencesAt(tellsFault ? { ...state, stepping: true } : state);
     set(byId("narrated"), { "data-step": state.stepping && !state.sees });
     writeSentence(byId("narrated"), small);
     drawSituation(large);
