@@ -96,7 +96,7 @@ class TransactionSite(Repeating[P], Site[P], added=("other_logs",)):
     def shown_as(self) -> Status:
         """Names the transaction, because a node may have missed the latest one."""
         status = super().shown_as()
-        if self.decided and (self.instance > 1 or self.other_logs):
+        if self.decided:
             return status._replace(detail=f"transaction {self.instance}")
         return status
 

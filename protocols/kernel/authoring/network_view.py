@@ -169,7 +169,7 @@ def repair_of(down: Sequence[str], names: str, *, heal: bool) -> WayOut:
     """Restarts these nodes, which a sentence calls `names`, and with `heal` ends the partitions."""
     restart = f"Restart {names}" if down else ""
     label = f"{restart} and heal" if down and heal else restart or "Heal the network"
-    if len(label) > REPAIR_MAX_CHARS:
+    if len(label) > REPAIR_MAX_CHARS and (heal or down[1:]):
         label = "Restart and heal" if heal else f"Restart {quantity(len(down), 'node')}"
     return WayOut(label, (*(f"recover:{one}" for one in down), *(["heal"] if heal else [])))
 

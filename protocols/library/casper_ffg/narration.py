@@ -21,7 +21,7 @@ LEAK = f"{SOURCE}, section 4.2"
 
 
 def why_propose(me: Validator, block: Block) -> Explanation:
-    chain = f"the longest chain from its highest justified checkpoint, {named(me.source)}"
+    chain = f"the longest chain from its highest justified checkpoint, {named(me.source or '')}"
     if me.mutated("longest-chain"):
         chain = "the longest chain; the bug ignores what is justified"
     why = f"it is the turn of {me.title} in epoch {me.epoch}, and {block.parent} ends {chain}"

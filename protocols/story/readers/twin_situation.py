@@ -136,7 +136,8 @@ def _without_harm(moments: Moments, view: NetworkView) -> str:
         if fits(said):
             return said
     doing = "are idle" if view.idle else "keep running"
-    return f"The honest nodes {doing}. No property is violated now."
+    who = "The remaining honest nodes" if view.down or view.paused else "The honest nodes"
+    return f"{who} {doing}. No property is violated now."
 
 
 def _traitor_waits(view: NetworkView) -> Iterator[str]:

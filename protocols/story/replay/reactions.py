@@ -261,7 +261,9 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
         ticks = [replay.at(last - CALM_TICKS), *replay.between(last - CALM_TICKS, last)]
         return all(one.problem and one.problem.word in BLOCKED for one in ticks)
 
-    if not is_blocked(group):
+    # With a twin, a wait means that some honest node is left behind, not that the request waits.
+    has_twin = any(isinstance(part, Twin) for one in history.faults for part in one.parts)
+    if has_twin or not is_blocked(group):
         return None
     found = Finding(
         tick, history.faults, "all", minimal_sets(history, group, is_blocked), kept=kept

@@ -140,9 +140,7 @@ def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collec
     if traitors and Fault.TRAITOR in protocol.faults - tolerated:
         return "With these parameters, the protocol tolerates no traitors."
     if twins and Fault.TRAITOR not in tolerated:
-        has_crashes = Fault.CRASH in (tolerated if budget.nodes else budget.free)
-        what = "crashes, not traitors" if has_crashes and not budget.nothing else "no traitors"
-        return f"This protocol tolerates {what}."
+        return "This protocol tolerates no traitors."
     traitors = set(traitors) - budget.exempt
     if not traitors or Fault.TRAITOR not in budget.counting:
         return ""

@@ -338,7 +338,7 @@ export function createDiagram(root, callbacks = {}) {
   }, { signal: ended.signal });
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToFaultNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
-  showPointedGap(frame, ended.signal);
+  showPointedGap(frame, view, ended.signal);
   listenToPointer(frame, {
     drag: () => drag, anchor, rove, selectTick,
     selectViolation: (seq) => callbacks.onSelect?.({ type: "property", name: marks.events[seq].property ?? "" }),

@@ -92,12 +92,12 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     const isShort = goesOn(trace) && (trace.header?.until ?? 0) < last + CONSEQUENCE_TICKS;
     const hasEvents = trace.done && !isShort;
     if (!mayRequest && !(awaited.plays && awaited.pauses)) return cancel();
-    stop = countAfter(trace.events, mayRequest ? tick : settledTick(trace, last));
+    stop = countAfter(trace.events, mayRequest ? last : settledTick(trace, last));
     if (trace.done && isShort) extend(last + CONSEQUENCE_TICKS);
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
     awaited.mayRequest = false;
-    const addedRequest = requestIfIdle(store.get(), tick);
+    const addedRequest = requestIfIdle(store.get(), last);
     store.set({ addedRequest });
     if (addedRequest) request(addedRequest.text);
     else follow();

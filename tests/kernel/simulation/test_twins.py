@@ -46,9 +46,7 @@ def test_each_copy_votes_once_and_two_honest_servers_lead():
     assert "s2_b" not in str(report["nodes"]["s3"]), "handlers see one identity"
     shown = found.situation_at(count_after_tick(found, 3) - 1)
     assert shown["text"].endswith("leader of term 1. Traitor S2 voted for both.")
-    assert (
-        "tolerates crashes, not traitors" in account_after(found, len(found.events)).lines[0].detail
-    )
+    assert "tolerates no traitors" in account_after(found, len(found.events)).lines[0].detail
     assert shown["way_out"]["remove"] == ["twin:s2:s1/s3@0"]
 
 

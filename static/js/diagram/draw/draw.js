@@ -62,7 +62,8 @@ export function drawView(frame, marks, view, range, eyes) {
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
   paintPlates(frame, platesFor([
     ...[...names, ...titles, ...captions].map((box) => ({ box })),
-    ...labels.map(({ arrow, label }) => ({ box: boxOf(label), own: arrow })),
+    // On a plate that interrupts an honest arrow, “lie” would seem to be said of that arrow.
+    ...labels.filter(({ arrow }) => !arrow.message.lie).map(({ arrow, label }) => ({ box: boxOf(label), own: arrow })),
   ], arrows));
   drawStatusBars(frame, marks, view, range.from, to);
   drawHighlights(frame, marks, view);

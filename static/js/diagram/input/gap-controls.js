@@ -5,6 +5,7 @@
 
 import { actionView, healControl, partitionControl } from "../controls/quick-actions.js";
 import { paperPoint } from "./paper-point.js";
+import { faultTick } from "../../interventions/intervention.js";
 import { watchPlainClicks } from "../../ui/plain-click.js";
 
 const REST_MS = 250;
@@ -14,8 +15,9 @@ const POINTED_PX = 40;
 const REACH_PX = 24;
 const NOT_EMPTY = '[data-name], [data-message], [data-event], [data-violation], [role="button"], button, .dg-axis';
 
-/** @param {import("../draw/layers.js").Frame} frame @param {AbortSignal} signal */
-export function showPointedGap({ root, paper, heads, gaps, layers }, signal) {
+/** @param {import("../draw/layers.js").Frame} frame @param {import("../layout/view.js").View} view
+ * @param {AbortSignal} signal */
+export function showPointedGap({ root, paper, heads, gaps, layers }, view, signal) {
   const isPlainClick = watchPlainClicks(root, signal);
   let shown = /** @type {{button: HTMLElement, y: number} | null} */ (null);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -32,7 +34,10 @@ export function showPointedGap({ root, paper, heads, gaps, layers }, signal) {
   function show(button, event) {
     shown = { button, y: event.y };
     button.style.top = `${paperPoint(heads, event).y}px`;
-    button.toggleAttribute("data-pointed", true);
+    // The pointer may be at an earlier tick, so the button says when it acts.
+    const now = actionView(view);
+    const replays = now && faultTick(now) < now.next && !button.hasAttribute("data-walled");
+    button.setAttribute("data-pointed", replays ? " from tick 0" : " now");
   }
 
   function hide() {

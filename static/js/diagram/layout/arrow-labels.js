@@ -19,7 +19,7 @@ import { fateWord, labelOf } from "../../text/format.js";
 /** A label waits until so many more events are known, to see what will cross it. */
 const AHEAD = 40;
 /** The share of its arrow at which a label stands best. */
-const WISH = { inFlight: 0.25, middle: 0.5, fan: 0.6 };
+const WISH = { nearSender: 0.25, middle: 0.5, fan: 0.6 };
 /** How many arrows may cross a label, in each attempt. */
 const CROSSINGS = [0, 1, 4];
 /** If so many arrows of a fan have no room for the label, the others are not tried. */
@@ -140,7 +140,7 @@ function share(equal, carrier, label) {
 /** Labels one arrow of a group, in the best form that has room. The widest arrow is tried first,
  * because no other arrow of the fan passes outside it. @param {Marks} marks @param {Arrow[]} equal */
 function labelOnArrow(marks, equal) {
-  const wish = marks.open.has(equal[0]) ? WISH.inFlight : equal.length > 1 ? WISH.fan : WISH.middle;
+  const wish = marks.open.has(equal[0]) || equal[0].message.lie ? WISH.nearSender : equal.length > 1 ? WISH.fan : WISH.middle;
   const span = (/** @type {Arrow} */ { way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
   const isLost = (/** @type {Arrow} */ { message }) => Number(message.by === "crash");
   const tried = equal.toSorted((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);

@@ -1,6 +1,6 @@
 /**
  * Places the messages that a copy of a twin sends to the other copy's side. They stop between the two
- * lifelines. They have no events of their own, so they are marks of the event that sent them.
+ * lifelines, or as far to the outside if all receivers are there. They have no events of their own, so they are marks of the event that sent them.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./layout-types.js").Mark} Mark
@@ -38,11 +38,13 @@ export function withheldMarks(marks, seq, x, y) {
   const { events, lanes, nodes } = marks;
   if (!events[seq].withheld) return [];
   const [first, second = first] = lifelinesOf(lanes, events[seq].node ?? "");
-  const x1 = (first + second) / 2;
+  const middle = (first + second) / 2;
   const shown = withheldAt(events, seq).filter(({ arrow }) => arrow.weight !== "quiet" || !marks.scale.hideQuiet);
   return [...groupBy(shown, ({ arrow }) => arrow.label)].map(([text, equal], index) => {
     const look = equal[0].arrow;
     const [y1, end] = [FALL_PX.cross, FALL_PX.receiver].map((fall) => y + fall + index * FALL_PX.next);
+    const isOutward = equal.every(({ to }) => ((lanes.x.get(to) ?? x) - x) * (middle - x) < 0);
+    const x1 = isOutward ? 2 * x - middle : middle;
     const stub = { x0: x, y0: y, x1, y1 };
     const receivers = look.weight === "quiet" ? [] : equal.flatMap(({ to }) => lanes.x.get(to) ?? []);
     const rests = receivers

@@ -46,7 +46,9 @@ export function scrollByWholeLines(list) {
   more.addEventListener("click", () => {
     isExpanded = !isExpanded;
     set(more, { "aria-expanded": String(isExpanded) });
-    setText(more, isExpanded ? "Less" : "More");
+    const word = isExpanded ? "Less" : "More";
+    setText(more, word);
+    set(more, { "aria-label": `${word} about your faults` });
     showNewest();
   });
   list.addEventListener("scroll", hideCutLines, { passive: true });
