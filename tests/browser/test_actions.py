@@ -63,7 +63,8 @@ def test_a_partition_may_wait_or_go_one_way(opened: Callable[[str], Stage]):
 
 def test_power_loss_empty_disk_and_clock(opened: Callable[[str], Stage]):
     stage = opened("raft-kv/?clients=1&until=30&do=request:s1:campaign@2")
-    stage.seek(sum(event.at <= 6 for event in promised(stage.text()).events))
+    stage.seek(sum(event.at <= 6 for event in promised(stage.text()).events) - 1)
+    stage.page.locator("#step-on").click()  # after a step, a fault does not start play
     stage.seize("s2")
     stage.after(stage.action("powerloss").click)
     made(stage, "powerloss:s2@7")

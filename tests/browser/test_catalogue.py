@@ -17,10 +17,6 @@ ON_FIRST_SCREEN = """all => all.filter(one => {
     const { top, bottom } = one.getBoundingClientRect();
     return one.checkVisibility() && bottom > 0 && top < innerHeight;
 }).length"""
-# The run is short, and at rest the button says Play again.
-NOTE_PLAYING = """new MutationObserver(() => {
-    document.querySelector("#play[aria-label=Pause]")?.setAttribute("data-played", "");
-}).observe(document, { subtree: true, attributeFilter: ["aria-label"] })"""
 
 
 def heading(page: Page) -> Locator:
@@ -31,11 +27,10 @@ def test_the_diagram_plays_and_connects_only_when_the_visitor_acts(page: Page):
     sockets = []
     page.on("websocket", lambda socket: sockets.append(socket.url))
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    page.add_init_script(NOTE_PLAYING)
     page.goto("/")
     demo = page.frame_locator("#demo iframe")
     expect(demo.locator(".dg-arrow")).not_to_have_count(0)
-    expect(demo.locator("#play")).to_have_attribute("data-played", "")
+    expect(demo.locator("#play")).to_have_text("Pause")
     assert sockets == []
     demo.get_by_role("switch", name="Lieutenant 3").click()
     expect(page.locator("#open-demo")).to_have_attribute("href", re.compile("do=traitor:3"))
@@ -53,15 +48,14 @@ def test_with_reduced_motion_a_phone_shows_the_whole_run_and_drops_a_message(
     person: Callable[..., Page],
 ):
     page = person(viewport={"width": 390, "height": 844}, reduced_motion="reduce", has_touch=True)
-    page.add_init_script(NOTE_PLAYING)
     page.goto("/")
     demo = page.frame_locator("#demo iframe")
     expect(demo.locator(".dg-arrow")).to_have_count(9)
-    expect(demo.locator("#play")).not_to_have_attribute("data-played", "")
+    expect(demo.locator("#play")).not_to_have_text("Pause")
     demo.locator(".dg-arrow").last.tap(force=True)
     demo.get_by_role("button", name="Drop").tap()
     expect(page.locator("#open-demo")).to_have_attribute("href", re.compile("do=drop:"))
-    expect(demo.locator("#play")).to_have_attribute("data-played", "")
+    expect(demo.locator("#play")).to_have_attribute("data-at-rest", "")
 
 
 def test_results_replace_the_families_while_one_types(page: Page):
