@@ -138,7 +138,7 @@ export function createDiagram(root, callbacks = {}) {
   function prepareHeads(settings) {
     if (!view.trace.header) return;
     const lanes = lanesOf(view.trace, settings);
-    makeRoomInHeads({ lanes, settings });
+    makeRoomInHeads({ lanes });
   }
 
   /** The run is the same, so only the diagram can tell that its events have moved. */
@@ -211,7 +211,7 @@ export function createDiagram(root, callbacks = {}) {
   }
 
   /** The controls can make the heads taller, so this comes before any scrolling.
-   * @param {Pick<Marks, "lanes" | "settings">} [heads] */
+   * @param {Pick<Marks, "lanes">} [heads] */
   function makeRoomInHeads(heads = marks) {
     const controls = callbacks.onChange ? nodeControlCount(view) : 0;
     sizeHeads(root, heads, { low: lowWindow.matches, always: callbacks.alwaysShowControls, controls });

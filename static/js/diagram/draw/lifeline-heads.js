@@ -59,11 +59,11 @@ export function placeOnHead(element, id, lanes) {
 }
 
 /** Gives the heads their height, which no fault changes. Without room for controls, a head is one button.
- * @param {Element} root @param {Pick<import("../layout/layout-types.js").Marks, "lanes" | "settings">} marks
+ * @param {Element} root @param {Pick<import("../layout/layout-types.js").Marks, "lanes">} marks
  * @param {{low: boolean, always?: boolean, controls: number}} needs `low`: the window is low; `always`: there and on a
  *   phone too, heads have the controls that fit; `controls`: how many each has */
-export function sizeHeads(root, { lanes, settings }, { low, always, controls }) {
-  const wanted = controls > 0 && (lanes.heads === "row" || controls === 1) && (always || !(low || settings.width < PHONE_PX));
+export function sizeHeads(root, { lanes }, { low, always, controls }) {
+  const wanted = controls > 0 && (lanes.heads === "row" || controls === 1) && (always || !(low || innerWidth < PHONE_PX));
   const size = Object.entries(CONTROL_PX).findLast(([, px]) => px * controls <= headWidth(lanes))?.[0];
   setAttributes(root, { "data-heads": lanes.heads, "data-low": low, "data-controls": wanted && size });
 }

@@ -201,5 +201,6 @@ function formsOf(marks, equal) {
   if (counted[0] !== text) return [...counted.map((one) => ({ text: one, word, replies: { text, messages } })), ...plain];
   // Its content alone would read as if the message had been sent as usual.
   if (word === "withheld" || word === "delayed") return [{ text, word }, { text: word, word: "" }];
+  if (word === "blocked") return [...plain.map((form) => ({ ...form, word })), { text: word, word: "" }];
   return word ? [{ text, word }, ...plain] : plain;
 }

@@ -1,4 +1,6 @@
 // Keeps the store's `account` in step with the run and the playhead.
+import { faultTick } from "../../interventions/intervention.js";
+import { viewOf } from "../../player/session.js";
 import { accountAt, isFault, lastCount, linesAt } from "../../run/account.js";
 
 /** @typedef {import("../../store.js").State} State */
@@ -27,15 +29,19 @@ export function followAccount(store, updateDiagram) {
     const count = toldCount(state);
     // A repair happens at the playhead. Where the account tells of later ticks, the fault may not have begun there.
     const offersRepairs = state.offersActions && !state.aim && !state.spoilers;
+    // Where the run is over for good, a traitor has no lies left to stop.
+    const isOver = offersRepairs && faultTick(viewOf(store)) < viewOf(store).next;
+    const canRepair = (/** @type {State["account"]["lines"][number]} */ { repair }) =>
+      offersRepairs && !(isOver && repair?.do.some((one) => one.startsWith("traitor:")));
     const held = accountAt(trace, count);
     // Most moves of the playhead pass no line. A note may stand at any tick.
     const reached = notes.size > 0 ? count : held.lines.filter(({ seq }) => seq < count).length;
-    const next = [trace, held, notes, hidesSituation, offersRepairs, reached, count >= lastCount(trace.events)];
+    const next = [trace, held, notes, hidesSituation, offersRepairs, isOver, reached, count >= lastCount(trace.events)];
     if (next.every((one, place) => one === basis[place])) return;
     basis = next;
     const lines = hidesSituation
       ? []
-      : linesAt(trace, count, notes).map((line) => (offersRepairs ? line : { ...line, repair: null }));
+      : linesAt(trace, count, notes).map((line) => (canRepair(line) ? line : { ...line, repair: null }));
     const account = { title: lines.some(isFault) ? held.title : "", lines };
     if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });
   });
