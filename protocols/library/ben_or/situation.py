@@ -36,7 +36,7 @@ def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None
     if problem and problem.word == "Waiting" and len(waiting) < len(peers):
         return problem._replace(sentence=f"{result_of(protocol, view)} {problem.sentence}")
     if problem and problem.word == "Waiting":
-        need = f"Each node needs {quantity(protocol.enough, 'vote')}, its own included."
+        need = f"Each needs {quantity(protocol.enough, 'vote')}, with its own."
         return problem._replace(sentence=f"{problem.sentence} {need}")
     if view.in_flight(Message) or (problem and len(view.faulty) <= protocol.f):
         return problem

@@ -179,7 +179,7 @@ def _next_leader(protocol: HotStuff, view: NetworkView, later: int = 0) -> str:
 
 
 @try_this(
-    "A leader crashes", "situation~A view has failed", "situation=plain", "progress=holds",
+    "A leader crashes", "situation~A failed view", "situation=plain", "progress=holds",
     saved="A leader crashed, and its view timed out. All replicas knew the command, so the next "
     "leaders committed it.",
 )  # fmt: skip
@@ -192,7 +192,7 @@ def leader_crashes(protocol: HotStuff, view: NetworkView) -> list[str]:
 
 
 @try_this(
-    "A leader proposes two different blocks", "situation~A view has failed", "situation=plain",
+    "A leader proposes two different blocks", "situation~A failed view", "situation=plain",
     "progress=holds",
     saved="A leader proposed two blocks. Neither got a quorum, and later leaders committed.",
 )  # fmt: skip

@@ -97,7 +97,8 @@ def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     if PRODUCER in view.down:
         return with_remark(said, "The Producer is down.")
     if outside := [one.upper() for one in protocol.brokers if one not in leader.isr]:
-        return with_remark(said, f"{with_verb(outside, 'is', 'are')} not in the ISR.")
+        lags = f"{with_verb(outside, 'is', 'are')} not in the ISR."
+        return with_remark(said, f"{leader.title} leads epoch {leader.leader_epoch}; {lags}", lags)
     return with_remark(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
 
 

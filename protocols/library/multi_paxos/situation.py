@@ -38,6 +38,8 @@ def how_things_stand(protocol: MultiPaxos, view: NetworkView) -> str | Problem |
             return problem
     if leader and sum(view.reaches(one, leader) for one in loyal) >= protocol.majority:
         progress = _progress(protocol, view, leader)
+        if sum(one.phase == LEADING for one in view.up(Replica)) > 1 and not leader.open_slots():
+            progress = f"{leader.title} leads with ballot {leader.ballot}."  # leaves the rival room
         return as_far_as_fits(progress, _not_chosen(view, leader), _absent(view, leader))
     if able := successors(view, ids, protocol.majority, loyal):
         return _change_of_leader(protocol, view, [view.get(one, Replica) for one in able])

@@ -6,6 +6,7 @@ from itertools import combinations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted
 
@@ -141,7 +142,8 @@ def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     if count < protocol.enough:
         return f"{payment} has {count} of the {protocol.enough} confirmations that the shop needs."
     confirmations = quantity(count, "confirmation")
-    return f"{payment} has {confirmations}, so the shop has delivered.{cost_of_forks(view)}"
+    said = f"{payment} has {confirmations}, so the shop has delivered."
+    return as_far_as_fits(said, cost_of_forks(view).strip())
 
 
 @try_this("A partition splits the miners", "situation=Inconsistent", when="now")

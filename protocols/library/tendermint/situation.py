@@ -113,7 +113,7 @@ def _proposer(view: NetworkView) -> str:
 
 
 @try_this(
-    "The proposer crashes", "situation~time out and vote for nil", "situation=plain",
+    "The proposer crashes", "situation~the others vote for nil", "situation=plain",
     "decided=holds",
     saved="The proposer crashed. The others timed out, voted for nil and decided a later proposal.",
 )  # fmt: skip

@@ -130,7 +130,7 @@ def _blocking(protocol: ThreePhaseCommit, view: NetworkView, what: str) -> Probl
 
 @try_this(
     "The Coordinator crashes before PreCommit",
-    "situation=plain", "situation~are not blocked", "situation~is down. No site had received",
+    "situation=plain", "situation~are not blocked", "situation~No site had received",
     "p1.state=aborted",
     saved="The Coordinator crashed. Site 1 took over, found no PreCommit and aborted, so no site "
     "stayed blocked.",

@@ -120,7 +120,7 @@ def leader_crashes(protocol: Zab, view: NetworkView) -> list[str] | str:
 
 
 @try_this(
-    "The leader is isolated during a write", "situation~cannot reach", "situation=plain",
+    "The leader is isolated during a write", "situation~must delete", "situation=plain",
     saved="The leader was cut off, and commits nothing without a majority. The others elected a "
     "leader for a new epoch.",
 )  # fmt: skip

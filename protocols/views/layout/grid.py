@@ -350,9 +350,12 @@ def _heading_blocks(columns: Sequence[Column]) -> list[tuple[Text, list[str]]]:
     blocks, free = [], 0.0
     for column in columns:
         lines, middle = _heading_lines(column), column.x + column.width / 2
-        half = widest(lines) / 2
+        # No neighbour can stand for a node's letter, as it can for a number.
+        is_letter = len(letter := "".join(lines)) == 1 and letter.isalpha()
+        size = max(parts.SIGN_MIN_PX, min(SMALL_PX, column.width)) if is_letter else SMALL_PX
+        half = widest(lines, size) / 2
         if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
-            blocks.append((small(middle, 0, ""), list(lines)))
+            blocks.append((small(middle, 0, "")._replace(size=size), list(lines)))
             free = middle + half + (1 if 2 * half <= column.width + 1 else 4)
     return blocks
 

@@ -23,6 +23,7 @@ PITCH_MAX_PX: Final = 42
 PITCH_MIN_PX: Final = 16  # of rows with text
 COMPACT_PITCH_PX: Final = 33
 MANY_ROWS: Final = 20  # more rows show a pattern, without text
+SIGN_MIN_PX: Final = 6
 LARGE_PX: Final = 14
 SMALL_PX: Final = 12
 LINE_PX: Final = 13
@@ -185,6 +186,12 @@ def _fitted(
     if short := cut(words, width, least):
         return (short,), least, False
     letter = words if len(words) == 1 else sign_in(words)
+    if (
+        letter
+        and not letter.isalnum()
+        and SIGN_MIN_PX <= width + 2 < width_of(letter, least, False)
+    ):
+        return (letter,), width + 2, False  # without colour, only this tells crowded cells apart
     fits = letter and width_of(letter, least, False) <= width + 2  # it may use the padding
     return ((letter,) if fits else ()), least, False
 
