@@ -25,9 +25,9 @@ def test_a_tour_counts_for_every_protocol_that_it_runs() -> None:
     assert "/learn/atomic-commit/1" in addresses("three-phase-commit")
 
 
-def test_the_links_stand_in_about_in_the_drawer_and_in_the_menu() -> None:
+def test_the_links_stand_in_about_and_in_the_drawer() -> None:
     page = Client(headers={"host": "localhost"}).get("/raft/").text
-    assert page.count('href="/learn/raft-log/1"') == 3
+    assert page.count('href="/learn/raft-log/1"') == 2
 
 
 def test_an_own_protocol_called_compare_moves_the_table(monkeypatch: pytest.MonkeyPatch) -> None:
