@@ -57,6 +57,6 @@ def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
     page.get_by_role("link", name="PBFT").click()
     expect_arrows(page, 12, 3)
     page.get_by_role("link", name="Open this run").first.click()
-    # A phone opens a run with a fault on the map, above the list of what happened.
+    # A phone opens a run with a fault on its diagram, above the faults.
     expect(page.locator("#watch-card .account-lines")).to_be_visible()
-    expect(page.locator("#map")).to_be_visible()
+    expect(page.locator("#diagram")).to_be_visible()
