@@ -111,13 +111,19 @@ def check_markup_is_text(page: Page, selector: str, text: str = VISIBLE_MARKUP) 
     expect(page.locator("#injected")).to_have_count(0)
 
 
+def check_head_is_text(page: Page) -> None:
+    """The name does not fit, so the head has its first character, and the tooltip all of it."""
+    check_markup_is_text(page, ".dg-node", "<")
+    assert VISIBLE_MARKUP in page.locator(".dg-node").first.get_attribute("title")
+
+
 @pytest.mark.parametrize("options", [(), ("--embed",), soak(("--changes",))], ids=str)
 def test_markup_stays_text_in_a_saved_page(reader, tmp_path, options):
     link = f"tally-markup/?n=1#e=3&x={VISIBLE_MARKUP}&view={quote(MARKUP)}"
     file = exported(tmp_path / "run.html", OWN_FILES / "tally.py", link, *options)
     reader.goto(f"{file.as_uri()}#theme={quote(MARKUP)}")
     reader.locator(".dg-arrow").first.wait_for(state="attached")
-    check_markup_is_text(reader, ".dg-node title, .dg-node", "</title>")
+    check_head_is_text(reader)
     assert VISIBLE_MARKUP in reader.title()
     if "--changes" in options:
         crash_a_node(reader)
@@ -133,7 +139,7 @@ def test_markup_stays_text_in_the_folder(folder_page):
     for path in ("tally-markup/", "embed/tally-markup/"):
         page.goto(path)
         page.locator(".dg-arrow").first.wait_for(state="attached")
-        check_markup_is_text(page, ".dg-node", "</title>")
+        check_head_is_text(page)
         assert VISIBLE_MARKUP in page.title()
     page.goto("learn/markup/1/")
     page.locator(".dg-arrow").first.wait_for(state="attached")
