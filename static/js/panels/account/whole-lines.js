@@ -10,6 +10,8 @@ const ROUNDING_PX = 1;
 export function scrollByWholeLines(list) {
   const more = byId("account-more");
   let isExpanded = false;
+  /** So many lines were too long for this height. More lines need no second layout to find that out. */
+  let overflow = { count: Infinity, height: 0 };
   const lines = () => /** @type {HTMLElement[]} */ ([...list.children]).filter((line) => line.offsetHeight > 0);
   const bottomOf = (/** @type {HTMLElement} */ line) => line.offsetTop + line.offsetHeight;
 
@@ -23,8 +25,11 @@ export function scrollByWholeLines(list) {
   }
 
   function showNewest() {
-    set(list, { "data-brief": false });
-    const isTooLong = lines().some((line) => bottomOf(line) > list.clientHeight);
+    const count = list.children.length;
+    const hasGrown = count > overflow.count && list.clientHeight <= overflow.height;
+    if (!hasGrown) set(list, { "data-brief": false });
+    const isTooLong = hasGrown || lines().some((line) => bottomOf(line) > list.clientHeight);
+    if (!hasGrown) overflow = { count: isTooLong ? count : Infinity, height: list.clientHeight };
     set(list, { "data-brief": isTooLong && !isExpanded });
     show(more, isTooLong || isExpanded);
     const all = lines();
