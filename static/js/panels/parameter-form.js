@@ -32,6 +32,8 @@ export function takeOffers() {
 function answered(store, open) {
   const text = byId("parameters").dataset.scenario ?? "";
   if (text && text !== joinUntil(store.get())) open(text);
+  // The run goes on, and must not overwrite a refused value that the user wants to correct.
+  byId("parameters").dataset.scenario ||= store.get().trace.header?.text ?? "";
   showOffer();
 }
 
