@@ -121,9 +121,8 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
     if faulty == before or len(faulty) <= for_faulty(budget, faulty).nodes:
         return ""
     if budget.stakes:
-        return f"Faulty nodes have {excess_stake(budget, faulty)}."
-    count = quantity(len(faulty), "faulty node", "faulty nodes at once")
-    return f"{count}; the protocol tolerates {budget.nodes}."
+        return f"Faulty nodes then had {excess_stake(budget, faulty)}."
+    return f"That made {quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
 
 
 def _of_turns(protocol: Protocol, turns: Sequence[do.Intervention]) -> str:

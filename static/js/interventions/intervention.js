@@ -29,8 +29,9 @@
  * @property {string} [only] the choice of the form's switch to which it belongs
  */
 /** @typedef {{[name: string]: string}} Values */
-/** @typedef {{add: string | null, remove: string[], also?: string[], plays?: boolean}} Change
- * also: what is added together with `add`, in one change; plays: the run plays on even in a class or after a step */
+/** @typedef {{add: string | null, remove: string[], also?: string[], plays?: boolean, notice?: string}} Change
+ * also: what is added together with `add`, in one change; plays: the run plays on even in a class or after a step;
+ * notice: tells the user that the change alters the past, where its control does not suggest so */
 /**
  * @typedef {object} Action
  * @property {string} id

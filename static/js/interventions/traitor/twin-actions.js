@@ -21,7 +21,7 @@ export function twinActions(id, view) {
   const { trace, description, next } = view;
   const undo =
     twinsOf(id, trace).length > 0
-      ? [{ id: "undo-twin", label: "Undo the two copies", change: () => undoTwin(id, view) }]
+      ? [{ id: "undo-twin", label: "Replay without this traitor", change: () => undoTwin(id, view) }]
       : [];
   if (!offersTwins(view)) return undo;
   const hasStrategies = description.menu.includes("traitor");

@@ -97,8 +97,13 @@ export function withoutTheirCopy(all, removed) {
   return kept.filter((text) => gone.some((node) => names(text, secondCopy(node))));
 }
 
-/** The run in which the node has never been copied. @param {string} id @param {View} view @returns {Change} */
+export const UNDO_TWIN_HELP = "Switching it off replays the run without this traitor.";
+
+/** The run in which the node has never been copied. A twin cannot just stop lying: whichever copy stayed would
+ * contradict what the other one has sent.
+ * @param {string} id @param {View} view @returns {Change} */
 export function undoTwin(id, { trace }) {
   const own = inForce(trace, `twin:${id}:`);
-  return { add: null, remove: [...own, ...withoutTheirCopy(inForce(trace, ""), own)] };
+  const notice = "Parley replays the run as if this node had never been a traitor.";
+  return { add: null, remove: [...own, ...withoutTheirCopy(inForce(trace, ""), own)], notice };
 }
