@@ -113,6 +113,12 @@ class Past:
             return View(nodes, self.down, self.crashed, frozenset(), quiet=False, idle=False)
         return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
 
+    def is_repetition(self, send: Event) -> bool:
+        """Whether the sender's role says that the message only repeats what is settled."""
+        place = self.machine.places[node := send.node or ""]
+        repeats = getattr(place.seat.role, "_only_repeats", None)
+        return bool(repeats and repeats(place.thawed(self.states[node], None), send.body))
+
     def fault_of(self, node: object) -> str:
         """“down”, “traitor”, “paused” or nothing."""
         if self.twins and node in self.titles:

@@ -216,12 +216,22 @@ class ViewTracker:
         if ended := [one for one in self._overlaps if not all(_lasts(shown, at) for at in one)]:
             over = over.union(*ended)
             self._overlaps = tuple(one for one in self._overlaps if one not in ended)
-        self.state = ViewState(self.declared, self.question, content, shown, marks, titles, over)
+        traitors = self._traitors_without_row() if isinstance(content, Grid) else ()
+        self.state = ViewState(
+            self.declared, self.question, content, shown, marks, titles, over, traitors
+        )
         new = [key for key in content.moments if key not in self._moments]
         if new:
             self._moments = self._moments.union(new)
             new = [] if sides_of(event) or copied_node(event) else new  # these are only inherited
         return Update(written, [self._shown(content.moments[key], number) for key in new], cost)
+
+    def _traitors_without_row(self) -> tuple[str, ...]:
+        past, rows = self.past, self._rows
+        without_row = past.traitors - rows.keys()
+        return (
+            tuple(one for one in past.titles if identity(one) in without_row) if without_row else ()
+        )
 
     def _cells(
         self, content: Content, row: Row, was: ShownRow | None, number: int, event: Event

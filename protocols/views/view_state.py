@@ -56,6 +56,7 @@ class ViewState(NamedTuple):
     """`marks` has the violations' words for each broken cell, and `nodes` the nodes' titles.
 
     `over`: the marked intervals that broke a property together, until one of them ended.
+    `traitors`: those without a row, whose note would name them. A Grid marks their columns.
     """
 
     declared: StateView
@@ -65,6 +66,7 @@ class ViewState(NamedTuple):
     marks: Mapping[CellKey, str]
     nodes: Mapping[str, str]
     over: frozenset[CellKey] = frozenset()
+    traitors: tuple[str, ...] = ()
 
 
 def short_title(title: str) -> str:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from protocols.views.layout.view_layout import lay_out
 from tests.support.library.player import Player
 from tests.support.library.reading import state
 from tests.support.library.shown import cells_at, statuses
@@ -29,10 +30,15 @@ def after_classic_fault(slug, ticks):
     return player.wait(1).try_this(0).wait(ticks)
 
 
-def test_a_new_view_of_pbft_repeats_an_operation_without_executing_it_twice():
-    found = marks(after_classic_fault("pbft", 32))
-    for label in "has prepared a again", "has prepared b", "does not execute a twice":
-        assert found.count(label) == 3
+def test_a_new_view_of_pbft_repeats_an_executed_operation_quietly():
+    player = after_classic_fault("pbft", 32)
+    assert marks(player)[-8:-1] == [
+        "becomes primary",
+        *["is prepared for b"] * 3,
+        *["executes b"] * 3,
+    ]
+    last = {one["label"]: one["weight"] for one in arrows(player)}
+    assert last["Prepare a again"] == last["Commit a"] == "quiet" != last["Commit b"]
 
 
 def test_a_restarted_replica_of_pbft_shows_the_reports_until_it_votes_again():
@@ -48,12 +54,12 @@ def test_a_restarted_replica_of_pbft_shows_the_reports_until_it_votes_again():
 @pytest.mark.slow
 def test_hotstuff_shows_the_block_that_a_crashed_leader_costs():
     player = after_classic_fault("hotstuff", 16)
-    assert statuses(player.run, "0")[-1] == "leads view 6"
+    assert statuses(player.run, "0")[-1] == "next leader"
     assert "Replica 0 leads view 6, but is down" in " ".join(sentences(player))
     assert "view 6 timed out" in player.situation["text"]
     blocks = [cell for row in cells_at(player.run).values() for cell in row]
     assert {"5b gone", "7b final"} <= set(blocks)
-    assert {"takes over in view 7", "leads view 10 and executes b"} <= set(marks(player))
+    assert {"takes over in view 7", "certifies 7b", "executes b"} <= set(marks(player))
 
 
 @pytest.mark.slow
@@ -79,6 +85,15 @@ def test_each_height_of_tendermint_has_its_own_letter_after_a_failed_round():
     assert player.do("recover:1").wait(3).request()
     assert [value for _, value, _ in state(player.wait(6).run, "1")["commits"]] == ["a", "c", "d"]
     assert "catches up and decides c" in marks(player)
+
+
+def test_a_traitor_of_tendermint_reuses_no_decided_letter():
+    player = Player("tendermint").wait(9).do("traitor:2:equivocate")
+    for _ in range(3):
+        assert player.wait(4).request()
+    decided = [value for _, value, _ in state(player.wait(4).run, "1")["commits"]]
+    assert decided == ["a", "b", "c′", "d"]
+    assert "legend traitor" in lay_out(player.run.views_at(-1)["locks"]).groups
 
 
 def test_nakamoto_tells_why_a_fork_outlasts_its_partition_and_how_it_ends():

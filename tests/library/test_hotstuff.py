@@ -169,7 +169,7 @@ def test_a_later_certificate_frees_whoever_is_locked():
 
 def test_statuses_and_headline_show_the_leader_and_the_executed_blocks():
     one = opened(SLUG, "steady")
-    assert statuses(one, "0") == ["follower", "leads view 4", "follower", "finished"]
+    assert statuses(one, "0") == ["follower", "next leader", "leads view 4", "follower", "finished"]
     assert headline(one) == "All 4 replicas have executed blocks 1a, 2b and 3c."
 
 

@@ -289,3 +289,24 @@ def test_searches_and_reports_call_no_view():
     assert calls == []
     run.beside(0)
     assert calls == [0]
+
+
+def test_a_long_chain_keeps_its_newest_final_and_noted_cells_in_sight():
+    chain = {at: (at - 1, Cell(at, state=FINAL) if at < 9 else Cell(at)) for at in range(20)}
+    chain[3] = (2, Cell(3, note="paid"))
+    shown = names(run_with(lambda _: Tree(chain)))
+    assert {"child of 2, 3, paid", "child of 7, 8, final", "child of 18, 19"} <= set(shown)
+
+
+def test_inputs_with_only_a_note_belong_to_their_cell():
+    chain = {1: (None, X, [Cell(note="vote of A")]), 2: (1, Cell("y"))}
+    assert names(run_with(lambda _: Tree(chain))) == ["x, vote of A", "child of x, y"]
+
+
+def test_crowded_columns_keep_their_letters_and_signs_without_small_type():
+    letters = {one: one for one in "ABCDEFGHIJKLMNOPQRST"}
+    run = run_with(lambda _: Grid({"A long title": dict.fromkeys(letters, Cell("×"))}, letters))
+    groups = lay_out(run.views_at(-1)["time"]).groups
+    assert {one.text: one.size for one in groups["headings"].shapes} == dict.fromkeys(letters, 12)
+    _, *sign = groups["cell A long title/A"].shapes
+    assert sign and all(getattr(one, "size", 12) == 12 for one in sign)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -133,24 +133,32 @@ def witnesses(view: View) -> list[Validator]:
     )
 
 
-def _support(validators: list[Validator], parents: Parents, target: str) -> str:
-    """The link to the target, or else the valid votes with most stake that a validator has."""
+def _voters(
+    validators: list[Validator], parents: Parents, target: str
+) -> tuple[Validator, Collection[str]]:
+    """A validator with the link to the target, or else with most valid votes, and their senders."""
     if me := next((one for one in validators if target in one.justified), None):
-        source, stake, total = me.justified[target]
-        if not me.leaked:  # so later votes can be added to those that made the link
-            stake = max(stake, me.stake_of(me.votes.get((source, target), ())))
-        skips = height(target) > height(source) + 1
-        return f"{stake}/{total}" + f"; from {block_of(source)}" * skips
+        return me, me.votes.get((me.justified[target][0], target), ())
     counts = [
-        (one.stake_of(voters), one.total_stake)
+        (one, voters)
         for one in validators
         for (source, to), voters in one.votes.items()
         if to == target and leads_to(parents, source, target)
     ]
     if not counts:
-        return ""
-    stake, total = max(counts, key=lambda count: count[0] / count[1])
-    return f"{stake}/{total}"
+        return validators[0], ()
+    return max(counts, key=lambda count: count[0].stake_of(count[1]) / count[0].total_stake)
+
+
+def _support(validators: list[Validator], parents: Parents, target: str) -> str:
+    me, voters = _voters(validators, parents, target)
+    if target not in me.justified:
+        return f"{me.stake_of(voters)}/{me.total_stake}" if voters else ""
+    source, stake, total = me.justified[target]
+    if not me.leaked:  # so later votes can be added to those that made the link
+        stake = max(stake, me.stake_of(voters))
+    skips = height(target) > height(source) + 1
+    return f"{stake}/{total}" + f"; from {block_of(source)}" * skips
 
 
 def _recent_checkpoints(
@@ -205,7 +213,25 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
     # After a conflict, the panel needs the room for the guilty validators.
     caption = "" if len(ends) > 1 else _tree_caption(validators, rows)
     rows = _with_gaps(rows, parents)
-    return Tree(rows, _epoch_headings(rows), caption=caption)
+    with_votes = {
+        one: (*row, _vote_circles(validators, parents, one, row[1])) for one, row in rows.items()
+    }
+    return Tree(with_votes, _epoch_headings(rows), caption=caption)
+
+
+def _vote_circles(
+    validators: list[Validator], parents: Parents, target: str, cell: Cell
+) -> list[Cell]:
+    """One for each validator. Empty if the votes of the link are no longer stored."""
+    me, voters = _voters(validators, parents, target)
+    if not voters or (target in me.justified and me.stake_of(voters) < me.justified[target][1]):
+        return []
+    return [
+        Cell("", cell.colour, FINAL, f"vote of {me.name_of(one)}", derived=True)
+        if one in voters
+        else Cell(state=MISSING, note=f"no vote of {me.name_of(one)}")
+        for one in me.everyone
+    ]
 
 
 def _epoch_headings(rows: Rows) -> list[str]:
@@ -234,7 +260,7 @@ def _tree_caption(validators: list[Validator], rows: Rows) -> str:
     """Also explains the target of a traitor's vote, which only the diagram shows."""
     me, oldest = validators[0], min(map(height, rows))
     targets = {target for one in validators for _, target in one.votes if height(target) > oldest}
-    said = f"Justifying needs a stake of {two_thirds_of(me.total_stake)} of {me.total_stake}."
+    said = f"Dots are votes; a stake of {two_thirds_of(me.total_stake)} justifies."
     in_tree, in_votes = ([one for one in some if one != block_of(one)] for some in (rows, targets))
     if again := max(in_tree or in_votes, key=by_height, default=""):
         said += f" “{named(again)}” is {block_of(again)} again, as the checkpoint of a chain"

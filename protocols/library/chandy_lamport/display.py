@@ -117,7 +117,7 @@ def result_of(protocol: ChandyLamport, view: View) -> str:
     return f"The snapshot is complete at {done} of {protocol.n} banks."
 
 
-@state_view("Does the snapshot add up?", final="recorded", held="still recording")
+@state_view("Does the snapshot add up?", final="recorded", held="incomplete")
 def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
     """Each bank's account, and the sum of its incoming channels."""
     rows, total = {}, 0

@@ -45,6 +45,7 @@ PHASES = ("Prepare", "Pre-commit", "Commit", "Decide")
 TREE_TURNS = 2  # of each leader, whose proposals the tree shows
 TREE_BLOCKS = 8  # of each chain, in the tree of a run without a last view
 KEY_BLOCKS = 12  # the last ones of its chain are a block's key in that tree
+Rows = dict[Chain, tuple[Chain | None, Cell, tuple[()]]]
 
 
 @display_of(Proposal).in_words
@@ -121,44 +122,39 @@ def _furthest_phase(message: Proposal | Vote) -> Phase:
 @step_label
 def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
-    leads = f"leads view {me.led}" if me.led > was.led else ""
     if step.request:
-        command = step.args["command"]
-        return f"gets {command} and {leads}" if leads else f"gets command {command}"
+        return f"gets command {step.args['command']}"
     if commands := commands_in(me.executed[len(was.executed) :]):
         what = f"{len(commands)} commands" if commands[1:] else commands
-        first = "catches up" if isinstance(step.message, Blocks) else leads
-        note = f"{first} and executes {what}" if first else f"executes {what}"
-        last = next(at for at in range(len(me.executed), 0, -1) if me.executed[at - 1][-1] != EMPTY)
-        return Cell(commands[-1], _colour(me.executed[:last]), FINAL, note)
+        note = "catches up and " * isinstance(step.message, Blocks) + f"executes {what}"
+        return Cell(commands[-1], _colour(me.executed[: _last_command(me.executed)]), FINAL, note)
     voters = me.votes.get(me.high, ()) if me.high != was.high else ()
     if len(voters) >= protocol.quorum:
-        note = f"has a quorum and {leads}" if leads else "has a quorum"
-        return Cell(state=FINAL, note=note)
+        return Cell(state=FINAL, note=f"certifies {me.high[-1]}")
     if isinstance(step.message, NewView) and me.led > max(was.led, view_of(me.high) + 1):
         return f"takes over in view {me.led}"
-    if leads:
-        return Cell(state=FINAL, note=leads)
+    if me.led > was.led:
+        return Cell(state=FINAL, note=f"leads view {me.led}")
     return "" if step.timer == "status" else None
 
 
 @display_of(Replica).shown_as
 def replica_shown_as(me: Replica) -> Status | None:
-    """The role in the current view. A leader leaves its view as soon as it has proposed.
+    """A replica leaves a view as it votes. Like the diagram, its head stays until the next block.
 
-    A bar would therefore lie in the band of the previous view, so a leader has none. Its view is in
-    the name, because replicas in different views may both lead, and a head may omit the detail.
+    A leader's view is in the name, because replicas in different views may both lead, and a head
+    may omit the detail.
     """
     if not me.now_in:  # the replica has not entered view 1 yet
         return None
     if me.now_in > me.protocol.last_view:
         return Status("finished", f"{len(me.executed)} executed")
-    view = f"view {me.now_in}"
+    view = me.voted if 0 < me.voted == me.now_in - 1 else me.now_in
+    if me.protocol.leader(view) == me.id:
+        return Status(f"leads view {view}", filled=True)
     if me.protocol.leader(me.now_in) == me.id:
-        if not me.has_command():
-            return Status("next leader", view)
-        return Status(f"leads {view}", filled=True)
-    return Status("follower", view)
+        return Status("next leader")
+    return Status("follower", f"view {view}")
 
 
 @display_of(Replica).waits_for
@@ -174,6 +170,11 @@ def replica_waits_for(me: Replica) -> Waits | None:
     silent = tuple(one for one in me.others if one not in heard)
     more = me.protocol.quorum - len(heard)
     return Waits(f"votes or NewViews from {quantity(more, 'more replica')}", silent)
+
+
+def _last_command(chain: Sequence[str]) -> int:
+    """The length of the chain without the empty blocks at its end."""
+    return next((at for at in range(len(chain), 0, -1) if chain[at - 1][-1] != EMPTY), 0)
 
 
 def _last_block(chain: Chain) -> str:
@@ -230,9 +231,7 @@ def block_tree(protocol: HotStuff, view: Scene) -> Tree:
         if (under := below(one)) is not None
     }
     executed = [set(one.executed) for one in view.honest(Replica)]
-    rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {
-        (): (None, Cell(_last_block(()), state=FINAL), ())
-    }
+    rows: Rows = {(): (None, Cell(_last_block(()), state=FINAL), ())}
     for chain in sorted(certified | proposed, key=lambda one: (view_of(one), one)):
         state = HELD if chain in certified else MISSING
         if state == HELD and any(blocks.issuperset(chain) for blocks in executed):
@@ -247,13 +246,7 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     newest = max((one.high for one in view.each(Replica)), key=view_of)
     final = max((len(one.executed) for one in view.honest(Replica)), default=0)
     first = max(0, len(newest) - TREE_BLOCKS)
-    rows: dict[Chain, tuple[Chain | None, Cell, tuple[()]]] = {}
-    parent, oldest = None, view_of(newest[:first])
-    for length in range(first, len(newest) + 1):
-        key = newest[max(0, length - KEY_BLOCKS) : length]
-        cell = Cell(_last_block(key), state=FINAL if length <= final else HELD)
-        rows[key] = (parent, _block_cell(key, cell.state) if key else cell, ())
-        parent = key
+    rows, oldest = _certified_rows(newest, first, final), view_of(newest[:first])
     for leader in view.each(EndlessReplica):
         for proposal in _last_proposals(protocol, view, leader):
             if proposal.parent < oldest:
@@ -269,6 +262,23 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     if max(map(view_of, rows)) > view_of(newest) + 1:  # a later view has timed out since
         return Tree(rows, caption=names)
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
+
+
+def _certified_rows(chain: Chain, first: int, final: int) -> Rows:
+    """The blocks from height `first` on, the last committed one, and the last with a command."""
+    rows: Rows = {}
+    parent, command = None, _last_command(chain)
+    heights = {min(final, first), command, *range(first, len(chain) + 1)}
+    for height in sorted(heights):
+        key = chain[max(0, height - KEY_BLOCKS) : height]
+        state, note = (FINAL, "done") if height <= final else (HELD, "waits")
+        if rows and height - 1 not in heights:
+            rows[*key, "…"] = (parent, Cell("…", state=state), ())
+            parent = (*key, "…")
+        cell = Cell(_last_block(key), _colour(key) if key else None, state)
+        rows[key] = (parent, cell._replace(note=note) if 0 < height == command else cell, ())
+        parent = key
+    return rows
 
 
 @lru_cache(64)
@@ -298,6 +308,9 @@ def _after_timeout(
     waiting = _waiting_block(resumed) if resumed[-1][-1] == EMPTY else ""
     also = f" Committing {resumed[-1]} also commits {waiting}." if waiting else ""
     failed = view_of(resumed) - 1
+    if lost[1:] and len({view_of((one,)) for one in lost}) == 1:
+        rivals = listed_or_counted(lost, "rival block")
+        return f"The {rivals} got no certificate before view {failed} timed out.{also}"
     leader = view.get(protocol.leader(failed), Replica).title
     return f"View {failed}, led by {leader}, timed out{result}.{also}"
 

@@ -58,7 +58,7 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
 
 
 def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, commands: str) -> str:
-    """A leader enters the next view as it proposes, so both views are named."""
+    """A leader enters the next view as it proposes, so both leaders are named."""
     newest = max(one.now_in for one in view.each(Replica))
     leader, previous = (view.get(protocol.leader(at), Replica) for at in (newest, newest - 1))
     leads = f"{leader.title} leads view {newest}"
@@ -69,7 +69,7 @@ def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, comma
         needs = f"it takes {_leaders_needed(protocol)} working leaders in a row"
         return f"A failed view delays the commit of {commands}: {needs}."
     if 0 < previous.led == newest - 1:
-        leads = f"{previous.title} proposed in view {previous.led}; {leads}"
+        leads = f"{previous.title} leads view {previous.led}; {leader.title} is next"
     return as_far_as_fits(f"The commit of {commands} is pending.", f"{leads}.")
 
 

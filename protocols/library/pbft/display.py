@@ -82,7 +82,7 @@ def new_view_in_words(message: NewView, name_of: Callable[[str], str]) -> str:
 def _drawn_as(message: Message, sending: Sending) -> Arrow:
     arrow = Message.drawn_as(message, sending)._replace(colour=_colour(message.body()["op"]))
     if isinstance(sending.cause, NewView):
-        return arrow._replace(label=f"{arrow.label} for the new view")
+        return arrow._replace(label=f"{arrow.label} again")
     return arrow
 
 
@@ -139,7 +139,7 @@ def _usual_phase(message: Message) -> Phase | None:
         case ViewChange(view=view):
             name, detail = "View change", f"to view {view}"
         case NewView(view=view, proposed=proposed):
-            begins = f"repeats {_in_short(proposed)}" if proposed else "begins"
+            begins = f"votes again on {_in_short(proposed)}" if proposed else "begins"
             name, detail = "New view", f"view {view} {begins}"
         case _:
             return None
@@ -161,20 +161,15 @@ def labels(protocol: PBFT, step: Step) -> str | Cell | None:
         return Cell(ops[-1], _colour(ops[-1]), FINAL, f"executes {_in_short(ops)}{how}")
     if me.entered != was.entered and me.primary(me.entered) == me.id:
         return Cell(state=FINAL, note="becomes primary")
-    return "" if step.timer == "status" else _quorum_mark(was, me, step.message)
+    return "" if step.timer == "status" else _prepared_mark(was, me)
 
 
-def _quorum_mark(was: Replica, me: Replica, message: Message | None) -> Cell | None:
-    """A new view votes again on old operations, so its marks name the operation."""
+def _prepared_mark(was: Replica, me: Replica) -> Cell | None:
+    """A new view may vote on several operations. Those that are executed already get no mark."""
     for number, (view, op) in me.certificates.items():
-        if op != CHECKPOINT and was.certificates.get(number) != (view, op):
-            again = " again" if number in was.certificates else ""
-            note = f"has prepared {_in_short([op])}{again}" if view else "is prepared"
+        if number > len(was.executed) and was.certificates.get(number) != (view, op):
+            note = f"is prepared for {_in_short([op])}" if view else "is prepared"
             return Cell("", _colour(op), FINAL, note)
-    if isinstance(message, Commit) and message.op != NULL and message.op in was.executed:
-        before, after = (one.has_commit_quorum(message.number, message.op) for one in (was, me))
-        if me.view and after and not before:
-            return Cell("", _colour(message.op), FINAL, f"does not execute {message.op} twice")
     return None
 
 

@@ -11,7 +11,16 @@ from protocols.services.byzantine_replication import Client
 
 from . import narration
 from .constants import CHECKPOINT
-from .rules import Certificates, NewView, PrePrepare, Replica, last_checkpoint, proposals
+from .rules import (
+    Certificates,
+    Commit,
+    NewView,
+    Prepare,
+    PrePrepare,
+    Replica,
+    last_checkpoint,
+    proposals,
+)
 
 if TYPE_CHECKING:
     from . import PBFT  # noqa: F401 (named in the base class of the client)
@@ -206,6 +215,13 @@ class RecoveringReplica(Replica):
         self.accepted = {}
         self.votes = {key: who for key, who in self.votes.items() if key[1] >= message.view}
         super().enter_view(message)
+
+    def _only_repeats(self, message: Message | None) -> bool:
+        """A new view votes again on executed operations. Diagrams draw these votes as quiet."""
+        if not (isinstance(message, Prepare | Commit) and message.view):
+            return False
+        last = last_checkpoint(self.view_proof) + len(proposals(self.view_proof))
+        return message.number <= min(last, len(self.executed))
 
     # Status messages and state transfer
 

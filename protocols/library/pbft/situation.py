@@ -54,7 +54,7 @@ def _progress(protocol: PBFT, view: NetworkView) -> str | Problem:
         return blocked
     executed = {one.id: len(one.executed) for one in replicas}
     if protocol.endless and (behind := left_behind(view, executed)):
-        return behind
+        return behind._replace(sentence=f"A quorum has committed. {behind.sentence}")
     running = view.up(Replica) or replicas
     entered = max(one.entered for one in running)
     primary = view.get(running[0].primary(entered), Replica)
@@ -63,7 +63,8 @@ def _progress(protocol: PBFT, view: NetworkView) -> str | Problem:
     if blocked:
         return f"{executed_in_words(view)} A new operation would have to wait."
     if protocol.endless and len({executed[one.id] for one in running}) > 1:
-        return "The Client has its result. Not all replicas have executed the last operation yet."
+        late = [one for one in running if executed[one.id] < max(executed.values())]
+        return f"The Client has its result. {nodes_with_verb(late)} yet to catch up."
     return _at_rest(view, client, primary, entered)
 
 
@@ -71,6 +72,9 @@ def _at_rest(view: NetworkView, client: Client[PBFT], primary: Replica, entered:
     executed = executed_in_words(view)
     if caught_up := [one for one in view.up(Replica) if reporters(one)]:
         return f"{nodes_with_verb(caught_up)} caught up from equal reports. {executed}"
+    if asking := [one for one in view.up(Replica) if one.view > entered]:
+        waits = nodes_with_verb(asking, "waits", "wait")
+        return f"No operation is open. {waits} for others to join a view change."
     if entered:
         return f"A view change made {primary.title} the primary. {executed}"
     if primary.id in view.down:
@@ -85,7 +89,8 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
     entered = max(one.entered for one in running)
     changing = [one.view for one in running if one.view > entered]
     if any(op in one.executed for one in running):
-        return f"Operation {op} is committed. The Client waits for enough equal replies."
+        needed = quorums.one_honest(primary.protocol.f)
+        return f"Operation {op} is committed. The Client waits for {needed} equal replies."
     if len(changing) > primary.protocol.f:
         successor = view.name_of(primary.primary(min(changing)))
         asked = f"{len(changing)} replicas have asked for a view change"
@@ -94,13 +99,24 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
         silent = f"{primary.title}, the primary, does not answer"
         return f"{silent}. If that lasts, operation {op} must wait for a view change."
     if primary.id in view.traitors:
-        return f"The Client waits for operation {op}. {primary.title}, the primary, is a traitor."
+        return _with_lying_primary(op, primary, running)
     who = f"{primary.title}, the primary of view {entered},"
+    if entered:
+        who = f"A view change made {primary.title} the primary. It"
     if any(at == entered and one == op for (at, _), one in primary.accepted.items()):
         return f"{who} has given operation {op} a sequence number."
     if op in primary.asked:
         return f"{who} has received operation {op}."
+    if entered:
+        return f"{who} has not received operation {op}."
     return f"The Client waits for operation {op}. {who} has not received it."
+
+
+def _with_lying_primary(op: str, primary: Replica, running: list[Replica]) -> str:
+    given = {key for one in running for key, its in one.accepted.items() if its == op}
+    if sum(at == primary.entered for at, _ in given) > 1:
+        return f"{primary.title}, the primary, has given operation {op} conflicting numbers."
+    return f"The Client waits for operation {op}. {primary.title}, the primary, is a traitor."
 
 
 def _without_quorum(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:

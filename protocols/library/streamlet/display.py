@@ -23,6 +23,7 @@ from protocols.kernel import (
     display_of,
     listed,
     message_phase,
+    quantity,
     state_view,
     step_label,
 )
@@ -146,7 +147,7 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
         if block in notarised:
             state, notes = HELD, [] if block == GENESIS else [f"{protocol.quorum}+ votes"]
         else:
-            state, notes = MISSING, [f"{votes[block, parent]} arrived"]
+            state, notes = MISSING, [quantity(votes[block, parent], "vote")]
         state = FINAL if block in final else state if block in extensible else GONE
         notes += [("first", "second", "third")[three.index(block)]] if block in three else []
         cell = Cell(block, _colour(block, parent), state, "; ".join(notes), derived=True)

@@ -116,7 +116,7 @@ from protocols.services.shortened_lists import still_missing
 
 from .._shared import too_few_nodes
 from . import display, situation
-from .constants import BAD, NIL
+from .constants import BAD, NIL, RIVAL
 from .display import DECIDED, height_row
 from .heights import Blocks, ChainValidator, MissedVotes, Status, Transaction
 from .narration import PAPER
@@ -133,6 +133,15 @@ def amnesia(lie: Lie) -> Message | None:
     return lie.message.but(value=value if value in LIES else NIL)
 
 
+@strategy
+def equivocate(lie: Lie) -> Message | None:
+    """Proposes and votes for two blocks. Even validators get a block b, and odd ones a rival b′."""
+    message = lie.message
+    if not isinstance(message, Proposal | Prevote | Precommit) or message.value == NIL:
+        return message
+    return message.but(value=message.value.removesuffix(RIVAL) + RIVAL * (int(lie.to) % 2))
+
+
 class Tendermint(Protocol, parts=(display, situation)):
     """The decision about one block, or a chain: parameters, properties, bugs and presets."""
 
@@ -145,7 +154,7 @@ class Tendermint(Protocol, parts=(display, situation)):
     roles = (Validator, ChainValidator)
     layout = "clique"
     messages = (Proposal, Prevote, Precommit, Commit, Transaction, Status, MissedVotes, Blocks)
-    own_strategies = (amnesia,)
+    own_strategies = (amnesia, equivocate)
 
     n: int = param(
         4, lo=4, hi=10, label="Validators",
@@ -290,6 +299,6 @@ class Tendermint(Protocol, parts=(display, situation)):
             ("agreement",), "last=1", (Fault.TRAITOR, *(Fault.DUPLICATE,) * 20)),
     }  # fmt: skip
 
-    free_play = FreePlay("endless=1&distinct=1", strategy="split", instance="Height")
+    free_play = FreePlay("endless=1&distinct=1", strategy="equivocate", instance="Height")
 
     presets = PRESETS

@@ -95,8 +95,9 @@ def labels(protocol: Tendermint, step: Step) -> str | Cell | None:
             what += " without the proposal"
         return Cell(decided[-1], _colour(decided[-1]), FINAL, f"{how}decides {what}")
     if me.lock not in (None, was.lock):
-        note = f"locks on {me.lock} after {protocol.quorum} prevotes"
-        return Cell("", _colour(me.lock), FINAL, note)
+        return Cell("", _colour(me.lock), FINAL, f"locks on {me.lock}")
+    if me.height == was.height and me.round > was.round:
+        return Cell(note=f"moves to round {me.round}")
     if step.request:
         return "gets a transaction"
     return "" if step.timer == "status" else None

@@ -17,7 +17,7 @@ from protocols.kernel import (
 from protocols.services.vote_count import Votes, add_vote
 
 from . import narration
-from .constants import PRECOMMIT, PREVOTE, PROPOSE
+from .constants import PRECOMMIT, PREVOTE, PROPOSE, RIVAL
 from .rules import ROUND, VALUES, Proof, Validator
 
 if TYPE_CHECKING:
@@ -123,7 +123,8 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
 
     def new_value(self) -> str:
         """With distinct values, the letters go on after the last decided one."""
-        recent = [value for value in self.chain[-RECENT_HEIGHTS:] if value in VALUES]
+        letters = (value.removesuffix(RIVAL) for value in self.chain[-RECENT_HEIGHTS:])
+        recent = [value for value in letters if value in VALUES]
         if not (self.protocol.distinct and recent):
             return super().new_value()
         last = VALUES.index(recent[-1])

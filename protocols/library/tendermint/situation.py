@@ -128,7 +128,7 @@ def proposer_crashes(protocol: Tendermint, view: NetworkView) -> list[str]:
 )  # fmt: skip
 def proposer_equivocates(protocol: Tendermint, view: NetworkView) -> list[str]:
     """It also votes for both."""
-    return [f"traitor:{_proposer(view)}:split@{int(bool(view.requested))}"]
+    return [f"traitor:{_proposer(view)}:equivocate@{int(bool(view.requested))}"]
 
 
 @try_this("A partition leaves no quorum", "situation=Waiting")

@@ -46,7 +46,7 @@ _WAITS = (WAITING, Cell("waits", state=MISSING))
 def _colour(number: str) -> str:
     """A token keeps its colour at every step. Two nodes may create tokens of one generation."""
     generation, creator, *_ = number_parts(number)
-    return "first token" if generation == 1 else f"{_name(number)}, created by Node {creator}"
+    return "original token" if generation == 1 else f"{_name(number)}, created by Node {creator}"
 
 
 def _name(number: str) -> str:

@@ -51,6 +51,7 @@ BESIDE_CELL_PX: Final = 84  # the least width of a single column whose notes sta
 HEADINGS_PX: Final = 20
 HEADING_GAP_PX: Final = 6  # the gap between two columns alone is no wider than a space
 RULE_PX: Final = 8
+TRAITORS: Final = "traitors"  # the key of the group that marks their columns
 
 
 class Column(NamedTuple):
@@ -121,8 +122,15 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
         cells, height = _row(state.declared, row, frame, y)
         groups |= cells
         y += height
-    width = RIGHT_PX if frame.beside else right
-    return Body(groups, width, y)
+    groups |= _outlines([one for one in columns if one.key in state.traitors], y)
+    return Body(groups, RIGHT_PX if frame.beside else right, y)
+
+
+def _outlines(columns: list[Column], height: int) -> Groups:
+    """Around the columns of traitors, as around their heads."""
+    like = Box(0, height / 2, 0, height - 1, "none", "traitor", 0, 4, 2, "4 2")
+    boxes = tuple(like._replace(x=one.x + one.width / 2, width=one.width + 3) for one in columns)
+    return {TRAITORS: Group(0, 0, boxes)} if boxes else {}
 
 
 def _fitting_rows(state: ViewState, grid: Grid, keys: list[Any], room: int) -> list[Any]:
@@ -350,12 +358,12 @@ def _heading_blocks(columns: Sequence[Column]) -> list[tuple[Text, list[str]]]:
     blocks, free = [], 0.0
     for column in columns:
         lines, middle = _heading_lines(column), column.x + column.width / 2
-        # No neighbour can stand for a node's letter, as it can for a number.
-        is_letter = len(letter := "".join(lines)) == 1 and letter.isalpha()
-        size = max(parts.SIGN_MIN_PX, min(SMALL_PX, column.width)) if is_letter else SMALL_PX
-        half = widest(lines, size) / 2
+        half = widest(lines) / 2
+        # No neighbour can stand for a node's letter, as it can for a number: they use two lines.
+        if len(letter := "".join(lines)) == 1 and letter.isalpha() and column.width < SMALL_PX:
+            lines, half = [letter] if len(blocks) % 2 else [letter, ""], half / 2
         if middle - half >= free and middle + half <= max(parts.WIDTH_PX, column.x + column.width):
-            blocks.append((small(middle, 0, "")._replace(size=size), list(lines)))
+            blocks.append((small(middle, 0, ""), list(lines)))
             free = middle + half + (1 if 2 * half <= column.width + 1 else 4)
     return blocks
 

@@ -22,10 +22,11 @@ from protocols.views.layout.parts import (
 )
 from protocols.views.view_state import MAIN, ShownRow, ViewState
 
+CELL_MIN_PX: Final = 32
 CELL_MAX_PX: Final = 130
 LINES_MAX: Final = 10
 LINES_MIN: Final = 4  # empty slots fill up to so many lines
-PITCH_PX: Final = 23
+PITCH_PX: Final = 20
 
 
 def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
@@ -119,7 +120,7 @@ def _line(
     if cell:
         name, box = (
             parts.spoken(declared, cell, row.detail),
-            (RIGHT_PX - width, y + 1, width, PITCH_PX - 3),
+            (RIGHT_PX - width, y + 1, width, PITCH_PX - 2),
         )
         groups[parts.cell_id((row.key, MAIN))] = parts.cell_group(cell, name, box, size)
     return groups, height
@@ -128,7 +129,7 @@ def _line(
 def _cell_width(row: ShownRow) -> int:
     cell = row.cells.get(MAIN)
     inside = ceil(widest([cell.text], SMALL_PX, True)) + 12 if cell else 0
-    return min(CELL_MAX_PX, max(PITCH_PX + 9, inside)) if cell else 0
+    return min(CELL_MAX_PX, max(CELL_MIN_PX, inside)) if cell else 0
 
 
 def _cursor(words: str, y: int) -> Group:

@@ -36,6 +36,8 @@ CUT_MIN_CHARS: Final = 5  # a shorter beginning of a text says nothing
 FOLD: Final = ...
 """stands for the rows or columns that are folded away"""
 SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
+SIGN_STROKES: Final = {"✓": ((-2, 0, -1, 3), (-1, 3, 2, -3)), "×": ((-2, -2, 2, 2), (-2, 2, 2, -2))}
+"""in px from the centre of a cell that is too narrow for the sign as a text"""
 
 width_of = lru_cache(4096)(text_width.text_width)
 shorten = lru_cache(1024)(text_width.shorten)
@@ -129,6 +131,9 @@ def cell_shapes(
     texts = centred(words, Text(x, y, "", ink, bold, size=size), size + 1)
     free = (widest(words, size, bold) + 4, len(words) * (size + 1) + 2) if words else (0, 0)
     lines = _strike(width, height, *free) if look.state == GONE else []
+    if not words and width >= SIGN_MIN_PX and height >= SMALL_PX:
+        strokes = SIGN_STROKES.get(sign_in(look.text), ())
+        lines += [Line(x + x1, y + y1, x + x2, y + y2, ink, 1) for x1, y1, x2, y2 in strokes]
     if look.broken:
         boxes.append(Box(x, y, width + 5, height + 5, "none", "bad", 0, radius + 2, 2))
     if look.broken and height > LINE_PX:
@@ -186,12 +191,6 @@ def _fitted(
     if short := cut(words, width, least):
         return (short,), least, False
     letter = words if len(words) == 1 else sign_in(words)
-    if (
-        letter
-        and not letter.isalnum()
-        and SIGN_MIN_PX <= width + 2 < width_of(letter, least, False)
-    ):
-        return (letter,), width + 2, False  # without colour, only this tells crowded cells apart
     fits = letter and width_of(letter, least, False) <= width + 2  # it may use the padding
     return ((letter,) if fits else ()), least, False
 

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import accumulate
 from math import ceil
 from typing import Any, Final
 
 from protocols.graphics.shapes import Line, Symbol
-from protocols.kernel.authoring.state_view import StateView, Tree
+from protocols.kernel.authoring.state_view import FINAL, StateView, Tree
 from protocols.kernel.common.values import text
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
@@ -25,7 +25,7 @@ from protocols.views.layout.parts import (
     small,
     widest,
 )
-from protocols.views.view_state import MAIN, ShownRow, ViewState
+from protocols.views.view_state import MAIN, ShownCell, ShownRow, ViewState
 
 CELL_PX: Final = 22
 LARGE_CELLS_PX: Final = (36, 28)
@@ -42,11 +42,12 @@ def lay_out(state: ViewState, tree: Tree, whole: bool, room: int) -> Body:
     Raises ValueError if a cell is its own ancestor.
     """
     depths = _depths(state)
-    with_inputs = sum(len(row.cells) > 1 for row in state.rows.values())
+    with_inputs = sum(_has_leaves(row) for row in state.rows.values())
     for height in LARGE_CELLS_PX:
         if max(1, with_inputs) * height < room:
             body = _body(state, tree, whole, depths, height)
-            if body.height <= room:
+            has_gap = any(f"fold {at}" in body.groups for at in range(1, CHAIN_SLOTS))
+            if body.height <= room and not (has_gap and height > LARGE_CELLS_PX[-1]):
                 return body
     return _body(state, tree, whole, depths, CELL_PX)
 
@@ -64,11 +65,8 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
         return max(heading, *(_width(row, height) for row in levels[level])) + EDGE_PX
 
     shown: list[Any] = list(range(len(levels)))
-    if not whole and FOLD in parts.folded(shown, (), RIGHT_PX + EDGE_PX - 4, width_of):
-        pinned = {depths[key] for key, _ in state.marks}
-        shown = parts.folded(
-            shown, pinned, RIGHT_PX + EDGE_PX - FOLD_PX * (1 + len(pinned)), width_of
-        )
+    if not whole:
+        shown = _fitting_levels(shown, _pinned_levels(state, depths), width_of)
     starts = list(accumulate(map(width_of, shown), initial=4))
     xs, end = dict(zip(shown, starts, strict=False)), starts[-1]
     parents, lines = _lines(state, depths, xs)
@@ -90,7 +88,7 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
     groups = {"headings": Group(0, 0, tuple(headings))}
     folds = [place for place, level in enumerate(shown) if level is FOLD]
     groups |= {f"fold {at}": parts.fold_group(starts[at] - 4, ys[0] - 6) for at in folds}
-    with_inputs = [rows[key] for key in lines if len(rows[key].cells) > 1]
+    with_inputs = [rows[key] for key in lines if _has_leaves(rows[key])]
     pitches = [(RIGHT_PX - end - _side_note(row)) // (len(row.cells) - 1) for row in with_inputs]
     pitch = max(3, min([height - 2, *pitches]))
     widths = {level: width_of(level) - EDGE_PX for level in xs}
@@ -107,6 +105,47 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
     if height > CELL_PX and len(heights) == 1 and not with_inputs and not tree.headings:
         groups["slots"] = Group(0, ys[0], _slots(end, height, CHAIN_SLOTS - len(levels)))
     return Body(groups, max(end - EDGE_PX, RIGHT_PX if with_inputs else 0), ys[-1])
+
+
+def _pinned_levels(state: ViewState, depths: dict[Any, int]) -> set[int]:
+    """Those of violations, or else of the newest final cell and the newest cell with a note."""
+    cells = [(depth, state.rows[key].cells[MAIN]) for key, depth in depths.items()]
+    final = [depth for depth, cell in cells if cell.state == FINAL]
+    noted = [depth for depth, cell in cells if cell.note]
+    return {depths[key] for key, _ in state.marks} or {max(one) for one in (final, noted) if one}
+
+
+def _fitting_levels(
+    levels: list[int], pinned: set[int], width_of: Callable[[Any], int]
+) -> list[Any]:
+    """With FOLD for each gap, which takes room too."""
+    for folds in range(len(pinned) + 2):
+        shown = parts.folded(
+            levels, pinned, RIGHT_PX + EDGE_PX - 4 - folds * width_of(FOLD), width_of
+        )
+        if shown.count(FOLD) <= folds:
+            break
+    return shown
+
+
+@lru_cache(256)
+def _votes(row: ShownRow) -> list[ShownCell]:
+    """Inputs that have only a note are circles under their cell, so that the chain can go on."""
+    inputs = [cell for at, cell in row.cells.items() if at != MAIN]
+    return inputs if all(one.note and not one.text for one in inputs) else []
+
+
+def _has_leaves(row: ShownRow) -> bool:
+    return len(row.cells) > 1 and not _votes(row)
+
+
+def _circles(votes: list[ShownCell], width: int, y: int) -> Iterator[parts.Shape]:
+    pitch = max(3, min(LINE_PX - 2, (width + EDGE_PX // 2) // len(votes)))
+    for at, one in enumerate(votes):
+        circle, *_ = parts.cell_shapes(
+            parts.Look("", one.hue, one.state), pitch - 2, pitch - 2, radius=pitch
+        )
+        yield circle._replace(x=(width + pitch * (2 * at + 1 - len(votes))) / 2, y=y)
 
 
 def _slots(left: int, side: int, count: int) -> tuple[parts.Shape, ...]:
@@ -139,7 +178,7 @@ def _lines(
     for key, depth in depths.items():
         above = nearest[key] = nearest.get(state.rows[key].detail, FOLD)
         if depth in visible:
-            line += above != previous or len(state.rows[above].cells) > 1
+            line += above != previous or _has_leaves(state.rows[above])
             nearest[key], lines[key], previous = key, line, key
             if above is not FOLD:
                 parents[key] = above
@@ -147,11 +186,11 @@ def _lines(
 
 
 def _note_lines(row: ShownRow) -> Sequence[str]:
-    """The note under a cell, with a new line after each semicolon."""
-    if len(row.cells) > 1:
+    """The note under a cell and its votes, with a new line after each semicolon."""
+    if _has_leaves(row):
         return ()
     pieces = row.cells[MAIN].note.split("; ")
-    return [
+    return [""] * bool(_votes(row)) + [
         line for one in pieces for line in parts.wrap(one, NOTE_PX, SMALL_PX, False, NOTE_LINES_MAX)
     ]
 
@@ -189,12 +228,15 @@ def _node(
     cell = row.cells[MAIN]
     group = parts.cell_group(cell, parts.spoken(declared, cell, place), box, SMALL_PX)
     around: list[parts.Shape] = [*parts.stacked(_note_lines(row), small(width / 2, height + 8, ""))]
-    if len(row.cells) > 1:
+    if votes := _votes(row):
+        around += _circles(votes, width, height + 8)
+        group = group._replace(name=", ".join([group.name, *(one.note for one in votes)]))
+    if _has_leaves(row):
         around.append(Line(width, height // 2, width + EDGE_PX, height // 2, "edge", 1.2))
         around.append(small(parts.WIDTH_PX - x - 1, height / 2, cell.note, "end"))
     groups = {parts.cell_id((row.key, MAIN)): group._replace(shapes=(*group.shapes, *around))}
     for at, one in row.cells.items():
-        if at != MAIN:
+        if at != MAIN and not votes:
             name = parts.spoken(declared, one, cell.note, f"input {at + 1}")
             tall = min(height - 4, max(CELL_PX - 4, pitch))
             leaf = (x + width + EDGE_PX + at * pitch, y + (height - tall) // 2, pitch - 2, tall)

@@ -85,7 +85,7 @@ def _samples(state: CellState, cells: list[ShownCell]) -> tuple[Look, ...]:
     alike = [cell for cell in cells if cell.state == state]
     if state not in (HELD, FINAL):
         return (Look("", alike[-1].hue if alike else None, state),)
-    hues = sorted({cell.hue for cell in alike or cells} or {None}, key=str)
+    hues = sorted({cell.hue for cell in alike} or {None}, key=str)
     return tuple(Look("", hue, state) for hue in hues[:SAMPLES_MAX])
 
 
@@ -97,6 +97,8 @@ def _with_footer(state: ViewState, body: Body) -> ViewLayout:
     states += [(name, (look,)) for name, look in items if look.lie]
     if isinstance(state.content, Tally) and any(cell.of_twin for cell in cells):
         states.append((TWINS_VOTE, (Look("", None, HELD, of_twin=True),)))
+    if grid.TRAITORS in body.groups:
+        states.append(("traitor", (Look("", None, MISSING, of_twin=True),)))
     if state.over and not marks and any(cell.broken for cell in cells):
         states.append((EARLIER, (Look("", None, HELD, broken=True),)))
     colours = tuple((name, look.hue) for name, look in items if look.hue is not None)
@@ -147,17 +149,18 @@ def legend_items(declared: StateView, cells: Iterable[ShownCell]) -> tuple[Legen
 
 
 def _is_named(item: LegendItem, state: ViewState) -> bool:
-    """Whether the item is the colour of a node, a row or a branch, which explains itself."""
+    """The colour of a node, a row, a column or a branch explains itself."""
     name, look = item
     titles = (
         row.detail if isinstance(state.content, Ledger) else row.title
         for row in state.rows.values()
     )
+    columns = (key for row in state.rows.values() for key in row.cells)
     return look.hue is not None and (
         name.startswith(BRANCH)
         or (
             isinstance(state.content, Grid)
-            and any(name in one.cells for one in state.rows.values())
+            and any(name in (key, f"{state.declared.columns} {key}") for key in columns)
         )
         or name.endswith(tuple(state.nodes.values()))
         or any(name.lower() in one.lower() for one in titles)
