@@ -80,6 +80,19 @@ LINKS = {
         "&do=request:4:elect_again@10&do=twin:1:3,4/2@27"
     ),
     "both copies send the first message": "flooding-consensus/?live=1&until=2&do=twin:1:2,3/4@0",
+    "the sentence is younger than the problem": (
+        "maekawa/?live=1&until=25&do=crash:2@17&do=drop:1~2.Release&do=recover:2@21"
+        "&do=request:0:want@7&do=request:1:want@0&do=request:2:want@1&do=request:3:want@18"
+    ),
+    "each message in its own transaction": (
+        "two-phase-commit/?tries=0&live=1&until=50&do=drop:c~p3.Decision&do=request:c:begin@21"
+        "&do=delay:p3~c.Vote.2:5&do=request:c:begin@40"
+    ),
+    "another decision": "signed-generals/?live=1&until=9&do=crash:0@0",
+    "too late for its round": "byzantine-generals/?live=1&until=20&do=delay:2~3.Order:5",
+    "a delay on a FIFO link": (
+        "lamport-mutex/?live=1&until=20&do=request:0:want@0&do=delay:0~1.Request:5"
+    ),
 }
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1"
 

@@ -94,6 +94,7 @@ class Episode(NamedTuple):
 
     `text` is its first sentence. `has_changed`: it was later of another kind. `broken`
     names the violated property. `finding` has the causes at its onset, and `latest` at its end.
+    `has_new_request`: one has come since its onset, and the situation may be about that one.
     `is_repaired`: it has ended with a fault.
     `is_overtaken`: it has ended with a new fault or request, so the nodes may not have solved it.
     """
@@ -104,6 +105,7 @@ class Episode(NamedTuple):
     end: int | None
     text: str
     has_changed: bool
+    has_new_request: bool
     broken: str
     finding: Finding
     latest: Finding
@@ -142,6 +144,8 @@ class Row(NamedTuple):
     fault: int
     held: tuple[tuple[str, str], ...] = ()
     hit: tuple[Event, str] | None = None
+    has_more_hits: bool = False
+    is_late: bool = False  # that message arrived after its round
     missed_at: int | None = None  # the first request that came while its node was down or paused
     no_effect: NoEffect | None = None
 
@@ -152,7 +156,7 @@ class Group(NamedTuple):
     `goes_on`: the run has done what it would do without the group, and has no problem ahead;
     `progress` is a step that shows it, or one that nodes take despite a lasting problem.
     `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
-    Past the limit of work, `is_judged` is off.
+    `is_finished`: the nodes have run all their rounds. Past the limit of work, `is_judged` is off.
     """
 
     rows: Sequence[Row]
@@ -165,6 +169,7 @@ class Group(NamedTuple):
     blockers: Finding | None = None
     saved: str = ""
     is_judged: bool = True
+    is_finished: bool = False
 
     @property
     def acting(self) -> list[int]:

@@ -135,6 +135,9 @@ class Finder:
             return False
         if last + TOLERANCE_TICKS <= tick:
             return True
+        # To drop a message, a user first makes a request, which says nothing of earlier faults.
+        if any(one.at > last and self._has_settled(one.at - 1) for one in history.requests[-1:]):
+            return True
         state = self._state(tick)
         is_calm = history.faults[-1].onset.tick + CALM_TICKS <= tick
         return state is not None and not state.pending and (is_calm or state.is_idle)
@@ -186,6 +189,8 @@ class Finder:
         row = row._replace(missed_at=history.missed_request(fault))
         if hit is None:
             return row
+        hits = history.hits[fault]
+        row = row._replace(has_more_hits=len(hits) > 1, is_late=hits[-1].event.by == "late")
         return row._replace(hit=(hit.event, hit.label))
 
     def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
@@ -277,6 +282,7 @@ class Finder:
             end=end,
             text=first.text,
             has_changed=any(o.question and o.question.problem != problem for o in shown),
+            has_new_request=any(one.at > first.at for one in history.requests[-1:]),
             broken="".join(problem.broken[:1]),
             finding=early,
             latest=late,

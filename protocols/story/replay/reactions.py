@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
-from itertools import zip_longest
+from itertools import takewhile, zip_longest
 from typing import Final
 
 from protocols.kernel.authoring.fault import Fault, counted_nodes
@@ -18,6 +19,7 @@ from protocols.story.replay.history import CALM_TICKS, History
 from protocols.story.replay.replays import Replay, Unanswered
 
 REACTIONS_MAX: Final = 3
+ROUTINE_FACTOR: Final = 2
 COMPARED_EVENTS_MAX: Final = 30_000
 """from the first fault that a replay leaves out; ten minutes of free play have up to 24,000"""
 
@@ -86,6 +88,8 @@ class Comparison:
         self._never_rests = any(one.at > self._ahead - CALM_TICKS for one in self._expected[-1:])
         decisive = (one for one in steps if one.is_honest and one.weight >= Weight.DECISIVE)
         self._progress = [one for one in decisive if one.kind in self._usual]
+        state, has_rounds = self._real.at(now), bool(history.scenario.protocol.rounds())
+        self._is_finished = has_rounds and state.is_idle and not (state.pending or group.episodes)
 
     def judged(self) -> Group:
         """The group with all that the comparison shows."""
@@ -99,8 +103,14 @@ class Comparison:
         progress = self._progress_after(
             max(after, self._acts_since()), () if lasting else reactions
         )
+        if self._is_finished:
+            decisions = (s for s in self._steps if s.is_honest and s.weight is Weight.DECISIVE)
+            last = max(decisions, default=None)
+            progress = last and self._with_all_nodes(last)
+            reactions = [s for s in reactions if not last or _deed(s) != _deed(last)]
         shows_progress = (
             goes_on
+            or self._is_finished
             or any(one.word in BLOCKED for one in lasting)
             or not (reactions or group.episodes)
         )
@@ -109,6 +119,7 @@ class Comparison:
             progress=progress if shows_progress else None,
             goes_on=goes_on,
             pending=pending,
+            is_finished=self._is_finished,
             is_tolerated=self._is_tolerated(),
         )
 
@@ -132,9 +143,13 @@ class Comparison:
         twins = {one.node for one in parts if isinstance(one, Twin)}
         # Steps during a problem that lasts would seem to follow from its causes, or to solve it.
         stop = next((one.at for one in self._group.episodes if one.end is None), self._now)
+        # Nor is it news that nodes time out and try again until a repair.
+        repaired = (one for one in self._group.episodes if one.is_repaired and one.word in BLOCKED)
+        futile = next((range(one.at + 1, one.end or 0) for one in repaired), range(0))
         return [
             one
             for one in self._steps
+            if one.weight > Weight.LABEL or one.at not in futile
             if one.is_honest or identity(one.nodes[0]) in twins
             if one.at <= stop or one.weight is Weight.HOLDER
             if one.kind not in self._usual and firsts.setdefault(one.kind, one.at) == one.at
@@ -143,9 +158,11 @@ class Comparison:
     def _reactions(self) -> list[Step]:
         """The first, the weightiest, and the last or else the first progress after a problem."""
         new = self._new_steps()
-        timeouts = [one for one in new[:1] if one.weight is Weight.TIMEOUT]
-        messages = [one for one in new if one.weight is Weight.MESSAGE]
+        early = list(takewhile(lambda one: one.weight < Weight.LABEL, new))
         new = [one for one in new if one.weight >= Weight.LABEL]
+        timeouts = [one for one in early if one.weight is Weight.TIMEOUT]
+        timeouts = timeouts[-1:] if new else timeouts[:1]
+        messages = [s for s in early if s.weight is Weight.MESSAGE and all(s > t for t in timeouts)]
         statuses = {one.kind[0] for one in new if one.weight is Weight.HOLDER}
         holders = [s for s in self._steps if s.weight is Weight.HOLDER and s.kind[0] in statuses]
         if holders and holders[-1].kind not in self._usual:  # or an earlier one would seem to stay
@@ -155,7 +172,8 @@ class Comparison:
             new = sorted([*new, *messages[:1]])
         new = [*timeouts, *new] if new or not self._group.episodes else []
         ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
-        after = (s for s in self._progress for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
+        signs = sorted([*self._progress, *(one for one in holders if is_office(one.name))])
+        after = (s for s in signs for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
         if back := next((one for one in after if one.label or is_office(one.name)), None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
         new = list({(one.at, one.label or one.name): one for one in new}.values())
@@ -168,6 +186,15 @@ class Comparison:
         """The last one after the tick and the reactions. If endless, each kind counts once."""
         after = max([(tick + 1, 0), *(one[:2] for one in reactions)])
         later = (s for s in reversed(self._progress) if s[:2] > after and s.weight < Weight.HOLDER)
+        history = self._history
+        faults = [history.faults[one] for one in self._group.acting]
+        if history.requests:
+            routine = _routine(self._progress)
+            later = (one for one in later if one.kind not in routine)
+        if all(one.until == one.onset.tick for one in faults):  # no later request meets them
+            asked = (one.at for one in history.requests if one.at > faults[-1].onset.tick)
+            stop = next(asked, self._ahead)
+            later = (one for one in later if one.at < stop)
         found = max(
             {one.kind: one for one in later}.values() if self._never_rests else later, default=None
         )
@@ -212,7 +239,7 @@ class Comparison:
             return False
         due = [one for one in self._expected if one.at <= now and one.weight is Weight.DECISIVE]
         taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
-        return bool(group.episodes) or not due or due[-1].label in taken
+        return bool(group.episodes) or self._is_finished or not due or due[-1].label in taken
 
     def _pending(self) -> tuple[str, str] | None:
         """What the run has not reached and does not reach soon, although it would have by now."""
@@ -235,6 +262,12 @@ class Comparison:
         has_bug = protocol.mutation in protocol.mutations
         is_unexpected = has_bug or any(kind not in protocol.faults for _, kind in hits)
         return not (is_unexpected or budget.broken(used, sorted(counted_nodes(budget, hits))))
+
+
+def _routine(steps: Sequence[Step]) -> set[tuple[str, ...]]:
+    """The kinds that are much more frequent than another one, such as “finds a block”."""
+    ticks = Counter(kind for kind, _ in {(one.kind, one.at) for one in steps})
+    return {kind for kind, count in ticks.items() if count > ROUTINE_FACTOR * min(ticks.values())}
 
 
 def _deed(step: Step) -> object:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from heapq import merge
+from math import inf
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.message import Sending
@@ -64,8 +65,10 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
     lasting = lines[-1] if lines and group.episodes[-1].end is None else None
 
-    def tick_of(line: Line) -> int:
-        return max(line.tick, rows[-1].tick) if line is lasting else line.tick
+    def tick_of(line: Line) -> float:
+        if line is not lasting:
+            return line.tick
+        return max(line.tick, rows[-1].tick) if _has_onset(group.episodes[-1]) else inf
 
     for before, step in zip([None, *group.reactions], group.reactions, strict=False):
         when = "" if before and before.at == step.at else f" (tick {step.at})"
@@ -93,6 +96,8 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
         yield word, group.saved, ""
     elif group.is_survived:
         yield word, progress, ""
+    elif group.is_finished and is_well:
+        yield "", f"In the end: {progress}" if progress else "No property is violated.", ""
     elif progress and group.goes_on and is_well:
         yield "", f"{'Meanwhile' if has_twin else 'The run goes on'}: {progress}", ""
     elif progress and not (group.goes_on or group.episodes):
@@ -136,31 +141,41 @@ def step_clause(protocol: Protocol, step: Step) -> str:
     return f"At {who}: {step.label}"
 
 
+def _has_onset(lasting: Episode) -> bool:
+    """Whether its first tick also holds for the situation's sentence, which may be younger."""
+    # With a twin, a trial finds the problem while the nodes are still at work.
+    is_foreseen = any(isinstance(p, do.Twin) for one in lasting.finding.faults for p in one.parts)
+    is_younger = lasting.has_changed or lasting.has_new_causes or lasting.has_new_request
+    return bool(lasting.broken) or not (is_foreseen or is_younger)
+
+
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
-    # While the problem lasts, the situation has its sentence, or that of another violation.
-    text = one.text if one.end is not None or (one.broken and one.has_changed) else ""
-    found = one.latest._replace(involved=one.finding.involved) if one.has_changed else one.latest
-    if one.has_new_causes or one.broken or one.end is not None:
-        is_worse = one.broken and one.finding.remaining == "Broken"
-        found = one.finding if is_worse else one.finding._replace(others=())
-    causes = causes_by_number(found, one.word)
+    """While the problem lasts, the situation has its sentence, or that of another violation."""
+    is_worse = one.broken and one.finding.remaining == "Broken"
+    causes = causes_by_number(
+        one.finding if is_worse else one.finding._replace(others=()), one.word
+    )
+    is_over, when = one.end is not None, f"at tick {one.at}"
     if one.broken:
-        violated = f"“{_title(protocol, one.broken)}” is violated."
-        line = Line("violation", one.seq, one.at, text, f"Broken at tick {one.at}")
-        yield line.with_causes((f"{violated} ", *causes) if causes else (violated,))
+        violated = f"“{_title(protocol, one.broken)}” is violated. "
+        text = one.text if is_over or one.has_changed else ""
+        yield Line("violation", one.seq, one.at, text, f"Broken {when}").with_causes(
+            (violated, *causes)
+        )
         return
-    when = f"since tick {one.at}" if one.end is None else f"at tick {one.at}"
     # The word of a problem may go long before the nodes have what they waited for.
     if one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
-        causes += (" That obstacle is gone.",)
+        causes += (f" That obstacle ended at tick {one.end}.",)
     elif one.end and one.word == "Inconsistent" and not (one.is_repaired or one.is_overtaken):
         when = f"from tick {one.at} to {one.end}"
-    line = Line("problem", one.seq, one.at, text, f"{one.word} {when}", is_over=one.end is not None)
-    yield line.with_causes(causes)
-    if one.has_new_causes and one.end is None:
-        at, causes = one.latest.at, causes_by_number(one.latest, one.word)
-        word = f"Still {one.word.lower()} at tick {at}"
-        yield Line("problem", one.latest_seq, at, "", word).with_causes(causes)
+    if is_over or one.has_new_causes:
+        line = Line("problem", one.seq, one.at, one.text, f"{one.word} {when}", is_over=is_over)
+        yield line.with_causes(causes)
+    if not is_over:
+        when = f"since tick {one.at}" if _has_onset(one) else "now"
+        place = (one.latest_seq, one.latest.at) if one.has_new_causes else (one.seq, one.at)
+        line = Line("problem", *place, "", f"{one.word} {when}")
+        yield line.with_causes(causes_by_number(one.latest, one.word))
 
 
 def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
@@ -170,14 +185,14 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         text = setting_clause(scenario, fault.key)
     else:
         text = _heading(protocol, fault, row, group.reactions)
-        details += _circumstances(protocol, fault, row)
+        details += _circumstances(scenario, fault, row)
     # The reactions to a single harmless fault say more than the first message that it met.
     is_told = group.reactions and not (group.episodes or group.rows[1:])
     is_traitor = any(isinstance(one, do.Traitor | do.Twin) for one in fault.parts)
     if row.no_effect:
         details.append(_no_effect(fault, row.no_effect))
     elif row.hit and (is_traitor or not is_told):
-        details.append(_hit(protocol, fault, *row.hit))
+        details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
     if row.missed_at is not None:
@@ -197,7 +212,8 @@ def _may_find_harm(protocol: Protocol, account: Account) -> bool:
     return not is_broken and any(one.nature is Nature.SAFETY for one in protocol.properties)
 
 
-def _circumstances(protocol: Protocol, fault: Incident, row: Row) -> Iterator[str]:
+def _circumstances(scenario: Scenario, fault: Incident, row: Row) -> Iterator[str]:
+    protocol = scenario.protocol
     match fault.parts[0], row.held:
         case do.Twin(), _:
             node, sides, at = [one for one in fault.parts if isinstance(one, do.Twin)][-1]
@@ -206,6 +222,10 @@ def _circumstances(protocol: Protocol, fault: Incident, row: Row) -> Iterator[st
         case do.Cut(groups) | do.Hold(groups), [(holder, status)] if is_office(status):
             if holder in min(groups, key=len):
                 yield f"{capitalised(nodes_named(protocol, [holder]))} was the {status}."
+        case do.Delay() | do.Deliver(), _ if row.is_late:
+            yield "It came too late for its round, so it counts as lost."
+        case do.Delay(), _ if scenario.network.fifo:
+            yield "The link is FIFO, so any later message waits behind it."
         case do.Pause(until=until), _ if fault.until not in (None, until):
             yield f"It was to last until tick {until}."
         case do.Traitor(), _ if fault.until is not None:
@@ -235,15 +255,15 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         case _:
             said = clauses(protocol, [fault])[0]
     if isinstance(first, do.Delay):
-        said += f" by {quantity(first.ticks, 'tick')}"
+        when = f" by {quantity(first.ticks, 'tick')} (sent at tick {at})"
     elif isinstance(first, do.Deliver | do.Fire):
         when = f" (to tick {first.at})"
     held = dict(row.held)
     if (node := getattr(first, "node", "")) in held:
         who, status = nodes_named(protocol, [node]), held[node]
         successors = (o for o in reactions if o.weight is Weight.HOLDER and node not in o.nodes)
-        then = "then " * (until is None and any(one.at >= at for one in successors))
-        named = f"{who}, {then}the {status}," if is_office(status) else f"{who} ({then}{status})"
+        then = "then " * (until is not None or any(one.at >= at for one in successors))
+        named = f"{who}, {then}the {status}," if is_office(status) else f"{who} ({then}“{status}”)"
         said = said.replace(who, named, 1)
     return said + when
 
@@ -283,17 +303,19 @@ def _no_hit(fault: RunFault) -> str:
             return ""
 
 
-def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str) -> str:
+def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str, *, has_more: bool) -> str:
     receiver = nodes_named(protocol, [event.receiver or ""])
     match fault.parts:
         case [do.Crash() | do.PowerLoss(), *_]:
-            said = f"It missed {_quoted(event, label)}"
+            said = f"It missed {'messages such as ' * has_more}{_quoted(event, label)}"
         case [do.Traitor() | do.Twin(), *_] if event.body is None:
             said = f"It withheld {_quoted(event, label)} from {receiver}"
         case [do.Traitor() | do.Twin(), *_]:
             said = f"First lie: {_quoted(event, label)} to {receiver}"
         case [do.Pause() | do.Hold(), *_]:
             said = f"{_quoted(event, label)} to {receiver} had to wait"
+        case [do.Cut(), *_] | [] if has_more:
+            said = f"Messages such as {_quoted(event, label)} to {receiver} were lost"
         case [do.Cut(), *_] | []:
             said = f"{_quoted(event, label)} to {receiver} was lost"
         case _:

@@ -54,6 +54,8 @@ def cause_line(protocol: Protocol, finding: Finding, word: str) -> Parts:
         options.insert(0, f"{_heading(finding)}: {listed(named)}.")
     if obstacles := finding.in_the_way(word):
         options[:0] = [f"{one} Also in the way: {_numbers(obstacles)}." for one in options]
+    elif finding.involved:  # the situation's sentence may name one of them
+        options[:0] = [f"{one} Also involved: {_numbers(finding.involved)}." for one in options]
     fitting = (one for one in map(_parts, options) if len(plain(one)) <= CAUSE_LINE_MAX_CHARS)
     return next(fitting, None) or _parts(f"Involved: {_numbers(finding.causes)}.")
 
