@@ -14,6 +14,7 @@ from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.traffic import Traffic
+from protocols.story.facts.twin_activity import TwinActivity
 from protocols.story.readers.request_button import usual_request_of
 from protocols.views.past import Past
 
@@ -36,6 +37,7 @@ class Moments:
         usual = usual_request_of(protocol)
         self.past = past
         self.traffic = Traffic(past.titles)
+        self.twin_activity = TwinActivity()
         self.now = 0
         self.usual_request = usual.request if usual else ""
         self.requested = ""
@@ -77,10 +79,10 @@ class Moments:
         """
         event, traffic = events[number], self.traffic
         traffic.read(event)
-        if event.state:
-            self._refresh(event)
         if event.kind not in ROUTINE:
             self._read_rare(event)
+        if event.state:
+            self._refresh(event)
         self._outdated = self._outdated or traffic.is_read(event)
         self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_idle)
         if self._is_settled or not ends_step(events, number):
@@ -130,7 +132,9 @@ class Moments:
         match event.kind:
             case "request-made" if details["request"] == self.usual_request:
                 self.requested = identity(event.node or "")
+                self.twin_activity = self.twin_activity.at_request()
             case "node-turned" if "sides" in details:
+                self.twin_activity = TwinActivity()
                 self.strategies = {event.node or "": person.__name__} | self.strategies
             case "node-turned":
                 self.strategies = self.strategies | {event.node or "": details["strategy"]}
@@ -147,6 +151,8 @@ class Moments:
         node = event.node or ""
         if self.past.twins:  # the fields that are read of a twin's copies are not followed
             self._outdated = True
+            if identity(node) in self.past.twins:
+                self.twin_activity = self.twin_activity.after(event)
             if node not in self._nodes:
                 return
         thawed = self._nodes[node].__dict__

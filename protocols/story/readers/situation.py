@@ -26,8 +26,9 @@ from protocols.story.facts.periods import periods
 from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
+from protocols.story.readers.twin_sentences import Stated
 from protocols.story.readers.twin_situation import Outlook, twin_situation
-from protocols.story.words.length import first_sentence, followed_by
+from protocols.story.words.length import followed_by
 from protocols.story.words.tolerance import traitor_warning
 
 Json = dict[str, Any]
@@ -163,11 +164,11 @@ class SituationReader:
         if not moments.is_starting:
             is_unexpected = view.traitors and not moments.past.expects_traitors
             try:
-                stated = self._of_both_copies(view) if is_unexpected else self._own(view)
+                said = self._of_both_copies(view) if is_unexpected else [self._own(view)]
             except (Exception, SystemExit) as error:
-                stated, stopped = None, {"stopped": stop_json(self._mistake(error))}
+                said, stopped = [None], {"stopped": stop_json(self._mistake(error))}
             needs_trials = is_unexpected and not broken
-            self._stated = self._general(view, stated) if needs_trials or not stated else stated
+            self._stated = self._general(view, said) if needs_trials or not said[0] else said[0]
         stated = self._with_violations(self._stated, broken)
         if isinstance(stated, str) and events[number].kind == "run-ended" and not self._is_live:
             stated = self._at_end(stated, view, events)
@@ -189,15 +190,12 @@ class SituationReader:
             stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
         return None if _word(stated) == "Broken" and not view.broken else stated
 
-    def _of_both_copies(self, view: NetworkView) -> str | Problem | None:
+    def _of_both_copies(self, view: NetworkView) -> list[Stated]:
         if view.broken:  # the protocol would blame a cause that it knows, and offer its remedy
-            return Problem("Broken")
-        first, second = (self._own(self._moments.with_one_copy(second=s)) for s in (False, True))
-        if isinstance(first, str) and isinstance(second, str) and first != second:
-            first, second = first_sentence(first), first_sentence(second)
-        return first if first == second else None
+            return [Problem("Broken")]
+        return [self._own(self._moments.with_one_copy(second=one)) for one in (False, True)]
 
-    def _general(self, view: NetworkView, own: str | Problem | None) -> str | Problem:
+    def _general(self, view: NetworkView, own: Sequence[Stated]) -> str | Problem:
         moments, count = self._moments, self._disturbances
         try:
             if moments.past.twins and not moments.past.expects_traitors:

@@ -122,7 +122,9 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
         return ""
     if budget.stakes:
         return f"Faulty nodes then had {excess_stake(budget, faulty)}."
-    return f"That made {quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
+    return (
+        f"That made {quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
+    )
 
 
 def _of_turns(protocol: Protocol, turns: Sequence[do.Intervention]) -> str:

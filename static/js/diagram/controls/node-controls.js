@@ -109,6 +109,6 @@ function shapeControl(button, title, action) {
     "aria-checked": isSwitch && String(checked),
     "aria-label": isSwitch ? `Traitor: ${title}` : `${label} ${title}`,
     "aria-disabled": Boolean(reason),
-    title: reason && `Not possible: ${reason}.`,
+    title: reason ? `Not possible: ${reason}.` : isSwitch && action.help,
   });
 }

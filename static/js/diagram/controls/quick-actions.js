@@ -10,7 +10,7 @@ import { additionOf, faultTick, liesStartNow, nextTick, withinLimit } from "../.
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
 import { nodesUpTo } from "../../interventions/partition-names.js";
 import { isSwitchedOn, stopLying, turnTo, undoLies } from "../../interventions/traitor/switch.js";
-import { isTwin, makeTwin, offersTwins, undoTwin } from "../../interventions/traitor/twins.js";
+import { isTwin, makeTwin, offersTwins, UNDO_TWIN_HELP, undoTwin } from "../../interventions/traitor/twins.js";
 import { stateAt } from "../../run/state.js";
 import { tickNow } from "../../run/ticks.js";
 import { realNodes } from "../../run/twins.js";
@@ -48,7 +48,7 @@ export function traitorSwitch(id, view) {
   const strategy = switchStrategy(view);
   const on = { id: "traitor", label: "Traitor", checked: true };
   const off = { id: "traitor", label: "Traitor", checked: false };
-  if (isTwin(id, view) && offersTwins(view)) return { ...on, change: () => undoTwin(id, view) };
+  if (isTwin(id, view) && offersTwins(view)) return { ...on, help: UNDO_TWIN_HELP, change: () => undoTwin(id, view) };
   if (!strategy) return offersTwins(view) ? { ...off, change: () => makeTwin(id, view) } : null;
   if (isSwitchedOn(id, view)) return { ...on, change: () => stopLying(id, view) ?? undoLies(id, view) };
   return isTwin(id, view) ? null : { ...off, change: () => turnTo(id, strategy, liesStartNow(view, id), view) };

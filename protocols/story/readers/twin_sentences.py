@@ -1,0 +1,141 @@
+"""The sentence of a situation with twins, from a protocol that knows only one copy at a time.
+
+The copy that takes part in the latest request tells what happens. The other one is out of date.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from protocols.kernel.authoring.network_view import NetworkView
+from protocols.kernel.authoring.node_status import Lasting, Status
+from protocols.kernel.authoring.property import Nature, View
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.situation import Problem
+from protocols.kernel.common.twins import identity, is_second_copy
+from protocols.kernel.common.wording import capitalised
+from protocols.kernel.execution.twin_verdicts import TwinViews
+from protocols.story.facts.guesses import is_office
+from protocols.story.readers.general_situation import waiting
+from protocols.story.readers.network_views import Moments
+from protocols.story.words.faults import nodes_named
+from protocols.story.words.length import fits
+
+Stated = str | Problem | None
+
+
+class TwinSentences:
+    """At one moment. `said` is what the protocol says with the first and the second copy."""
+
+    def __init__(
+        self, moments: Moments, view: NetworkView, views: TwinViews, said: Sequence[Stated]
+    ) -> None:
+        self._moments, self._view, self._protocol = moments, view, moments.past.machine.protocol
+        self._is_second = moments.twin_activity.lead > 0
+        copies = (views.first, views.second)
+        self._active, self._other = reversed(copies) if self._is_second else copies
+        self._said, self._is_agreed = said[-self._is_second], said[0] == said[-1]
+
+    def of_problem(self, word: str) -> str:
+        """What the honest nodes lack while they wait or are stuck."""
+        said, missing = self._said, self._missing(self._active) or self._missing(self._other)
+        waits = self._waits()
+        if missing and not (waits or self._missing(self._view)):
+            return _first_fitting([f"No honest node waits. {missing}", missing], word)
+        own = said.sentence if isinstance(said, Problem) and said.word == word else ""
+        text = own or _first_fitting([waits, missing, "The honest nodes cannot go on."], word)
+        return _with_remark(text, [self._rivals(), self._withheld()], word)
+
+    def plain(self) -> str:
+        """While there is no problem that trials confirm."""
+        if rivals := self._rivals():
+            harms = [self._missing(self._active), self._withheld()]
+            return _with_remark(rivals, harms)
+        own = self._own()
+        if own and self._is_agreed:
+            return _with_remark(own, self._how_counted())
+        if own:
+            copies = f"This counts only one copy of {self._named(self._moments.past.twins)}."
+            return _with_remark(own, [self._withheld(), copies])
+        texts = [self._waits(), self._missing(self._active), "No property is violated now."]
+        return _with_remark(_first_fitting(texts), [self._withheld()])
+
+    def _own(self) -> str:
+        said = self._said
+        # A sentence relies on safety: where all nodes must agree, it may read only one of them.
+        if not _is_safe(self._protocol, self._active):
+            return ""
+        if self._is_agreed and not _is_safe(self._protocol, self._other):
+            self._is_agreed = False
+        if isinstance(said, Problem):
+            return "" if said.word in ("Waiting", "Stuck") else said.sentence
+        if said is None and self._view.idle:
+            said = self._protocol.result_of(self._active)
+            self._is_agreed = said == self._protocol.result_of(self._other)
+        return said or ""
+
+    def _how_counted(self) -> Iterator[str]:
+        """In a run that decides once, the diagram ends with one decision more than is counted."""
+        if self._view.idle and not self._moments.usual_request:
+            yield "A traitor's two copies count as one node."
+
+    def _missing(self, view: View) -> str:
+        return capitalised(failure(self._protocol, Nature.LIVENESS, view))
+
+    def _waits(self) -> str:
+        """Not a follower's wait for the next heartbeat."""
+        view, statuses = self._view, self._moments.past.statuses
+        honest = (statuses[one] for one in view.nodes if one not in view.traitors)
+        is_blocked = view.idle or any(one and one.lasts is Lasting.WAITING for one in honest)
+        return next(waiting(self._moments, view), "") if is_blocked else ""
+
+    def _rivals(self) -> str:
+        """If a copy has an office, such as leader, and is not alone in it."""
+        past = self._moments.past
+        offices = {node: name for node, one in past.statuses.items() if (name := _office(one))}
+        for copy, name in offices.items():
+            holders = [one for one in offices if offices[one] == name]
+            if identity(copy) in past.twins and holders[1:]:
+                each = "all" if holders[2:] else "both"
+                return f"{capitalised(self._named(holders))} {each} act as {name}."
+        return ""
+
+    def _withheld(self) -> str:
+        pairs = self._moments.twin_activity.withheld
+        copy = min((one for one, _ in pairs if is_second_copy(one) == self._is_second), default="")
+        if not copy:
+            return ""
+        receivers = self._named(to for one, to in pairs if one == copy)
+        return f"{capitalised(self._named([copy]))} withheld messages from {receivers}."
+
+    def _named(self, ids: Iterable[str]) -> str:
+        return nodes_named(self._protocol, ids)
+
+
+def failure(protocol: Protocol, nature: Nature, view: View) -> str:
+    """The sentence of the first such property that does not hold, or empty."""
+    reasons = (one.judge(protocol, view) for one in protocol.properties if one.nature is nature)
+    return next(filter(None, reasons), "")
+
+
+def _is_safe(protocol: Protocol, view: View) -> bool:
+    try:
+        return not failure(protocol, Nature.SAFETY, view)
+    except (LookupError, ValueError):  # a property looks for what only the other copy has
+        return False
+
+
+def _office(status: Status | None) -> str:
+    """An idle “token holder” has no bar on its lifeline, but is meant to be the only one too."""
+    if status is None:
+        return ""
+    has_bar = status.lasts is Lasting.HOLDING and is_office(status.name)
+    return status.name if has_bar or status.name.endswith(" holder") else ""
+
+
+def _first_fitting(texts: Sequence[str], word: str = "") -> str:
+    return next((one for one in texts if one and fits(one, word)), texts[-1])
+
+
+def _with_remark(text: str, remarks: Iterable[str], word: str = "") -> str:
+    return _first_fitting([*(f"{text} {one}" for one in remarks if one), text], word)
