@@ -72,6 +72,11 @@ test("what names the second copy goes with the twin", () => {
   assert.equal(withoutFaults(["x?n=3", ...all].join("&do="), "x?n=3", null).text, `x?n=3&do=${all.at(-1)}`);
 });
 
+test("the switch says that turning it off replays the run", () => {
+  assert.match(traitorSwitch("s2", actionView(LATE)).help, /replays the run/);
+  assert.match(switched("s2", LATE).notice, /replays the run/);
+});
+
 test("a fault of the second copy or of its link names the node", () => {
   const added = (held, id) => {
     const action = actionsFor(held, actionView(LATE)).find((one) => one.id === id);

@@ -56,8 +56,25 @@ def test_a_property_that_fails_on_one_copy_does_not_freeze_the_situation():
 
 
 def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
-    link = "two-generals/?live=1&until=40"
-    assert Player(link).situation["text"] not in Player(f"{link}&do=twin:b:/a@0").situation["text"]
+    text = Player("two-generals/?live=1&until=40&do=twin:b:/a@0").situation["text"]
+    assert text.endswith("This counts General B\N{PRIME}, not General B.")
+
+
+@pytest.mark.parametrize(
+    ("slug", "twin", "words"),
+    [
+        ("zab", "z3:z1/z2", "both act as leader. Z2 has not yet committed"),
+        ("suzuki-kasami", "2:0/1", "both act as token holder"),
+        ("chandy-lamport", "1:0/2", "Only the traitor waits."),
+        ("two-phase-commit", "c:p1,p2/p3", "Site 3 has not heard of the transaction."),
+        ("event-driven", "users:client/broker", "withheld messages from the Broker."),
+        ("choreography", "customer:order/notification", "Order 2 is shipped."),
+    ],
+)
+def test_the_situation_tells_what_the_twin_has_led_to(slug, twin, words):
+    player = Player(slug).wait(29).do(f"twin:{twin}")
+    player.request()
+    assert words in player.wait(30).latest("situation")["text"]
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from protocols.kernel.simulation.event import Event
 
 
 class TwinActivity(NamedTuple):
-    """`lead`: how many more messages and requests have changed the second copy than the first.
+    """`lead`: how many more messages have changed the second copy than the first.
 
     `withheld` has pairs of a copy and a receiver.
     """
@@ -22,10 +22,11 @@ class TwinActivity(NamedTuple):
         return self._replace(lead=int(self.lead > 0))
 
     def after(self, event: Event) -> TwinActivity:
-        """The event has changed the state of a copy."""
+        """A copy has changed its state, or withheld a message."""
         copy = event.node or ""
-        counts = event.kind in ("message-delivered", "request-made")
+        counts = event.kind == "message-delivered"
+        lead = self.lead + (counts if is_second_copy(copy) else -counts)
         return TwinActivity(
-            self.lead + (counts if is_second_copy(copy) else -counts),
+            int(is_second_copy(copy)) if event.kind == "request-made" else lead,
             self.withheld | {(copy, receiver) for receiver, _ in event.withheld},
         )

@@ -81,7 +81,7 @@ class Moments:
         traffic.read(event)
         if event.kind not in ROUTINE:
             self._read_rare(event)
-        if event.state:
+        if event.state or (event.withheld and event.kind not in HEARTBEAT):
             self._refresh(event)
         self._outdated = self._outdated or traffic.is_read(event)
         self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_idle)

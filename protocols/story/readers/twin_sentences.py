@@ -5,14 +5,14 @@ The copy that takes part in the latest request tells what happens. The other one
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
-from protocols.kernel.common.twins import identity, is_second_copy
+from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.story.facts.guesses import is_office
@@ -34,14 +34,14 @@ class TwinSentences:
         self._is_second = moments.twin_activity.lead > 0
         copies = (views.first, views.second)
         self._active, self._other = reversed(copies) if self._is_second else copies
-        self._said, self._is_agreed = said[-self._is_second], said[0] == said[-1]
+        self._said, self._other_said = said[-self._is_second], said[self._is_second - 1]
 
     def of_problem(self, word: str) -> str:
         """What the honest nodes lack while they wait or are stuck."""
         said, missing = self._said, self._missing(self._active) or self._missing(self._other)
         waits = self._waits()
-        if missing and not (waits or self._missing(self._view)):
-            return _first_fitting([f"No honest node waits. {missing}", missing], word)
+        if missing and not (waits or self._missing(self._view)) and self._any_waits(traitor=True):
+            return _with_remark(missing, ["Only the traitor waits."], word)
         own = said.sentence if isinstance(said, Problem) and said.word == word else ""
         text = own or _first_fitting([waits, missing, "The honest nodes cannot go on."], word)
         return _with_remark(text, [self._rivals(), self._withheld()], word)
@@ -51,43 +51,44 @@ class TwinSentences:
         if rivals := self._rivals():
             harms = [self._missing(self._active), self._withheld()]
             return _with_remark(rivals, harms)
-        own = self._own()
-        if own and self._is_agreed:
-            return _with_remark(own, self._how_counted())
-        if own:
-            copies = f"This counts only one copy of {self._named(self._moments.past.twins)}."
-            return _with_remark(own, [self._withheld(), copies])
-        texts = [self._waits(), self._missing(self._active), "No property is violated now."]
-        return _with_remark(_first_fitting(texts), [self._withheld()])
+        own = self._sentence(self._said, self._active)
+        if not own:
+            texts = [self._waits(), self._missing(self._active), "No property is violated now."]
+            return _with_remark(_first_fitting(texts), [self._withheld()])
+        if own != self._sentence(self._other_said, self._other):
+            return _with_remark(own, [self._withheld(), self._counted_copies()])
+        if self._missing(self._active):
+            return _with_remark(own, [self._withheld()])
+        # A run that decides once ends with one more decision in its diagram than is counted.
+        is_over = self._view.idle and not self._moments.usual_request
+        return _with_remark(own, ["A traitor's two copies count as one node."] * is_over)
 
-    def _own(self) -> str:
-        said = self._said
+    def _sentence(self, said: Stated, view: View) -> str:
         # A sentence relies on safety: where all nodes must agree, it may read only one of them.
-        if not _is_safe(self._protocol, self._active):
+        if not _is_safe(self._protocol, view):
             return ""
-        if self._is_agreed and not _is_safe(self._protocol, self._other):
-            self._is_agreed = False
         if isinstance(said, Problem):
             return "" if said.word in ("Waiting", "Stuck") else said.sentence
-        if said is None and self._view.idle:
-            said = self._protocol.result_of(self._active)
-            self._is_agreed = said == self._protocol.result_of(self._other)
-        return said or ""
+        return said or (self._protocol.result_of(view) if view.idle else "")
 
-    def _how_counted(self) -> Iterator[str]:
-        """In a run that decides once, the diagram ends with one decision more than is counted."""
-        if self._view.idle and not self._moments.usual_request:
-            yield "A traitor's two copies count as one node."
+    def _counted_copies(self) -> str:
+        twins = self._moments.past.twins
+        copies = [self._named(twins), self._named(map(second_copy, twins))]
+        counted, other = reversed(copies) if self._is_second else copies
+        return f"This counts {counted}, not {other}."
 
     def _missing(self, view: View) -> str:
         return capitalised(failure(self._protocol, Nature.LIVENESS, view))
 
     def _waits(self) -> str:
         """Not a follower's wait for the next heartbeat."""
-        view, statuses = self._view, self._moments.past.statuses
-        honest = (statuses[one] for one in view.nodes if one not in view.traitors)
-        is_blocked = view.idle or any(one and one.lasts is Lasting.WAITING for one in honest)
-        return next(waiting(self._moments, view), "") if is_blocked else ""
+        is_blocked = self._view.idle or self._any_waits(traitor=False)
+        return next(waiting(self._moments, self._view), "") if is_blocked else ""
+
+    def _any_waits(self, *, traitor: bool) -> bool:
+        past = self._moments.past
+        found = (one for n, one in past.statuses.items() if (identity(n) in past.twins) == traitor)
+        return any(one and one.lasts is Lasting.WAITING for one in found)
 
     def _rivals(self) -> str:
         """If a copy has an office, such as leader, and is not alone in it."""
