@@ -90,8 +90,8 @@ def test_each_height_of_tendermint_has_its_own_letter_after_a_failed_round():
 def test_a_traitor_of_tendermint_reuses_no_decided_letter():
     player = Player("tendermint").wait(9).do("traitor:2:equivocate")
     for _ in range(3):
-        assert player.wait(4).request()
-    decided = [value for _, value, _ in state(player.wait(4).run, "1")["commits"]]
+        assert player.wait(25).request()
+    decided = [value for _, value, _ in state(player.wait(25).run, "1")["commits"]]
     assert decided == ["a", "b", "c′", "d"]
     assert "legend traitor" in lay_out(player.run.views_at(-1)["locks"]).groups
 

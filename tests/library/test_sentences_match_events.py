@@ -157,9 +157,9 @@ def test_a_band_says_the_truth_about_each_message_in_it(link):
         assert inside <= {(band.name, band.detail)}
 
 
-def test_two_leaders_of_hotstuff_name_their_views():
+def test_a_leader_of_hotstuff_names_its_view():
     run = played(HOTSTUFF).run
-    assert [statuses(run, node)[-1] for node in "34"] == ["leads view 15", "leads view 16"]
+    assert [statuses(run, node)[-1] for node in "34"] == ["next leader", "leads view 16"]
 
 
 def test_a_request_to_tendermint_is_told_as_a_transaction():

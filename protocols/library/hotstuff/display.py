@@ -271,12 +271,13 @@ def _certified_rows(chain: Chain, first: int, final: int) -> Rows:
     heights = {min(final, first), command, *range(first, len(chain) + 1)}
     for height in sorted(heights):
         key = chain[max(0, height - KEY_BLOCKS) : height]
-        state, note = (FINAL, "done") if height <= final else (HELD, "waits")
+        state = FINAL if height <= final else HELD
+        note = "latest command" if 0 < height == command else ""
         if rows and height - 1 not in heights:
             rows[*key, "…"] = (parent, Cell("…", state=state), ())
             parent = (*key, "…")
-        cell = Cell(_last_block(key), _colour(key) if key else None, state)
-        rows[key] = (parent, cell._replace(note=note) if 0 < height == command else cell, ())
+        cell = Cell(_last_block(key), _colour(key) if key else None, state, note)
+        rows[key] = (parent, cell, ())
         parent = key
     return rows
 

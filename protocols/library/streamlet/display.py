@@ -140,6 +140,8 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
     final &= parents.keys()
     extensible = final - {parents[block] for block in final}
     three, rows, is_consistent = _last_three(ahead), {}, len(extensible) == 1
+    if three and max(map(epoch_of, parents)) > epoch_of(three[-1]) + 2:  # partly folded away
+        three = []
     for block in sorted(parents, key=lambda one: (epoch_of(one), one)):
         parent = parents[block]
         if parent in extensible:
@@ -153,7 +155,7 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
         cell = Cell(block, _colour(block, parent), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
     caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
-    if three and is_consistent and max(map(epoch_of, rows)) <= epoch_of(three[-1]) + len(three):
+    if three and is_consistent:
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
     return Tree(rows, caption=caption)

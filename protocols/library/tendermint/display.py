@@ -120,6 +120,7 @@ def validator_shown_as(me: Validator) -> Status:
         reason = f"precommitted {me.lock} in round {me.lock_round}"
         return Status(f"locked on {me.lock}", now, Lasting.HOLDING, reason, _colour(me.lock))
     proposes = me.proposer(me.round) == me.id
+    now = f"height {me.height}, {now}" if me.protocol.endless else now
     return Status("proposer" if proposes else "undecided", now)
 
 
