@@ -81,7 +81,7 @@ LINKS = {
     ),
     "both copies send the first message": "flooding-consensus/?live=1&until=2&do=twin:1:2,3/4@0",
     "the sentence is younger than the problem": (
-        "maekawa/?live=1&until=25&do=crash:2@17&do=drop:1~2.Release&do=recover:2@21"
+        "maekawa/?k=3&live=1&until=25&do=crash:2@17&do=drop:1~2.Release&do=recover:2@21"
         "&do=request:0:want@7&do=request:1:want@0&do=request:2:want@1&do=request:3:want@18"
     ),
     "each message in its own transaction": (

@@ -339,7 +339,7 @@ class Kafka(Protocol, parts=(display, situation)):
         current = (one for one in up if one.leader_epoch == controller.leader_epoch)
         leader = next((one for one in current if one.role == LEADER), None)
         if leader is None or controller.leader is None:
-            return "No live broker is the leader."
+            return "No live broker leads in the Controller's latest epoch."
         if not leader.has_min_isr():
             return f"{leader.title} cannot commit: {isr_is_too_small(leader)}."
         if outside := [one.title for one in up if one.id not in leader.isr]:

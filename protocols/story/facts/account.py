@@ -127,12 +127,13 @@ class NoEffect(NamedTuple):
     """A fault has changed nothing up to the tick `until`, which is None while that is now.
 
     `is_final`: it has left no difference that could show later. `is_idle`: the nodes have had
-    nothing to do since before its onset.
+    nothing to do since before its onset. For a twin, `channels` have carried a message since.
     """
 
     until: int | None
     is_final: bool
     is_idle: bool
+    channels: frozenset[tuple[str, str]] = frozenset()
 
 
 class Row(NamedTuple):

@@ -44,7 +44,9 @@ def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
         and not (before.pending or before.problem)
         and all(one.at < onset for one in history.requests)
     )
-    return NoEffect(None, is_final, is_idle)
+    is_twin = any(isinstance(one, Twin) for one in history.faults[fault].parts)
+    ticks = history.replay(history.everything, onset).between(onset, now) if is_twin else ()
+    return NoEffect(None, is_final, is_idle, frozenset(c for one in ticks for c in one.channels))
 
 
 def changes_deeds(history: History, fault: int, last: int) -> bool:

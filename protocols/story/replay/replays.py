@@ -72,6 +72,16 @@ class Tick(NamedTuple):
     decisive: tuple[Step, ...] = ()
     deeds: frozenset[object] = frozenset()
 
+    @property
+    def channels(self) -> Iterator[tuple[str, str]]:
+        """Those of its messages."""
+        for deed in self.deeds:
+            match deed:
+                case (_, (str(sender), str(receiver)), _):
+                    yield sender, receiver
+                case _:
+                    pass
+
 
 class Checkpoint(NamedTuple):
     """A run between two ticks, after `length` events. Nobody changes its parts."""

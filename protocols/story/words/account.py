@@ -22,6 +22,7 @@ from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
 from protocols.story.words.tolerance import fault_warning
+from protocols.story.words.twins import TWO_COPIES, why_no_effect
 
 INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
 
@@ -97,14 +98,14 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
     elif group.is_survived:
         yield word, progress, ""
     elif group.is_finished and is_well:
-        yield "", f"In the end: {progress}" if progress else "No property is violated.", ""
+        yield "", f"In the end: {progress}" if progress else "No problem followed.", ""
     elif progress and group.goes_on and is_well:
         yield "", f"{'Meanwhile' if has_twin else 'The run goes on'}: {progress}", ""
     elif progress and not (group.goes_on or group.episodes):
         yield "", f"Meanwhile: {progress}", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
-    elif (is_bare or group.goes_on) and group.acting and is_well:
+    elif is_bare and group.acting and is_well:
         harm = "violation" if has_twin else "problem"
         yield "", f"No {harm} {'so far' if group is account.groups[-1] else 'followed'}.", ""
     if group.pending:
@@ -190,7 +191,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     is_told = group.reactions and not (group.episodes or group.rows[1:])
     is_traitor = any(isinstance(one, do.Traitor | do.Twin) for one in fault.parts)
     if row.no_effect:
-        details.append(_no_effect(fault, row.no_effect))
+        details.append(_no_effect(protocol, fault, row.no_effect))
     elif row.hit and (is_traitor or not is_told):
         details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
@@ -265,7 +266,7 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         then = "then " * (until is not None or any(one.at >= at for one in successors))
         named = f"{who}, {then}the {status}," if is_office(status) else f"{who} ({then}“{status}”)"
         said = said.replace(who, named, 1)
-    return said + when
+    return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
 
 
 def _message(protocol: Protocol, event: Event, label: str) -> str:
@@ -282,12 +283,14 @@ def _quoted(event: Event, label: str) -> str:
     return f"“{words.translate(INNER_QUOTES)}”"
 
 
-def _no_effect(fault: RunFault, found: NoEffect) -> str:
+def _no_effect(protocol: Protocol, fault: RunFault, found: NoEffect) -> str:
     said = "No effect." if found.is_final else "No effect so far."
     if found.until is not None:
         said = f"No effect up to tick {found.until}."
     if found.is_idle:
         return f"{said} The nodes were idle."
+    if len(fault.parts) == 1 and isinstance(twin := fault.parts[0], do.Twin):
+        return f"{said} {why_no_effect(protocol, twin, found.channels)}"
     return f"{said} {_no_hit(fault) or 'It changed no message.'}"
 
 
