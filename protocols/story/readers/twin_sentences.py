@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.property import Nature, View
@@ -31,7 +32,7 @@ class TwinSentences:
         self, moments: Moments, view: NetworkView, views: TwinViews, said: Sequence[Stated]
     ) -> None:
         self._moments, self._view, self._protocol = moments, view, moments.past.machine.protocol
-        self._is_second = moments.twin_activity.lead > 0
+        self._is_second = moments.twin_activity.lead > 0 or self._has_second_finished(views)
         copies = (views.first, views.second)
         self._active, self._other = reversed(copies) if self._is_second else copies
         self._said, self._other_said = said[-self._is_second], said[self._is_second - 1]
@@ -62,6 +63,14 @@ class TwinSentences:
         # A run that decides once ends with one more decision in its diagram than is counted.
         is_over = self._view.idle and not self._moments.usual_request
         return _with_remark(own, ["A traitor's two copies count as one node."] * is_over)
+
+    def _has_second_finished(self, views: TwinViews) -> bool:
+        """Whether every message has arrived, and the answer to the first copy at the second."""
+        view, activity = self._view, self._moments.twin_activity
+        if activity.lead or activity.withheld or not view.idle:
+            return False
+        has_all = not (view.partitioned or view.lost(Message) or self._missing(views.second))
+        return has_all and bool(self._missing(views.first))
 
     def _sentence(self, said: Stated, view: View) -> str:
         # A sentence relies on safety: where all nodes must agree, it may read only one of them.
