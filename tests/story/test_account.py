@@ -88,7 +88,7 @@ LINKS = {
         "two-phase-commit/?tries=0&live=1&until=50&do=drop:c~p3.Decision&do=request:c:begin@21"
         "&do=delay:p3~c.Vote.2:5&do=request:c:begin@40"
     ),
-    "another decision": "signed-generals/?live=1&until=9&do=crash:0@0",
+    "another decision": "signed-generals/?live=1&until=12&do=crash:0@0",
     "too late for its round": "byzantine-generals/?live=1&until=20&do=delay:2~3.Order:5",
     "a delay on a FIFO link": (
         "lamport-mutex/?live=1&until=20&do=request:0:want@0&do=delay:0~1.Request:5"
