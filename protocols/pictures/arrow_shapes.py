@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
 from itertools import pairwise, product
-from math import atan, copysign, cos, degrees, hypot, sin
+from math import atan, copysign, cos, degrees, hypot, radians, sin, tan
 from typing import Final, NamedTuple
 
 from protocols.graphics.shapes import TEXT_PX, Box, Line, Shape, Text
@@ -37,6 +37,7 @@ LABEL_POSITIONS: Final = (0.5, 0.3, 0.7, 0.12, 0.88, 0, 1)  # as shares of the r
 HELD_PX: Final = 8  # between a delayed message and the wall at which it waits
 HELD_FALL_PX: Final = 14  # on its way to the wall
 COVERED_MAX_COLUMNS: Final = 9
+FAULT_COVERED_MAX_COLUMNS: Final = 5  # on more of another arrow, “lie” would be said of that one
 EQUAL_ARROWS_MAX: Final = 3  # of one phase and tick, which each sender still labels
 BROADCAST_TRIES_MAX: Final = 4
 
@@ -163,6 +164,8 @@ def _arrival(arrow: Arrow) -> Hashable:
 def _labelled_line(one: Route) -> Line:
     if one.arrow.sender == one.arrow.receiver:
         return one.lines[1]
+    if one.arrow.fate == "partition":
+        return one.lines[0]
     return max(one.lines + one.tails, key=lambda line: abs(line.x2 - line.x))
 
 
@@ -177,15 +180,26 @@ def _label(label: str, broadcast: list[Route], space: LabelSpace, theme: Theme) 
     bold = style.weight == "request"
     texts = (label, arrow.label, arrow.label.partition(": ")[2], arrow.remarks)
     fitting = (one for one in texts if one and text_width(one, LABEL_PX, bold) <= room)
+    is_traitors = (arrow.lie or arrow.fate == "withheld") and not arrow.proof
+    covered_max = FAULT_COVERED_MAX_COLUMNS if is_traitors else COVERED_MAX_COLUMNS
     for text, is_level in product(dict.fromkeys(fitting), (False, True)):
         boxes = _places(lines, text_width(text, LABEL_PX, bold) + 4, theme.panel, is_level)
-        if box := space.take_best(boxes, COVERED_MAX_COLUMNS):
+        if arrow.fate == "partition" and len({line.x2 for line in lines}) == 1:
+            boxes = (_before_cross(one, lines[0]) for one in boxes)
+        if box := space.take_best(boxes, covered_max):
             background = box._replace(height=TEXT_PX)
             return [
                 background,
                 Text(box.x, box.y, text, colour, bold, size=LABEL_PX, angle=box.angle),
             ]
     return []
+
+
+def _before_cross(box: Box, line: Line) -> Box:
+    """The box, moved back as far as it reaches beyond the wall at which the line ends."""
+    side = copysign(1, line.x2 - line.x)
+    back = side * max(side * (box.x - line.x2) + box.width / 2, 0)
+    return box._replace(x=box.x - back, y=box.y - back * tan(radians(box.angle)))
 
 
 def _places(lines: list[Line], width: float, fill: str, is_level: bool) -> Iterator[Box]:

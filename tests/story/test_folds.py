@@ -18,9 +18,12 @@ PARTITION = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
     "&do=request:s5:submit:command=a@14&do=request:s5:submit:command=b@47"
 )
+LATE_PRECOMMITS = (
+    "tendermint/?endless=1&distinct=1&live=1&until=215&do=crash:3@167"
+    "&do=traitor:1:split@168&do=request:0:submit@169&do=request:0:submit@172"
+)
 ROUTINE = ("message-", "timer-", "coin-", "round-", "property-satisfied", "property-pending")
 RANDOM_RUNS = 3
-FROM_A_VIEW = "replays and repeats no step"  # folds must not depend on state views
 PHONE_TEXT_PX = 325
 
 
@@ -33,7 +36,7 @@ def assert_decisive_steps_are_named(run: Run, fold: Fold) -> None:
     said = set(re.findall(r"\w+", fold.words))
     for seq in range(fold.start, fold.stop):
         for mark in run.beside(seq).get("marks", ()):
-            if mark["state"] == "final" and mark["label"] != FROM_A_VIEW:
+            if mark["state"] == "final":
                 forms = (mark[key].rpartition(" and ")[2] for key in ("label", "plural"))
                 word = r"\b[a-z]{3,}\b" if "…" in fold.words else r"\w+"
                 needed = (set(re.findall(word, f"{one} {mark['text']}")) for one in forms if one)
@@ -88,6 +91,18 @@ def test_a_delayed_heartbeat_divides_its_fold():
     heartbeat = next(one for one in sent if one.sender == "s3" and one.receiver == "s1")
     new = Run(old.scenario.add(f"delay:{heartbeat.message}:1")).finish()
     assert len(folds_of(new)) == len(folds_of(old)) + 1
+
+
+@pytest.mark.parametrize(
+    ("link", "tick"),
+    [
+        (LATE_PRECOMMITS, 203),
+        ("mysticeti/?endless=1&live=1&until=110&do=crash:b@48&do=crash:c@106", 105),
+    ],
+)
+def test_a_fold_does_not_divide_a_phase(link, tick):
+    found = folds_of(Run(protocols.parse(link)).finish())
+    assert found and not any(one.first_tick <= tick <= one.last_tick for one in found)
 
 
 def test_the_last_fold_grows_with_the_run_and_earlier_ones_stay():

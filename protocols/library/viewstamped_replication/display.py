@@ -286,20 +286,20 @@ def _log_cells(replica: Replica) -> dict[int, Cell]:
     return {at: _cell(entry, at <= replica.commit) for at, entry in enumerate(replica.log, 1)}
 
 
-def _moments(replicas: Sequence[Replica], ahead: Replica) -> Iterator[Cell]:
-    """Marks for the diagram: the latest execution, and a backup that enters a view without an
+def _moments(replicas: Sequence[Replica], ahead: Replica) -> Iterator[tuple[str, Cell]]:
+    """Marks by replica: its latest execution, and a backup that enters a view without an
     operation from an earlier view. `ahead` is the replica that has executed the most operations.
     """
-    if ahead.executed:
-        entry = ahead.executed[-1]
-        note = f"executes {value_of(entry)} as number {len(ahead.executed)}"
-        yield _cell(entry, True)._replace(note=note)
+    for replica in (one for one in replicas if one.executed):
+        entry = replica.executed[-1]
+        note = f"executes {value_of(entry)} as number {len(replica.executed)}"
+        yield replica.id, _cell(entry, True)._replace(note=note)
     for backup in (one for one in replicas if one.status == NORMAL and not one.is_primary()):
         at = len(backup.log)
         if at < len(ahead.executed) and ahead.executed_in[at] < backup.last_normal:
             entry = ahead.executed[at]
             note = f"enters view {backup.view} without {value_of(entry)}"
-            yield Cell(value_of(entry), operation_of(entry), GONE, note)
+            yield backup.id, Cell(value_of(entry), operation_of(entry), GONE, note)
 
 
 def result_of(protocol: ViewstampedReplication, view: View) -> str:
@@ -323,7 +323,7 @@ def logs(protocol: ViewstampedReplication, view: Scene) -> Grid:
     ahead = max(replicas, key=lambda one: len(one.executed))
     rows = dict(view.by_node(Replica, _log_cells))
     rows[EXECUTED] = {at: _cell(entry, True) for at, entry in enumerate(ahead.executed, 1)}
-    moments = {cell.note: cell for cell in _moments(replicas, ahead)}
+    moments = {(node, cell.note): cell for node, cell in _moments(replicas, ahead)}
     caption = "Below the line is every operation that a replica has ever executed."
     return Grid(rows, result=EXECUTED, caption=caption, moments=moments)
 

@@ -30,6 +30,7 @@ from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.world_state import Onset
+from protocols.story.facts.account import Step
 from protocols.story.facts.guesses import DIGITS, in_plural, nodes_in, shape_of
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers import journal
@@ -242,10 +243,12 @@ class _Reader:
         if isinstance(event.why, Reason) and node:
             cause = _last_change(events, number, node, event.why.field)
             news |= {"recalls": cause} if cause else {}
-        self._add_story(news, event, number, held)
+        step = None if held is None or not news else step_of(self._past, event, number, news, held)
+        self._add_story(news, event, number, step)
         protocol = self._past.machine.protocol
         if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
             self._add_views(news, events, number, omits=omits and self._is_live)
+        news.update(self._quiet.read(event, news, step) or ())
         self._add_situation(news, events, number)
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
@@ -269,9 +272,8 @@ class _Reader:
                 missing = Event(event.at, "message-withheld", twin, None, twin, receiver)
                 self._note_hit(missing._replace(honest=message), number, arrow, is_single=False)
 
-    def _add_story(self, news: Shown, event: Event, number: int, held: str | None) -> None:
-        """Before the views add their marks: key moments and folds must not depend on views."""
-        step = None if held is None or not news else step_of(self._past, event, number, news, held)
+    def _add_story(self, news: Shown, event: Event, number: int, step: Step | None) -> None:
+        """Before the views add their marks: key moments must not depend on views."""
         if step or event.by or event.kind not in ROUTINE:
             if moment := self._event_moments.read(event, step):
                 news["moment"] = moment
@@ -281,8 +283,6 @@ class _Reader:
                 self._add_survived(news, present_faults(protocol, self._effective, now))
         if event.message:
             self._follow_message(event, number, news.get("arrow"))
-        if quiet := self._quiet.read(event, news, step):
-            news |= quiet
 
     def _add_survived(self, news: Shown, sentence: str) -> None:
         if sentence != self._survived:

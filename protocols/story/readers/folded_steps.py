@@ -43,14 +43,17 @@ class FoldedSteps(NamedTuple):
         return plural and (f"{self.who} {label}" if self.who else f"nodes {plural}")
 
 
-def short_label(step: Step, cell_text: str) -> str:
-    """The part of the step's label that is about its cell, with the cell's text."""
-    if not step.label:
-        return f"becomes {step.name}" if is_office(step.name) else step.name
-    if cell_text not in step.label:
-        return f"{step.label}: {cell_text}"
-    last = step.label.rpartition(" and ")[2]
-    return last if cell_text and cell_text in last and in_plural(last) else step.label
+def unmarked_label(step: Step) -> str:
+    """Its label, or else the status that it gains."""
+    return step.label or (f"becomes {step.name}" if is_office(step.name) else step.name)
+
+
+def short_label(label: str, cell_text: str) -> str:
+    """The part of a mark's label that is about its cell, with the cell's text."""
+    if cell_text not in label:
+        return f"{label}: {cell_text}"
+    last = label.rpartition(" and ")[2]
+    return last if cell_text and cell_text in last and in_plural(last) else label
 
 
 def _merged(labels: tuple[str, ...], separator: str) -> str:

@@ -5,6 +5,7 @@ has not been seen since the user's last action: a message, a labelled step, a st
 differ only in numbers and in names of nodes count as the same. All other events are quiet.
 During a partition the sides go different ways, so the steps of each side count.
 A stretch names its decisive steps, and one that it cannot name with the others is loud.
+A phase is not divided: a fold begins after its last sender, and ends before its messages leave.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from protocols.kernel.authoring.diagram import DeclaredLabels
 from protocols.kernel.authoring.epochs import InEpochs, is_paced
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.state_view import FINAL
 from protocols.kernel.common.twins import identity
 from protocols.kernel.common.wording import quantity
 from protocols.kernel.execution.state_machine import StateMachine
@@ -33,7 +35,12 @@ from protocols.story.facts.guesses import (
     shape_of,
 )
 from protocols.story.facts.traffic import separated
-from protocols.story.readers.folded_steps import WORDS_MAX_CHARS, FoldedSteps, short_label
+from protocols.story.readers.folded_steps import (
+    WORDS_MAX_CHARS,
+    FoldedSteps,
+    short_label,
+    unmarked_label,
+)
 
 Shown = Mapping[str, Any]
 
@@ -60,6 +67,7 @@ class Flight(NamedTuple):
     sent: int
     began: int
     is_loud: bool
+    has_phase: bool = False
 
 
 class Summary(NamedTuple):
@@ -92,7 +100,7 @@ class Summary(NamedTuple):
 
 
 class QuietTicks:
-    """Reads events in order. It looks at no later event, no situation and no state view.
+    """Reads events in order. It looks at no later event and no situation.
 
     Nor does it look at the link, because a client keeps equal events with their annotations.
     """
@@ -118,6 +126,8 @@ class QuietTicks:
         self._met = frozenset[Hashable]()  # how messages have met faults, since the last fault
         self._exchanges: dict[Hashable, tuple[int, int]] = {}  # its `began`, and the variants in it
         self._step = Flight(0, 0, is_loud=False)  # what has caused the present step
+        self._phase: Shown | None = None  # of the latest message, if that is in no fold
+        self._phase_senders = frozenset[str | None]()
         self._loud_at = 0
         self._summary: Summary | None = None  # None until a tick begins quietly
         self._words = ""
@@ -143,7 +153,9 @@ class QuietTicks:
         if event.at == self._loud_at:
             return None
         before = self._summary
-        summary = self._with_step(before or Summary(), step, news) if step else before or Summary()
+        summary: Summary | None = before or Summary()
+        if summary and (step or "marks" in news):
+            summary = self._with_step(summary, event, step, news)
         if summary is None:
             return self._end_stretch(event.at)
         if kind in SENDS:
@@ -158,13 +170,17 @@ class QuietTicks:
         self._words = words
         return {"quiet": self._words}
 
-    def _with_step(self, summary: Summary, step: Step, news: Shown) -> Summary | None:
+    def _with_step(
+        self, summary: Summary, event: Event, step: Step | None, news: Shown
+    ) -> Summary | None:
         """None if no short text names this step together with the earlier ones."""
-        cell = news["marks"][0]["text"] if "marks" in news else ""
-        is_decisive = step.weight >= Weight.DECISIVE
+        mark = news["marks"][-1] if "marks" in news else {}  # the one that the diagram shows
+        cell = mark.get("text", "")
+        is_decisive = mark.get("state") == FINAL or bool(step and step.weight >= Weight.DECISIVE)
         if not is_decisive and (summary.decisive or not cell):
             return summary
-        label, who = short_label(step, cell), self._places[step.nodes[0]].seat.title
+        label = short_label(mark["label"], cell) if mark or not step else unmarked_label(step)
+        who = self._places[event.node].seat.title if event.node else ""
         kind = kind_of_label(shape_of(self._variable, label))
         earlier = summary.decisive if is_decisive else summary.held
         steps = (earlier or FoldedSteps(kind, who)).adding(who, label)
@@ -178,17 +194,34 @@ class QuietTicks:
         if not was_quiet:
             return None
         earliest = now - ROUND_MAX_DELAYS * self._delay_max
-        return {
-            "loud": next(at for at in (self._step.began, self._step.sent, now) if at >= earliest)
-        }
+        cause = next(at for at in (self._step.began, self._step.sent, now) if at >= earliest)
+        sent = (one.sent for one in self._flights.values() if one.has_phase)
+        return {"loud": min([cause, *(at for at in sent if at >= earliest)])}
 
     def _read_send(self, event: Event, arrow: Shown) -> bool:
         is_loud = arrow["weight"] != "quiet" and self._is_new_message(event, arrow["label"])
         if self._held and channel_of(event) in self._held:
             is_loud = self._meets("hold") or is_loud
+        phase = arrow.get("phase") if arrow["weight"] != "quiet" else None
+        if phase and not self._paced_words:
+            is_loud = self._completes(phase, event, is_loud=is_loud) or is_loud
         if event.kind == "message-sent":
-            self._flights[event.message] = Flight(event.at, self._step.began, is_loud)
+            self._flights[event.message] = Flight(event.at, self._step.began, is_loud, bool(phase))
         return is_loud
+
+    def _completes(self, phase: Shown, event: Event, *, is_loud: bool) -> bool:
+        """Whether one more node joins a phase that has begun in sight.
+
+        That counts once for each node and name, or each phase could keep the next one in sight.
+        """
+        is_in_sight = is_loud or event.at == self._loud_at
+        if phase != self._phase:
+            self._phase, self._phase_senders = phase if is_in_sight else None, frozenset()
+        if not self._phase or event.node in self._phase_senders:
+            return False
+        self._phase_senders |= {event.node}
+        name = shape_of(self._variable, phase["name"])
+        return not is_in_sight and self._is_new((event.node, "phase", name))
 
     def _is_new_message(self, event: Event, label: str) -> bool:
         what = (event.kind, event.honest is None, shape_of(self._variable, label))

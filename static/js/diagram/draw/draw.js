@@ -60,11 +60,8 @@ export function drawView(frame, marks, view, range, eyes) {
   const captioned = small.map((mark) => withoutCutCaption(mark, sight.from));
   paintMarks(frame, captioned, view);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
-  paintPlates(frame, platesFor([
-    ...[...names, ...titles, ...captions].map((box) => ({ box })),
-    // On a plate that interrupts an honest arrow, “lie” would seem to be said of that arrow.
-    ...labels.filter(({ arrow }) => !arrow.message.lie).map(({ arrow, label }) => ({ box: boxOf(label), own: arrow })),
-  ], arrows));
+  const texts = [...names, ...titles, ...captions, ...labels.map(({ label }) => boxOf(label))];
+  paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE));
   drawStatusBars(frame, marks, view, range.from, to);
   drawHighlights(frame, marks, view);
   drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
@@ -105,10 +102,10 @@ function paintBands({ layers }, marks, view, from, to) {
   return bands.flatMap(({ kind, words }) => (words && kind !== "break" ? words : []));
 }
 
-/** @param {Frame} frame @param {import("../layout/boxes.js").Box[]} plates */
+/** @param {Frame} frame @param {ReturnType<typeof platesFor>} plates */
 const paintPlates = ({ layers }, plates) =>
-  reconcile(layers.plates, plates, (plate) => Object.values(plate).join(), ({ x, y, w, h, angle }) => svg("rect", {
-    class: "dg-text-plate", x: -w / 2, y: -h / 2, width: w, height: h, rx: 4,
+  reconcile(layers.plates, plates, (plate) => Object.values(plate).join(), ({ x, y, w, h, angle, pale }) => svg("rect", {
+    class: "dg-text-plate", "data-pale": pale, x: -w / 2, y: -h / 2, width: w, height: h, rx: 4,
     transform: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})`,
   }), () => undefined);
 

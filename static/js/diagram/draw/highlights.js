@@ -14,6 +14,8 @@ import { reconcile, setAttributes, svg } from "../../ui/svg.js";
 
 const RING_PX = 11;
 const DISC_PX = 10;
+/** The corners of a square as wide as the disc are empty. */
+const DISC_BOX_PX = 16;
 /** The shares of an arrow at which its disc may stand, the best first. */
 const ALONG = [0.3, 0.2, 0.4, 0.6, 0.7, 0.12, 0.8];
 
@@ -35,7 +37,7 @@ export function drawHighlights({ layers }, marks, view) {
   const cause = eventOf(view.cause);
   const places = cause ? [1, -1].map((side) => ({ x: cause.x + side * (RING_PX + DISC_PX), y: cause.y }))
     : alongCause(marks, view);
-  const disc = places.find(({ x, y }) => isFree(marks.ground, box(x, y, 2 * DISC_PX, 2 * DISC_PX))) ?? places[0];
+  const disc = places.find(({ x, y }) => isFree(marks.ground, box(x, y, DISC_BOX_PX, DISC_BOX_PX))) ?? places[0];
   const current = currentEvent(view);
   const points = {
     current: hasRing(marks, current) ? pointOf(marks, current) : null,
@@ -61,7 +63,8 @@ function alongCause({ byKey }, { cause, spoilers, count }) {
   const arrow = cause?.type === "message" ? byKey.get(`message ${cause.name}`) : undefined;
   if (arrow?.type !== "arrow" || !(spoilers || arrow.seq < count)) return [];
   const { x0, y0, x1, y1 } = arrow.way;
-  return ALONG.map((share) => ({ x: x0 + share * (x1 - x0), y: y0 + share * (y1 - y0) }));
+  return [0, DISC_PX, -DISC_PX].flatMap((aside) =>
+    ALONG.map((share) => ({ x: x0 + share * (x1 - x0), y: y0 + share * (y1 - y0) + aside })));
 }
 
 /** @param {{role: string}} highlight */

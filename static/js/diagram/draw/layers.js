@@ -7,8 +7,8 @@ import { defs } from "./rounds-and-faults.js";
 import { html, svg } from "../../ui/svg.js";
 
 /** What lies under the veil over the future, and what must stay legible above it. */
-const GROUND = ["phases", "ground", "bands", "lanes", "twins", "bars", "cone", "spans", "crowd", "ghosts", "arrows", "double", "plates"];
-const FRONT = ["bracket", "crosses", "names", "signs", "marks", "originals", "clocks"];
+const GROUND = ["phases", "ground", "bands", "lanes", "twins", "bars", "cone", "spans", "crowd", "ghosts", "arrows", "double"];
+const FRONT = ["plates", "bracket", "crosses", "names", "signs", "marks", "originals", "clocks"];
 /** What is read even where a head passes. */
 const SAID = ["labels", "split", "highlights", "titles"];
 /** What hands take hold of, over all else. */

@@ -7,6 +7,7 @@ import { actionView, healControl, partitionControl } from "../controls/quick-act
 import { paperPoint } from "./paper-point.js";
 import { faultTick } from "../../interventions/intervention.js";
 import { watchPlainClicks } from "../../ui/plain-click.js";
+import { html } from "../../ui/svg.js";
 
 const REST_MS = 250;
 /** From the middle of a gap. */
@@ -17,11 +18,12 @@ const NOT_EMPTY = '[data-name], [data-message], [data-event], [data-violation], 
 
 /** @param {import("../draw/layers.js").Frame} frame @param {import("../layout/view.js").View} view
  * @param {AbortSignal} signal */
-export function showPointedGap({ root, paper, heads, gaps, layers }, view, signal) {
+export function showPointedGap({ root, paper, heads, gaps, layers, now: nowLine }, view, signal) {
   const isPlainClick = watchPlainClicks(root, signal);
   let shown = /** @type {{button: HTMLElement, y: number} | null} */ (null);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let resting;
+  const wall = html("div", { class: "dg-wall-preview", "aria-hidden": "true" });
 
   /** @param {MouseEvent} event */
   function buttonAt({ target, clientX }) {
@@ -34,16 +36,19 @@ export function showPointedGap({ root, paper, heads, gaps, layers }, view, signa
   function show(button, event) {
     shown = { button, y: event.y };
     button.style.top = `${paperPoint(heads, event).y}px`;
-    // The pointer may be at an earlier tick, so the button says when it acts.
+    // The pointer may be at an earlier tick, so the button says when it acts, and a wall shows where.
     const now = actionView(view);
     const replays = now && faultTick(now) < now.next && !button.hasAttribute("data-walled");
     button.setAttribute("data-pointed", replays ? " from tick 0" : " now");
+    wall.style.left = `${button.offsetLeft}px`;
+    if (button.offsetParent && !button.hasAttribute("data-walled")) (replays ? paper : nowLine).append(wall);
   }
 
   function hide() {
     clearTimeout(resting);
     shown?.button.removeAttribute("data-pointed");
     shown?.button.style.removeProperty("top");
+    wall.remove();
     shown = null;
   }
 

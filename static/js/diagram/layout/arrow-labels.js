@@ -4,14 +4,14 @@
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {import("./label-placement.js").Label} Label
- * @typedef {{text: string, word: string, replies?: Label["replies"]}} Form
- *   what a label says of the message, and of its fate
+ * @typedef {{text: string, word: string, isBare?: boolean, replies?: Label["replies"]}} Form
+ *   what a label says of the message, and of its fate; `isBare`: it leaves out one of them
  */
 
-import { movingPieces, piecesOf, readableWay, restOf, showsRest } from "./arrows.js";
+import { movingPieces, piecesOf, readableWay } from "./arrows.js";
 import { box } from "./boxes.js";
 import { exchangesAmong, labelInMargin, summaryOf } from "./exchanges.js";
-import { isRepeated, middleOf, occupy, PAD, placeAtSender, placeLabel, SMALLER } from "./label-placement.js";
+import { isRepeated, middleOf, occupy, PAD, placeAtSender, placeLabel, placeOnLine, sendersSide, SMALLER } from "./label-placement.js";
 import { isNamedByBand } from "./phases.js";
 import { groupBy, repliesLabels } from "./shared-labels.js";
 import { fateWord, labelOf } from "../../text/format.js";
@@ -20,8 +20,8 @@ import { fateWord, labelOf } from "../../text/format.js";
 const AHEAD = 40;
 /** The share of its arrow at which a label stands best. */
 const WISH = { nearSender: 0.25, middle: 0.5, fan: 0.6 };
-/** How many arrows may cross a label, in each attempt. */
-const CROSSINGS = [0, 1, 4];
+/** How many arrows may cross a label, in each attempt. In the last one, the label of a fault interrupts its own arrow. */
+const CROSSINGS = [0, 1, 3];
 /** If so many arrows of a fan have no room for the label, the others are not tried. */
 const TRIED_ARROWS = 4;
 /** The room for the tag “lie” at the end of a label. */
@@ -144,54 +144,52 @@ function labelOnArrow(marks, equal) {
   const span = (/** @type {Arrow} */ { way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
   const isLost = (/** @type {Arrow} */ { message }) => Number(message.by === "crash");
   const tried = equal.toSorted((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);
-  const isFan = (equal.length > 1 || equal[0].message.lie) && equal.every(({ message }) => message.from === equal[0].message.from);
+  const isFan = (equal.length > 1 || equal[0].message.lie || equal[0].way.atWall) && equal.every(({ message }) => message.from === equal[0].message.from);
   const forms = formsOf(marks, equal);
   for (const { form, crossed } of attemptsOf(marks, equal[0], forms)) {
     const width = widthOf(marks, equal[0], form);
     const put = (/** @type {Arrow} */ arrow, /** @type {Label} */ label) => share(equal, arrow, { ...label, ...form });
-    const putAlong = (/** @type {Arrow} */ arrow) =>
-      linesOf(arrow).some((line) => put(arrow, placeLabel(line, form.text, width, wish, marks.ground, crossed)));
+    const isOnLine = crossed > 1 && isFault(marks, equal[0]) && !marks.settings.printed;
+    const putAlong = (/** @type {Arrow} */ arrow) => linesOf(arrow).some((line) => put(arrow, isOnLine
+      ? placeOnLine(line, form.text, width, marks.ground)
+      : placeLabel(line, form.text, width, wish, sendersSide(marks.ground, line), crossed)));
     // At the sender, a word such as “blocked” would seem to hold for all its messages.
-    const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, marks.ground));
-    if (tried.some(putAlong) || (crossed === 0 && isFan && !form.word && putAtSender())) {
+    const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, sendersSide(marks.ground, tried[0].way)));
+    if (tried.some(putAlong) || (crossed === 0 && isFan && !form.word && !form.isBare && putAtSender())) {
       marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
       return;
     }
   }
 }
 
-/** A fault keeps its word even if arrows cross it, and paper keeps every label. Any other label prefers
- * a shorter form in a free place. A text that already stands nearby is repeated only in a free place.
+/** A label prefers a shorter form in a free place, but paper keeps every label whole. A text that already
+ * stands nearby is repeated only in a free place. The bare word, or the bare tag of a lie, comes last.
  * @param {Marks} marks @param {Arrow} arrow @param {Form[]} forms */
 function attemptsOf(marks, arrow, forms) {
-  const { printed } = marks.settings;
-  if (printed || (isFault(marks, arrow) && arrow.message.fate !== "withheld")) {
-    return forms.flatMap((form) => CROSSINGS.map((crossed) => ({ form, crossed })));
-  }
-  const isOptional = arrow.weight === "quiet" || arrow.message.fate === "withheld"
-    || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
-  return (isOptional ? [0] : CROSSINGS).flatMap((crossed) => forms.map((form) => ({ form, crossed })));
+  if (marks.settings.printed) return forms.flatMap((form) => CROSSINGS.map((crossed) => ({ form, crossed })));
+  const isOptional = arrow.weight === "quiet" || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
+  const crossings = arrow.message.fate === "withheld" ? [0]
+    : isFault(marks, arrow) ? CROSSINGS : isOptional ? [0] : arrow.thin ? [0, 1] : CROSSINGS;
+  return crossings.flatMap((crossed) => forms.map((form) => ({ form, crossed })))
+    .filter(({ form, crossed }) => form.text || crossed > 1)
+    .sort((a, b) => Number(a.form.isBare ?? 0) - Number(b.form.isBare ?? 0));
 }
 
 /** @param {Marks} marks @param {Arrow} arrow */
 const isFault = (marks, arrow) => arrow.message.lie || ownWord(marks, arrow) !== "";
 
 /** The lines that may carry a label, the best first. @param {Arrow} arrow */
-function linesOf(arrow) {
-  const { way } = arrow;
-  if (way.atWall && showsRest(arrow)) return [way, ...restOf(way)].sort((a, b) => Math.abs(b.x1 - b.x0) - Math.abs(a.x1 - a.x0));
-  return way.bends ? movingPieces(way) : [readableWay(arrow)];
-}
+const linesOf = (arrow) => (arrow.way.bends ? movingPieces(arrow.way) : [readableWay(arrow)]);
 
-/** A label from its whole form to its shortest: without the word for its fate, for the cross still
- * stands, or the number of its senders; then without the kind before a colon; then without a vector.
+/** A label from its whole form to its shortest: without the number of its senders; then without the kind before
+ * a colon; then without a vector. The cross at a wall can stand for the word “blocked”.
  * No word is cut. Paper has no pointer to show the rest, so the text stays whole there.
  * @param {Marks} marks @param {Arrow[]} equal @returns {Form[]} */
 function formsOf(marks, equal) {
   const [arrow] = equal;
   const word = wordOf(marks, arrow);
   const text = textOf(marks, arrow);
-  const content = text.replace(`${arrow.message.kind}: `, "");
+  const content = text.replace(arrow.message.lie ? /^[^:]+: / : `${arrow.message.kind}: `, "");
   const texts = marks.settings.printed ? [text] : [text, content, content.replace(VECTOR, "")];
   const plain = [...new Set(texts)].map((one) => ({ text: one, word: "" }));
   const messages = equal.map(({ message }) => message);
@@ -199,8 +197,10 @@ function formsOf(marks, equal) {
   const meet = messages.every(({ to, fate }) => fate === "delivered" && to === arrow.message.to);
   const counted = meet ? repliesLabels(marks.nodes, text, messages) : [text];
   if (counted[0] !== text) return [...counted.map((one) => ({ text: one, word, replies: { text, messages } })), ...plain];
-  // Its content alone would read as if the message had been sent as usual.
-  if (word === "withheld" || word === "delayed") return [{ text, word }, { text: word, word: "" }];
-  if (word === "blocked") return [...plain.map((form) => ({ ...form, word })), { text: word, word: "" }];
-  return word ? [{ text, word }, ...plain] : plain;
+  if (!word && !arrow.message.lie) return plain;
+  const worded = plain.map((form) => ({ ...form, word }));
+  const bare = { text: word, word: "", isBare: true };
+  // Without a cross, its content alone would read as if the message had been sent as usual.
+  const crossed = word && arrow.message.fate === "dropped" ? plain.map((form) => ({ ...form, isBare: word !== "blocked" })) : [];
+  return [...worded, ...crossed, bare];
 }

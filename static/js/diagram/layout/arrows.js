@@ -13,7 +13,9 @@
  *   `bends`: where a message begins to wait at the wall of a partition, and where it goes on
  */
 
+import { bandOver } from "./folds.js";
 import { facingLifelines, linkWall, partitionLines, xAt } from "./lifelines.js";
+import { BAND_PX } from "./time-scale.js";
 import { linkStop } from "./walls.js";
 import { blocks, isPartial, linksBetween } from "../../run/cut-links.js";
 import { identity } from "../../run/twins.js";
@@ -48,8 +50,10 @@ export function wayOf(message, lanes, scale, partitions, floor, cellWidths) {
   const x0 = xAt(lanes, message.from, message.sent) ?? 0;
   const to = xAt(lanes, message.to, message.end) ?? x0;
   const side = Math.sign(to - x0);
-  const y0 = scale.y[message.sent];
-  const y1 = message.end === null ? floor : scale.y[message.end];
+  // Arrows stop at the edges of a fold. At its middle, one that ends and one that begins would seem simultaneous.
+  const toEdge = (/** @type {number} */ seq) => (bandOver(scale, seq) ? BAND_PX / 2 : 0);
+  const y0 = scale.y[message.sent] + toEdge(message.sent);
+  const y1 = message.end === null ? floor : scale.y[message.end] - toEdge(message.end);
   if (side === 0) return { x0: x0 + 14, y0, x1: x0 + 14, y1 };
   if (message.fate === "withheld") return stub(x0, y0, to, side);
   const stop = stopOf(message, lanes, partitions, x0, to);

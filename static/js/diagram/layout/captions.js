@@ -22,7 +22,12 @@ const WRAPS = [1, 0.7, 0.45];
 const CHARS_PER_LINE = 10;
 /** A shared caption is tried beside so many marks from each end. */
 const TRIED_MARKS = 2;
-const SHIFTS_PX = [0, -9, 9, -15, 15, -22, 22];
+/** Away from the mark, and down. Further away, the arrows that arrive and those that leave have room between them. */
+const SHIFTS_PX = [...[0, -9, 9, -15, 15, -22, 22].map((down) => [0, down]), [18, 0], [36, 0]];
+/** A caption ends so far below its mark if it can, because the now-line rests there. */
+const FOOT_PX = 12;
+/** Across more arrows, the dots of several nodes have their words only under the pointer. */
+const MOST_CROSSED_BY_DOTS = 2;
 /** `perPxPastNeighbour`: there the caption of one node seems to belong to the next lifeline. */
 const COST = {
   otherSide: 1,
@@ -31,7 +36,7 @@ const COST = {
   perShiftedPx: 0.4,
   outOfSight: 200,
   inner: 3,
-  perPxPastNeighbour: 1.5,
+  perPxPastNeighbour: 0.8,
 };
 
 /** @param {Marks["lanes"]} lanes @param {number} from the x of a lifeline @param {number} to */
@@ -50,14 +55,16 @@ function placesAround({ lanes, settings }, mark, w, h, isShared) {
   const away = (mark.y1 - mark.y0 + h) / 2 + 1;
   const onLifeline = mark.twin || mark.x + w / 2 > settings.width ? [] : [away, -away, away + AWAY_PX];
   const places = onLifeline.map((dy) => ({ box: box(mark.x, mark.y + dy, w, h), cost: COST.onLifeline }));
+  const y = mark.y - Math.max(h / 2 - FOOT_PX, 0);
   for (const side of sidesFor(lanes, mark)) {
     const x = mark.x + side * ((mark.w + w) / 2 + AWAY_PX + (mark.cell?.broken ? AWAY_PX / 2 : 0));
     const cost =
       (side > 0 === Boolean(mark.cell) ? 0 : COST.otherSide) +
       (x + w / 2 > settings.width ? COST.outOfSight : 0) +
       (isShared ? 0 : pxPastNeighbour(lanes, mark.x, x + (side * w) / 2) * COST.perPxPastNeighbour);
-    for (const shift of SHIFTS_PX) {
-      places.push({ box: box(x, mark.y + shift, w, h), cost: cost + Math.abs(shift) * COST.perShiftedPx });
+    for (const [out, down] of SHIFTS_PX) {
+      const shifting = (2 * out + Math.abs(down)) * COST.perShiftedPx;
+      places.push({ box: box(x + side * out, y + down, w, h), cost: cost + shifting });
     }
   }
   return places.sort((a, b) => a.cost - b.cost);
@@ -128,8 +135,10 @@ export function placeCellCaptions(marks, added) {
     const old = plain?.type === "mark" && !plain.equal ? plain.caption : undefined;
     const [{ cell, y }] = equal;
     const said = `${cell?.hue} ${cell?.label}`;
-    const isOptional = !cell?.broken && !marks.settings.printed && isRepeated(marks.written, said, y);
-    const found = sharedPlace(marks, ends, equal, old ? without(ground, old.box) : ground, isOptional ? 0 : Infinity);
+    const mayBeLeftOut = !cell?.broken && !marks.settings.printed;
+    const usual = mayBeLeftOut && equal.length > 1 && !cell?.text ? MOST_CROSSED_BY_DOTS : Infinity;
+    const mostCrossed = mayBeLeftOut && isRepeated(marks.written, said, y) ? 0 : usual;
+    const found = sharedPlace(marks, ends, equal, old ? without(ground, old.box) : ground, mostCrossed);
     if (!found) continue;
     marks.written.set(said, y);
     found.mark.caption = found.caption;

@@ -121,7 +121,7 @@ function ghostOf(marks, before, message, heights) {
   const y0 = at(message.sent);
   const y1 = message.end === null ? y0 : at(message.end);
   const scale = /** @type {Scale} */ (/** @type {any} */ (
-    { y: { [message.sent]: y0, [message.end ?? -1]: Math.max(y1, y0 + 6) } }));
+    { folds: [], y: { [message.sent]: y0, [message.end ?? -1]: Math.max(y1, y0 + 6) } }));
   const way = wayOf(message, marks.lanes, scale, before.story.partitions, y0 + 60);
   const taken = marks.byKey.get(`message ${message.name}`);
   const moved = taken?.type === "arrow" && near(taken.way, way) ? lower(way) : way;

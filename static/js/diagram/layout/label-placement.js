@@ -15,7 +15,7 @@
  *   `shared`: the key of the equal arrow whose label stands for it; `replies`: those that its text counts
  * @typedef {{box: Box, cost: number}} Place
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
- *   lines: (y: number) => Way[], lanes: Lanes}} Ground
+ *   lines: (y: number) => Way[], lanes: Lanes, keepsLabels?: boolean}} Ground `keepsLabels`: paper has no pointer to show them
  */
 
 import { box, crosses, height, meet } from "./boxes.js";
@@ -35,6 +35,12 @@ const COST = { line: 60, lane: 8, below: 1.2, away: 4, further: 12, upright: 20 
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
+/** A line that passes through a label at a smaller angle, in radians, seems to carry it. */
+const ALONG = 0.3;
+/** The shares of an arrow at which a label may interrupt it, the best first. */
+const ON_LINE = [0.3, 0.2, 0.4, 0.12, 0.5, 0.65, 0.8];
+/** So much of each end of an interrupted arrow stays visible. */
+const END_PX = 12;
 /** Among very many lines a label looks at so many, no more. */
 const MOST_LINES = 120;
 /** A line can cross a label whose middle is so far above or below the line's ends. */
@@ -63,6 +69,9 @@ export const boxOf = ({ x, y, w, angle, margin }) =>
 /** @param {Way} way */
 const slope = (way) => Math.atan2(way.y1 - way.y0, Math.abs(way.x1 - way.x0))
   * Math.sign(way.x1 - way.x0 || 1);
+
+/** @param {Way} line @param {Box} b */
+export const runsAlong = (line, b) => Math.abs(slope(line) - b.angle) < ALONG;
 
 /** Stretches of the way between one lifeline and the next. @param {Way} way @param {Lanes} lanes */
 function stretches(way, lanes) {
@@ -146,6 +155,7 @@ function costHere(ground, b, own, mostCrossed) {
     if (line === own || line.y1 < above || line.y0 > below || !crosses(line, letters)) continue;
     crossed += line.faint ? FAINT_SHARE : 1;
     if (crossed > mostCrossed) return Infinity;
+    if (own && !line.faint && runsAlong(line, b) && !ground.keepsLabels) return Infinity;
   }
   if (!isFree(ground, b)) return Infinity;
   return COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
@@ -194,6 +204,21 @@ export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CR
     : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
   return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);
 }
+
+/** In the line itself. Among many arrows, only there it is clear whose label it is.
+ * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */
+export function placeOnLine(way, text, width, ground) {
+  const [w, angle] = [width + PAD, slope(way)];
+  const least = (w / 2 + END_PX) / Math.hypot(way.x1 - way.x0, way.y1 - way.y0);
+  const all = ON_LINE.map((t, rank) =>
+    ({ box: beside(way, Math.min(Math.max(t, least), 1 - least), angle, 0, w, false), cost: least > 0.5 ? Infinity : rank }));
+  return labelAt(cheapest(ground, all, way), text, ground);
+}
+
+/** The ground on the sender's side of the wall at which a message ends. @param {Ground} ground @param {Way} way
+ * @returns {Ground} */
+export const sendersSide = (ground, { x0, x1, atWall }) =>
+  (atWall ? { ...ground, lanes: { ...ground.lanes, [x1 > x0 ? "width" : "axis"]: x1 } } : ground);
 
 /** Upright at the start of an arrow: above it, or on the other side of the sender's lifeline.
  * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */

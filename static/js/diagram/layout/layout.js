@@ -95,8 +95,8 @@ export function layout(trace, story, view, previous) {
     // A delayed message may arrive long after all that a live run knows.
     if (!arrow.label && (stopped || (trace.done && marks.delayed.has(arrow.message.name)))) queueLabel(marks, arrow);
   }
-  labelWithheld(marks, added);
   addLabels(marks, trace.done || stopped);
+  labelWithheld(marks, added);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
   return marks;
@@ -153,7 +153,7 @@ function blank(trace, settings, folds, previous) {
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, settings,
     marked: tickStart(trace.events, settings.first ?? 0),
     live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
-    ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at },
+    ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at, keepsLabels: settings.printed },
   };
 }
 

@@ -80,6 +80,10 @@ export const lookOf = ({ events, sends }, message = "") => events[sends.get(mess
 /** @param {Scale} scale @param {string} [message] */
 const isQuiet = (scale, message) => lookOf(scale, message)?.weight === "quiet";
 
+/** Down to where the arrows of the latest line need room for their labels. @param {Scale} scale */
+export const labelsFoot = (scale) =>
+  [...scale.line.sent].reduce((low, [name, y]) => (isQuiet(scale, name) ? low : Math.max(low, y + FALL_PX.least)), 0);
+
 /** A node that lies from the start has only its dashed lifeline. @param {WireEvent} event */
 export const hasSymbol = ({ kind, at, note }) => (SYMBOLS.has(kind) && note !== "") || (kind === "node-turned" && at > 0);
 

@@ -1,5 +1,6 @@
 /**
  * Finds the texts that an arrow crosses although they have the best place there is. Each gets a plate.
+ * A plate is `pale` if it would hide so much of an arrow that nobody could follow it.
  *
  * @typedef {import("./boxes.js").Box} Box
  * @typedef {import("./layout-types.js").Arrow} Arrow
@@ -7,15 +8,18 @@
 
 import { piecesOf, restOf, showsRest } from "./arrows.js";
 import { crosses } from "./boxes.js";
-import { lettersOf } from "./label-placement.js";
+import { lettersOf, runsAlong, TEXT_LINE_PX } from "./label-placement.js";
 
-/** @param {{box: Box, own?: Arrow}[]} texts `own`: the arrow that a text labels @param {Arrow[]} arrows */
-export function platesFor(texts, arrows) {
-  const lines = arrows.flatMap((arrow) =>
-    [...piecesOf(arrow.way), ...(showsRest(arrow) ? restOf(arrow.way) : [])].map((line) => ({ arrow, line })),
-  );
-  return texts.flatMap(({ box, own }) => {
+/** @param {Box[]} texts @param {Arrow[]} arrows @param {number} now the height of the now-line */
+export function platesFor(texts, arrows, now) {
+  const lines = arrows.flatMap((arrow) => [
+    ...piecesOf(arrow.weight === "quiet" ? { ...arrow.way, faint: true } : arrow.way),
+    ...(showsRest(arrow) ? restOf(arrow.way) : []),
+  ]);
+  return texts.flatMap((box) => {
     const letters = lettersOf(box);
-    return lines.some(({ arrow, line }) => arrow !== own && crosses(line, letters)) ? box : [];
+    const under = lines.filter((line) => crosses(line, letters));
+    const pale = under.some((line) => !line.faint && (box.h > TEXT_LINE_PX || runsAlong(line, box)));
+    return under.length > 0 || Math.abs(box.y - now) < box.h / 2 ? { ...box, pale } : [];
   });
 }

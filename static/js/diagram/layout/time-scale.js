@@ -8,7 +8,7 @@
  */
 
 import { placeOnOwnLine } from "./line-per-event.js";
-import { hasSymbol, lineAt, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
+import { hasSymbol, labelsFoot, lineAt, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
@@ -28,7 +28,7 @@ const CHECKPOINT_EVENTS = 128;
 /** The height of a band of folded ticks. */
 export const BAND_PX = 22;
 /** Room above and below a band. */
-const AROUND_BAND_PX = { above: 6, below: 12 };
+const AROUND_BAND_PX = { above: 6, below: LINE };
 /** Every round below a band has the same height, so that the diagram stands still while the band counts up. */
 export const ROUND_PX = (ROUND_TICKS.most - 1) * LINE;
 
@@ -88,7 +88,7 @@ export function branchScale(scale, events, keep) {
 /** All events of a band lie on its middle. @param {Scale} scale @param {Part} band
  * @param {number} seq the first one without a place */
 function placeBand(scale, { from, to }, seq) {
-  const above = Math.max(scale.times[from - 1] ?? TOP, scale.everyone, ...scale.free.values());
+  const above = Math.max(scale.times[from - 1] ?? TOP, scale.everyone, labelsFoot(scale), ...scale.free.values());
   const middle = seq > from ? scale.y[from] : above + AROUND_BAND_PX.above + BAND_PX / 2;
   for (const places of [scale.y, scale.times]) {
     places.length = to;

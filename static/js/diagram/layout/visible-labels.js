@@ -22,6 +22,7 @@ import {
   occupy,
   PAD,
   placeLabel,
+  sendersSide,
   SMALLER,
   TEXT_LINE_PX,
   without,
@@ -87,7 +88,7 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
       const endsInHead = !allowed && longest.arrow.y1 > hiddenFrom;
       // In the room for a count that is not shown yet, the short text would stand far from its arrow.
       const moving = endsInHead ? uncounted(marks, label) : label;
-      const moved = moveLabel(moving, longest.part, ground, endsInHead);
+      const moved = moving.text && moveLabel(moving, longest.part, sendersSide(ground, longest.arrow.way), endsInHead);
       if (moved) {
         shown.set(longest.arrow, { arrow: longest.arrow, label: { ...moved, replies: moving.replies }, seq });
         continue;
@@ -188,7 +189,7 @@ function moveLabel({ text, word, x, y, w }, part, taken, endsInHead) {
       [ahead, 0, -ahead].map((dx) => box(part.x1 + dx, part.y1 - lines * TEXT_LINE_PX, w, TEXT_LINE_PX)),
     )
     .map((b, rank) => ({ box: b, cost: 8 * rank }));
-  const beside = labelAt(cheapest(ground, places, null, Infinity), text, ground);
+  const beside = labelAt(cheapest(ground, places, null, 1), text, ground);
   if (beside.tight) return null;
   occupy(ground, box(beside.x, beside.y, w, TEXT_LINE_PX + 2 * APART_PX));
   return { ...beside, word };

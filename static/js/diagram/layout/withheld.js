@@ -9,15 +9,19 @@
 
 import { restOf } from "./arrows.js";
 import { box } from "./boxes.js";
-import { addLine, occupy, placeLabel } from "./label-placement.js";
+import { addLine, cheapest, labelAt, occupy, PAD, placeLabel, TEXT_LINE_PX } from "./label-placement.js";
 import { lifelinesOf } from "./lifelines.js";
 import { groupBy } from "./shared-labels.js";
 import { identity } from "../../run/twins.js";
 
-/** How far a message falls to its cross and to its receiver, and how much lower the next one of its event lies. */
-const FALL_PX = { cross: 10, receiver: 30, next: 8 };
+/** How far a message falls to its cross and to its receiver, and how much lower the next one of its event lies.
+ * It falls less than any arrow, so that it lies on none that the other copy sends. */
+const FALL_PX = { cross: 4, receiver: 16, next: 8 };
 const GAP_PX = 7;
 const CROSS_PX = 10;
+/** Only dotted and pale lines may cross a label. On an arrow, “withheld” would be read as said of that arrow. */
+const MOST_CROSSED = 0.9;
+const WORD = "withheld";
 
 /** Nothing is withheld from a node that gets the same from the other copy later in the tick.
  * @param {WireEvent[]} events @param {number} seq */
@@ -80,19 +84,23 @@ export function labelWithheld(marks, added) {
 }
 
 /** @param {Marks} marks @param {Mark} mark @returns {boolean} whether it has room */
-function addLabel({ ground, settings }, { withheld, text }) {
-  if (!withheld) return false;
-  for (const form of [
-    { text, word: "withheld" },
-    { text: "withheld", word: "" },
-  ]) {
-    const width = settings.measure(form.word ? `${form.text} · ${form.word}` : form.text);
-    for (const line of withheld.rests) {
-      const label = placeLabel(line, form.text, width, 0.5, ground, 1);
-      if (label.tight) continue;
-      withheld.label = { ...label, ...form };
-      return true;
-    }
-  }
-  return false;
+function addLabel({ ground, settings, written }, { withheld, text }) {
+  if (!withheld?.rests.length) return false;
+  const put = (/** @type {import("./label-placement.js").Label} */ label, word = "") => {
+    if (!label.tight) withheld.label = { ...label, word };
+    return !label.tight;
+  };
+  const putAlong = (/** @type {string} */ said, word = "") => {
+    const width = settings.measure(word ? `${said} · ${word}` : said);
+    return withheld.rests.some((line) => put(placeLabel(line, said, width, 0.5, ground, MOST_CROSSED), word));
+  };
+  const { x1, y1 } = withheld.stub;
+  // The messages of both copies may end in one cross.
+  if (putAlong(text, WORD) || written.get(`${WORD} ${x1}`) === y1) return true;
+  written.set(`${WORD} ${x1}`, y1);
+  const atCross = [1, -1].map((side, cost) => ({
+    box: box(x1, y1 + side * TEXT_LINE_PX, settings.measure(WORD) + PAD, TEXT_LINE_PX),
+    cost,
+  }));
+  return put(labelAt(cheapest(ground, atCross, null, MOST_CROSSED), WORD, ground)) || putAlong(WORD);
 }

@@ -19,7 +19,7 @@ export const sendersNote = (note) =>
 /** @param {Line} line */
 export const wordAndText = (line) => [
   line.word ? el("strong", { class: "account-word", "data-sort": line.sort }, leadOf(line)) : null,
-  line.text,
+  ...line.text.split(/(\d+–\d+)/).map((part, at) => (at % 2 ? el("span", { class: "account-range" }, part) : part)),
 ];
 
 /** Each group has faults and the lines that they share, as places in `lines`. @param {Pick<Line, "sort">[]} lines */

@@ -212,10 +212,11 @@ test("what a twin withholds stops between its lifelines, unless the other copy s
   assert.deepEqual(withheldIn(lay([...events, sent("2_b~3.Ask", 1, look())], 900, { nodes })), []);
 });
 
-test("only a text that another arrow crosses gets a plate", () => {
+test("only a text that an arrow or the now-line crosses gets a plate", () => {
   const { arrows } = lay([sent("1~2.Ask", 0), delivered("1~2.Ask", 1)]);
   const [crossed, free] = [0, 40].map((dy) => box(arrows[0].way.x1, arrows[0].y1 + dy, 50, 15));
-  assert.deepEqual(platesFor([{ box: crossed }, { box: free }, { box: crossed, own: arrows[0] }], arrows), [crossed]);
+  assert.deepEqual(platesFor([crossed, free], arrows, Infinity), [{ ...crossed, pale: true }]);
+  assert.deepEqual(platesFor([free], arrows, free.y + 5), [{ ...free, pale: false }]);
 });
 
 test("the label of a violation avoids a late message", () => {

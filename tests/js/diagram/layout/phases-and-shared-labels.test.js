@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { crosses } from "../../../../static/js/diagram/layout/boxes.js";
+import { boxOf, lettersOf } from "../../../../static/js/diagram/layout/label-placement.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { phasesIn } from "../../../../static/js/diagram/layout/phases.js";
 import { marksLabels } from "../../../../static/js/diagram/layout/shared-labels.js";
@@ -243,4 +245,22 @@ test("an exchange without a majority lists its texts only if each sender has its
     exchange((from) => look(from < "3" ? "a" : "b")),
     ["a", "b"],
   );
+});
+
+test("the label of a lie among honest replies lies on none of them", () => {
+  const reply = (from) =>
+    from === 4
+      ? { ...look("Reply to the request of the client for the operation b in the first view: result 4"), honest: {} }
+      : look("ok");
+  const { marks } = lay(inOrder(...[2, 3, 4, 5].map((from) => hop(`${from}~1.Reply`, 0, 1, reply(from)))), {}, 5);
+  const { label } = marks.byKey.get("message 4~1.Reply");
+  const under = [...marks.byKey.values()].filter(({ way }) => crosses(way, lettersOf(boxOf(label))));
+  assert.deepEqual([label.tight, under], [false, []]);
+});
+
+test("a blocked message has its label on the side of its sender", () => {
+  const cut = { kind: "network-cut", at: 0, groups: [["1", "2", "3"], ["4"]] };
+  const { marks } = lay([cut, sent("4~1.A", 1, look("StartViewChange 6")), dropped("4~1.A", 2, "partition")]);
+  const { label, way } = marks.byKey.get("message 4~1.A");
+  assert.ok(way.atWall && !label.tight && label.x > way.x1);
 });
