@@ -22,6 +22,7 @@ from protocols.kernel import (
     View,
     Waits,
     display_of,
+    listed,
     message_phase,
     quantity,
     state_view,
@@ -210,12 +211,13 @@ def _server_label(step: Step, was: Server, me: Server) -> str | Cell | None:
             return Cell("", _colour_of(versions), FINAL, note)
     for (key, home), versions in me.hints.items():
         if versions != was.hints.get((key, home)):
-            return Cell("", _colour_of(versions), HELD, f"keeps it for {home.upper()}")
+            return Cell("", _colour_of(versions), HELD, f"keeps a copy for {home.upper()}")
     if len(me.hints) < len(was.hints):
         return "deletes its copy"
-    if step.timer:
-        return "times out" if step.timer == "answers" else ""
-    return None
+    if step.timer == "answers":
+        silent = {home.upper() for one in was.operations.values() for home in one.silent_homes}
+        return f"gets no answer from {listed(sorted(silent))}" if silent else "times out"
+    return "" if step.timer else None
 
 
 @display_of(Client).shown_as

@@ -121,6 +121,8 @@ def phases(protocol: PBFT, message: Message, sending: Sending) -> Phase | None:
         return None
     if isinstance(message, PrePrepare) and isinstance(sending.cause, ViewChange):
         return None  # it travels with the NewView
+    if isinstance(message, byzantine_replication.Reply):
+        return Phase("Reply", f"{quorums.one_honest(protocol.f)} equal results suffice")
     return _usual_phase(message)
 
 
@@ -134,8 +136,6 @@ def _usual_phase(message: Message) -> Phase | None:
             name, detail = "Prepare", "backups to all replicas"
         case Commit():
             name, detail = "Commit", "replicas to each other"
-        case byzantine_replication.Reply(result=result):
-            name, detail = "Reply", f"result {result}"
         case ViewChange(view=view):
             name, detail = "View change", f"to view {view}"
         case NewView(view=view, proposed=proposed):

@@ -406,6 +406,8 @@ class _Reader:
             protocol = self._past.machine.protocol
             if phase := self._phases and self._phases.phase_of(protocol, message, sending):
                 shown["phase"] = _phase(phase, self._past.palette)
+        if not event.honest and self._past.is_repetition(event):
+            return {key: shown[key] for key in shown if key != "phase"} | {"weight": "quiet"}
         return shown | {"weight": "reply"} if event.honest and shown["weight"] == "quiet" else shown
 
 
