@@ -85,3 +85,9 @@ def test_the_warning_and_the_budget_agree(slug, twin, is_tolerated):
     run = protocols.Run(protocols.parse(f"{slug}/?until=5&do=twin:{twin}@0")).finish()
     warning = traitor_warning(run.scenario.protocol, run.world.traitors, run.world.twins)
     assert (not warning) == (not run.report()["budget"]["broken"]) == is_tolerated
+
+
+def test_the_row_says_why_a_twin_has_no_effect():
+    player = Player("orders").wait(14).do("twin:payment:order/user")
+    player.request()
+    assert "It has talked only to Order Service" in player.wait(20).account[0]

@@ -67,7 +67,7 @@ def test_a_later_twin_changes_the_sides_and_copies_nothing():
     assert [one.node for one in found.events if one.kind == "node-started"].count("s2_b") == 1
     assert [one["text"] for one in found.report()["ineffective"]] == ["twin:s2:/s1@7"]
     row = account_after(found, len(found.events)).lines[0]
-    assert row.text == "S2 is a traitor since tick 0"
+    assert row.text.startswith("S2 is a traitor since tick 0: it runs as two copies")
     assert row.detail.startswith("Since tick 5, S2 talks to S3, and S2′ to S1.")
 
 
