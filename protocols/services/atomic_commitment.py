@@ -29,6 +29,7 @@ from protocols.kernel import (
     param,
     safety,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 P = TypeVar("P")
@@ -224,7 +225,7 @@ class Commitment(Protocol):
             said.append(f"{nodes_with_verb(undecided, 'is', 'are')} still undecided.")
         elif down := [one for one in sites if not _outcome(one)] or crashed:
             said.append(f"{nodes_with_verb(down, 'is', 'are')} down.")
-        return " ".join(map(_with_articles, said))
+        return as_far_as_fits(*map(_with_articles, said))
 
 
 def _with_articles(sentence: str) -> str:

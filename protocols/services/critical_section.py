@@ -32,6 +32,7 @@ from protocols.kernel import (
     timeout,
     usual_request,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 P = TypeVar("P", bound="MutualExclusionProtocol")
@@ -112,7 +113,7 @@ def unfinished_requests(live: Sequence[Node[Any]]) -> str:
     said = [f"{nodes_with_verb(inside, 'is', 'are')} in the critical section."] if inside else []
     if waiting:
         said.append(f"{nodes_with_verb(waiting, 'is', 'are')} still waiting to enter.")
-    return " ".join(said)
+    return as_far_as_fits(*said) if said else ""
 
 
 def entered_in_turn(nodes: Sequence[Node[Any]]) -> str:
@@ -293,8 +294,10 @@ class MutualExclusionProtocol(Protocol):
     def _without_entries(self, view: View) -> str:
         """A crash or a deliberate bug may have let two nodes in earlier, which no field shows."""
         if view.faulty or any(map(self.mutated, self.mutations)):
-            return "The critical section is free. No node waits."
-        return "No two nodes were in the critical section together. No node waits."
+            return as_far_as_fits("The critical section is free.", "No node waits.")
+        return as_far_as_fits(
+            "No two nodes were in the critical section together.", "No node waits."
+        )
 
     @usual_request("want", "Request entry", "for {node}")
     def nodes_outside(self, view: View) -> list[Requester[Any]] | str:

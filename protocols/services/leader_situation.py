@@ -7,17 +7,14 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from protocols.kernel import NetworkView, Node, Problem, listed
+from protocols.kernel.common.sentences import fitted
 
 _NAMED_MAX = 2  # more servers are counted
-_SITUATION_MAX_CHARS = 101  # leaves room for “Waiting: ”
 
 
 def as_far_as_fits(first: str, *remarks: str) -> str:
-    """The first sentence, and a remark if it fits: a situation has room for two short sentences."""
-    if ". " in first:
-        return first
-    longer = (f"{first} {one.partition('. ')[0].removesuffix('.')}." for one in remarks if one)
-    return next((one for one in longer if len(one) <= _SITUATION_MAX_CHARS), first)
+    """The sentence and the first remark that fits, which replaces that of an earlier call."""
+    return fitted(first, *remarks)
 
 
 def without_majority(

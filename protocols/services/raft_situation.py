@@ -9,6 +9,7 @@ from collections.abc import Collection, Sequence
 from typing import Any, Generic, TypeVar
 
 from protocols.kernel import NetworkView, Problem, quantity
+from protocols.kernel.common.sentences import parts_of
 from protocols.services import quorums
 from protocols.services.leader_situation import (
     absent_from,
@@ -71,7 +72,7 @@ class RaftCluster(Generic[S]):
         has_rival = sum(one.role == LEADER for one in self._running) > 1
         if absent and (has_rival or not self.log_end(leader)[1]):  # that says more than the log
             progress = f"{leader.title} leads term {leader.term}."
-        return as_far_as_fits(progress, absent)
+        return as_far_as_fits(*parts_of(progress), absent)
 
     # The situation
 
@@ -99,10 +100,14 @@ class RaftCluster(Generic[S]):
             return f"{leads} and replicates {self._open(leader)}."
         if leader.commit < index:
             if self._is_committed_elsewhere(leader):
-                return f"{leads}. Only a new command will show it that its whole log is committed."
-            return f"{leads}. It can commit {self._open(leader)} only together with a new command."
+                return as_far_as_fits(
+                    f"{leads}.", "Only a new command will show it that its whole log is committed."
+                )
+            return as_far_as_fits(
+                f"{leads}.", f"It can commit {self._open(leader)} only together with a new command."
+            )
         if not index:
-            return f"{leads}. Its log is empty."
+            return as_far_as_fits(f"{leads}.", "Its log is empty.")
         committed, voters = f"committed {quantity(index, 'entry', 'entries')}", self._voters(leader)
         done = [one for one in voters if one.commit == index]
         if len(done) < 2 or any(self.view.connected(leader, s) for s in voters if s not in done):
@@ -111,7 +116,7 @@ class RaftCluster(Generic[S]):
         if not self.view.paused and all(s in done or s.id in self.view.down for s in voters):
             some = all_or_named(done, len(done), "running server")
         who = some if len(done) < len(voters) else all_or_named(done, len(done), "server")
-        return f"{leads}. {who} {committed}."
+        return as_far_as_fits(f"{leads}.", f"{who} {committed}.")
 
     def absent(self, leader: S) -> str:
         """An old leader that does not know of this one, or else the voters out of its reach."""
@@ -134,15 +139,17 @@ class RaftCluster(Generic[S]):
         leader, term = self.leader, max(one.term for one in hopeful)
         if leader and term <= leader.term:
             if leader.id in self.view.paused:
-                return f"{leader.title}, the leader, is paused. {self._timeouts('The others')}"
+                return as_far_as_fits(
+                    f"{leader.title}, the leader, is paused.", self._timeouts("The others")
+                )
             lost = f"{leader.title} leads term {leader.term}, but has lost its majority."
-            return f"{lost} The others can elect a new leader."
+            return as_far_as_fits(lost, "The others can elect a new leader.")
         if any(one.role == CANDIDATE and one.term == term for one in hopeful):
             return f"The servers hold an election for term {term}."
         last = max(self.servers, key=lambda one: one.led[-1:])
         has_crashed = last.id in self.view.down and last.led[-1:] >= [term]
         cause = f"{last.title}, the last leader, is down." if has_crashed else _NO_LEADER
-        return f"{cause} {self._timeouts('The servers')}"
+        return as_far_as_fits(cause, self._timeouts("The servers"))
 
     def _timeouts(self, waiting: str) -> str:
         """A candidate that cannot win is still a candidate."""
@@ -158,7 +165,7 @@ class RaftCluster(Generic[S]):
         count = self.log_end(leader)[1]
         done = quantity(count, "committed entry", "committed entries") if count else "an empty log"
         log = f"{leader.title}, the leader of term {leader.term}, has {done}"
-        return f"{log}. A new command would have to wait for a majority."
+        return as_far_as_fits(f"{log}.", "A new command would have to wait for a majority.")
 
     def _is_committed_elsewhere(self, leader: S) -> bool:
         """Whether an earlier leader has committed this leader's whole log."""

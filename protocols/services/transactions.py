@@ -19,6 +19,7 @@ from protocols.kernel import (
     durable,
     usual_request,
 )
+from protocols.kernel.common.sentences import fitted, parts_of
 from protocols.services import atomic_commitment
 from protocols.services._instances import (
     distinct_instances,
@@ -116,12 +117,11 @@ class Transactions(Commitment):
 
     def result_of(self, view: View) -> str:
         """Of the latest transaction."""
-        number = _latest(view)
-        result = super().result_of(_informed(view, number))
+        number = _newest_known(view)
+        said, *remarks = parts_of(super().result_of(_informed(view, number)))
         if unaware := [one for one in view.up(TransactionSite) if not _has_heard_of(one, number)]:
-            decided = result.partition(". ")[0].removesuffix(".")
-            result = f"{decided}. {nodes_with_verb(unaware)} not heard of the transaction."
-        return result if number == 1 else f"Transaction {number}: {result}"
+            remarks.insert(0, f"{nodes_with_verb(unaware)} not heard of the transaction.")
+        return fitted(said if number == 1 else f"Transaction {number}: {said}", *remarks)
 
 
 def latest_transaction(view: Scene, first_message: type[Message]) -> tuple[Scene, str]:
@@ -130,7 +130,7 @@ def latest_transaction(view: Scene, first_message: type[Message]) -> tuple[Scene
     The caption is empty during the first transaction. The coordinator begins a transaction with
     `first_message`.
     """
-    number = _latest(view)
+    number = _newest_known(view)
     if number == 1:
         return view, ""
     since = tick_before(number, view.sent(COORDINATOR), first_message)
@@ -166,6 +166,11 @@ def site_label(step: Step) -> str | Cell | None:
 
 def _latest(view: View) -> int:
     return view.get(COORDINATOR, TransactionSite).instance
+
+
+def _newest_known(view: View) -> int:
+    """One copy of a twin coordinator may be behind the sites."""
+    return max(one.instance for one in view.each(TransactionSite))
 
 
 def _has_heard_of(site: TransactionSite[Any], number: int) -> bool:

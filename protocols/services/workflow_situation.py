@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from protocols.kernel import Ledger, Message, NetworkView, Problem, Scene, View, WayOut
+from protocols.kernel.common.sentences import parts_of
 from protocols.services import workflow_history
 from protocols.services._instances import tick_before, transfers_of
 from protocols.services.leader_situation import as_far_as_fits
@@ -91,26 +92,17 @@ def _quoted(activity: str) -> str:
 def _ended(view: NetworkView, server: Server) -> str:
     """The result, with a refusal or else with what had to be repeated."""
     result: str = server.protocol.result_of(view)
-    joined = result.replace(". The ", ", and the ").replace(" for this order", "")
-    if refusal := _refusal(view, server):
-        return as_far_as_fits(
-            refusal.strip(), joined.replace(", and the customer has received a", " with a"), result
-        )
-    if retried := next((one for one in server.history if one.attempt > 1), None):
-        return as_far_as_fits(joined, f"{_quoted(retried.name)} took {retried.attempt} attempts.")
-    if any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
-        return as_far_as_fits(joined, "A replay continued the workflow.")
-    return result
-
-
-def _refusal(view: NetworkView, server: Server) -> str:
-    """A sentence that ends with a space, if a service has refused an activity."""
     failed = (one for one in server.history if one.kind is Kind.ACTIVITY_FAILED)
-    activity = next((one.name for one in failed if one.detail == REFUSED), "")
-    if not activity:
-        return ""
-    service = view.name_of(server.protocol.service_of(activity))
-    return f"{service[0].upper()}{service[1:]} has refused {_quoted(activity)}. "
+    if refused := next((one.name for one in failed if one.detail == REFUSED), ""):
+        after = f"{_quoted(refused)} was refused"
+    elif retried := next((one for one in server.history if one.attempt > 1), None):
+        after = f"{_quoted(retried.name)} took {retried.attempt} attempts"
+    elif any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
+        after = "a replay of the workflow"
+    else:
+        return result
+    ended = "has expired" if server.result == "expired" else f"is {server.result}"
+    return as_far_as_fits(f"Order {server.instance} {ended} after {after}.", *parts_of(result)[1:])
 
 
 def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:

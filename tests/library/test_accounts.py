@@ -10,12 +10,12 @@ import pytest
 import protocols
 from protocols import Run
 from protocols.frontends.stage import record
+from protocols.kernel.common.sentences import fits
 from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario.intervention import Heal, Request
 from protocols.kernel.simulation.event import channel_of
 from protocols.run import account_of
 from protocols.story.report.account import line_json
-from protocols.story.words.length import fits
 from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed, with_keys
 from tests.support.reference_client import accounts_of

@@ -4,8 +4,8 @@ import pytest
 
 import protocols
 from protocols.kernel.authoring.try_this import TRIES_MAX, tries_of
+from protocols.kernel.common.sentences import fits
 from protocols.search.analysis.conditions import unmet
-from protocols.story.words.length import fits
 from tests.support.library.optional_parts import has_part, slugs_with
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
@@ -49,6 +49,7 @@ def test_watch_request_break_repair_and_see_it_work_again(slug):
     assert player.word == "", player
     works(player, slug)
     assert not [text for _, word, text in player.situations() if not fits(text, word)]
+    assert not [text for _, _, text in player.situations() if text.count(". ") > 1]
 
 
 @pytest.mark.parametrize("slug", slugs_with("try this"))

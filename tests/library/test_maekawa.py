@@ -155,10 +155,10 @@ def test_the_view_shows_each_deadlocked_node_with_one_of_two_locks():
         (
             "request:0:want@0 crash:0@3 request:1:want@9",
             "Stuck",
-            "the lock of Node 1 stays granted to Node 0",
+            "Node 1 stays locked for Node 0, which has crashed",
         ),
         ("request:0:want@0 crash:2@0", "", "Node 1 would need a node that cannot answer"),
-        ("request:0:want@0 drop:0~1.Release", "", "A new request could block: the lock"),
+        ("request:0:want@0 drop:0~1.Release", "", "the Release from Node 0 never arrived"),
         ("request:0:want@0 hold:1~0@1", "Waiting", "the Locked message from Node 1"),
     ],
 )

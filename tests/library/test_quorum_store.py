@@ -102,7 +102,7 @@ def test_the_way_out_of_a_stale_read_makes_the_quorums_overlap():
             "do=crash:c@10",
             "The Client has written value a. The Client is down.",
         ),
-        ("do=crash:c@1", "The Client crashed during its last write. Value a is on 3 of 3 servers."),
+        ("do=crash:c@1", "The Client crashed while writing. Value a is on 3 of 3 servers."),
         (
             "do=cut:c/s1,s2@10",
             ("The Client has written value a. A new write would have to wait."),

@@ -11,7 +11,8 @@ from collections.abc import Iterator
 from tests.support.house import ROOT, imports, within
 
 # From the bottom up. The standard library is free for all; house.py names what is banned.
-COMMON = ("protocols.kernel.common",)
+SENTENCES = "protocols.kernel.common.sentences"
+COMMON = ("protocols.kernel.common", SENTENCES)
 AUTHORING = (*COMMON, "protocols.kernel.authoring")
 EXECUTION = (*AUTHORING, "protocols.kernel.scenario", "protocols.kernel.execution")
 SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
@@ -37,6 +38,7 @@ GAME = (
 )
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
+    SENTENCES: (),
     "protocols.kernel.common": (),
     "protocols.kernel.authoring": COMMON,
     "protocols.kernel.scenario": AUTHORING,
@@ -69,7 +71,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.glossary": (),
     "protocols.tools.history": (),
     "protocols.teaching.link_fragment": ("protocols.kernel.scenario",),
-    "protocols.services": ("protocols.kernel",),
+    "protocols.services": ("protocols.kernel", SENTENCES),
     # Also library/_shared/, which a package imports relatively: see `relative_imports` in house.py.
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.search.explain": (*KERNEL, *RUN),

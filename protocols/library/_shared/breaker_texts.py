@@ -9,10 +9,10 @@ from protocols.services.circuit_breaker import OPEN
 from protocols.services.service_calls import NodeWithBreakers
 
 
-def open_breaker(me: NodeWithBreakers[Any]) -> str:
-    """A sentence to append, with a leading space; empty if no circuit breaker is open."""
+def open_breaker(me: NodeWithBreakers[Any], consequence: str = "") -> str:
+    """A sentence; empty if no circuit breaker is open."""
     service = next((name for name, one in me.breakers.items() if one.state == OPEN), "")
-    return service and f" The circuit breaker for {me.name_of(service)} is open."
+    return service and f"The circuit breaker for {me.name_of(service)} is open{consequence}."
 
 
 def half_open_breaker(me: NodeWithBreakers[Any], service: str, call: str) -> Explanation:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from protocols.kernel import Message, NetworkView, Problem
-
-from .remarks import with_remark
+from protocols.services.leader_situation import as_far_as_fits
 
 
 def with_assumption(said: str | Problem, view: NetworkView) -> str | Problem:
@@ -20,7 +19,7 @@ def with_assumption(said: str | Problem, view: NetworkView) -> str | Problem:
     late = (one for one in view.in_flight(Message) if nodes[one.receiver].decision is not None)
     if all(view.faulty & {one.sender, one.receiver} for one in (*view.lost(Message), *late)):
         return said
-    sentence = with_remark(
+    sentence = as_far_as_fits(
         said.sentence, "The algorithm assumes timely delivery.", "Timely delivery is assumed."
     )
     return said._replace(sentence=sentence, way_out=None)

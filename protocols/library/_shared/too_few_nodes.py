@@ -7,8 +7,7 @@ nodes, and all of these may be traitors.
 from __future__ import annotations
 
 from protocols.kernel import Budget, Problem, View, switch
-
-from .remarks import with_remark
+from protocols.services.leader_situation import as_far_as_fits
 
 QUORUM_REMAINS = "If three nodes form two groups, one group still has a quorum of two."
 
@@ -33,5 +32,5 @@ def with_warning(stated: str | Problem, budget: Budget, view: View) -> str | Pro
     if not budget.nothing or view.traitors:
         return stated
     if isinstance(stated, str):
-        return with_remark(stated, budget.nothing, SHORT_WARNING)
-    return stated._replace(sentence=with_remark(stated.sentence, budget.nothing, SHORT_WARNING))
+        return as_far_as_fits(stated, budget.nothing, SHORT_WARNING)
+    return stated._replace(sentence=as_far_as_fits(stated.sentence, budget.nothing, SHORT_WARNING))

@@ -26,6 +26,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 
 from .narration import stamp_in_words
 from .rules import ASKING, IDLE, STORING, Ack, Client, Server, Value, Write
@@ -170,11 +171,15 @@ def result_of(protocol: AbdRegister, view: View) -> str:
         for one in clients
         if one.doing or one.result
     ]
+    stored = newest_value(protocol, view)
+    return as_far_as_fits(f"{listed(ends)}.", stored) if ends else stored
+
+
+def newest_value(protocol: AbdRegister, view: View) -> str:
     copies = [(one.stamp, one.value) for one in view.each(Server)]
     stamp, value = newest = max(copies)
     servers = f"{copies.count(newest)} of {quantity(protocol.n, 'server')}"
-    stored = f"Value {value} (timestamp {stamp[0]}) is on {servers}."
-    return f"{listed(ends)}. {stored}" if ends else stored
+    return f"Value {value} (timestamp {stamp[0]}) is on {servers}."
 
 
 @state_view("Can a read return an old value?", final="a quorum has answered")

@@ -8,8 +8,7 @@ from protocols.kernel import NetworkView, Problem, listed, quantity, situation, 
 from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
-from .._shared.remarks import with_remark
-from .display import result_of
+from .display import newest_value, result_of
 from .rules import ASKING, Client
 
 if TYPE_CHECKING:
@@ -25,7 +24,7 @@ def how_things_stand(protocol: AbdRegister, view: NetworkView) -> str | Problem:
         return f"{listed(f'{one.title} {_does(one)}' for one in busy)} at the same time."
     if busy:
         return _phase(busy[0], f"{protocol.quorum} of {quantity(protocol.n, 'server')}")
-    return with_remark(result_of(protocol, view), _next_write(protocol, view))
+    return as_far_as_fits(result_of(protocol, view), _next_write(protocol, view))
 
 
 def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]) -> Problem | None:
@@ -34,7 +33,7 @@ def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]
         what = "read" if one.doing == "read" else "write"
         if problem := view.blocked("", one, silent, protocol.quorum - len(one.answers)):
             reason = quorum_as_reason(view, one, protocol.servers, protocol.quorum)
-            stored = result_of(protocol, view).rpartition(". ")[2]
+            stored = newest_value(protocol, view)
             said = as_far_as_fits(f"{one.title}'s {what} cannot end{reason}.", stored)
             return problem._replace(sentence=said, kind=f"no quorum for {one.id}")
     return None

@@ -32,6 +32,7 @@ from protocols.services.client_updates import (
     update_rows,
     value_of,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import quantity_or_no
 
 from .narration import awaited_in_words, chain_in_words
@@ -155,11 +156,13 @@ def result_of(protocol: ChainReplication, view: View) -> str:
     said = applied_in_words({one.title: one.history for one in serving})
     master = view.get(MASTER, Master)
     if protocol.rejoin:
-        return f"{said} The chain is {chain_in_words(master.latest[1], master.name_of)}."
+        return as_far_as_fits(
+            said, f"The chain is {chain_in_words(master.latest[1], master.name_of)}."
+        )
     if not master.number:
         return said
     removed = (one.title for one in view.each(Server) if one.id not in master.chain)
-    return f"{said} The Master has removed {listed(removed)}."
+    return as_far_as_fits(said, f"The Master has removed {listed(removed)}.")
 
 
 @state_view(

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.client_updates import applied_in_words, value_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .narration import awaited_in_words
 from .rules import MASTER, NO_UPDATE, Client, Master, Reply, Server, State, Update
@@ -63,7 +63,7 @@ def _unnoticed(
         said += "so the chain is not repaired."
         if not any(one.doing for one in view.each(Client)) and not any(one.sent for one in chain):
             histories = {one.title: one.history for one in protocol.serving(view)}
-            return with_remark(applied_in_words(histories), said)
+            return as_far_as_fits(applied_in_words(histories), said)
         return (
             Problem("Waiting", said, view.repair([master]), "no master")
             if protocol.rejoin
@@ -156,15 +156,15 @@ def _settled(
     said, clients = result_of(protocol, view), [one for one in view.up(Client) if one.chain]
     if not view.up(Client):
         down = with_verb((one.title for one in view.each(Client)), "is", "are")
-        return with_remark(said, f"{down} down.")
+        return as_far_as_fits(said, f"{down} down.")
     if not clients:
-        return with_remark(said, "Without “Rejoin”, a restarted client takes no part.")
+        return as_far_as_fits(said, "Without “Rejoin”, a restarted client takes no part.")
     if unaware := [one.title for one in chain if one.number < master.latest[0]]:
-        return with_remark(said, f"{with_verb(unaware)} not learned the new chain yet.")
+        return as_far_as_fits(said, f"{with_verb(unaware)} not learned the new chain yet.")
     is_whole = all(view.reaches(*pair) for pair in pairwise(chain))
     if is_whole and any(view.reaches(one, chain[0]) for one in clients):
         return said
-    return with_remark(said, "A new update would have to wait.")
+    return as_far_as_fits(said, "A new update would have to wait.")
 
 
 def _not_repeated(view: NetworkView, clients: list[Client]) -> Problem | None:

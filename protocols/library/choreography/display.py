@@ -28,6 +28,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services._instances import transfers_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.repeated_orders import view_of_order
 from protocols.services.side_effect_texts import (
@@ -188,7 +189,7 @@ def result_of(protocol: Choreography, view: View) -> str:
     else:
         end = CANCELLED if view.get("order", Order).status == CANCELLED else "unfinished"
     name = "The order" if order == 1 else f"Order {order}"
-    return f"{name} is {end}. {payment_in_words(payment.charged, payment.refunded)}"
+    return as_far_as_fits(f"{name} is {end}.", payment_in_words(payment.charged, payment.refunded))
 
 
 @state_view("How far has the order come?", final="in effect", missing="not reached")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.repeated_orders import view_of_order
+from protocols.services.side_effect_texts import payment_in_words
 
 from .display import message_name
 from .rules import (
@@ -56,11 +57,10 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     records = view_of_order(view, order)
     if customer.news:
         refusing = [one.title for one in view.each(Step) if one.refuses]
-        cause = f"{refusing[0]} refuses all orders." if refusing else ""
-        said = protocol.result_of(view)
-        if cause:
-            joined = said.replace(". The customer has", "; the customer has")
-            said = as_far_as_fits(cause, joined, said)
+        said, payment = protocol.result_of(view), records.get("payment", Payment)
+        if refusing and customer.news == CANCELLED:
+            said = f"Order {order} is cancelled; {refusing[0]} refuses all orders."
+            said = as_far_as_fits(said, payment_in_words(payment.charged, payment.refunded))
         return _contradiction(view, records, order) or said
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)

@@ -21,6 +21,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.kernel import Status as NodeStatus
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.side_effect_texts import payment_in_words
 from protocols.services.workflow_diagram import activity_phase, workflow_label
 from protocols.services.workflow_messages import Signal, TaskCompleted
@@ -90,7 +91,7 @@ def result_of(protocol: CoffeeShop, view: View) -> str:
     paid = payment_in_words(payment.charged, payment.refunded)
     said = view.get("server", Counter).order_in_words()
     discarded = view.get("barista", Barista).discarded
-    return f"{said[:-1]}; the coffee is discarded. {paid}" if discarded else f"{said} {paid}"
+    return as_far_as_fits(f"{said[:-1]}; the coffee is discarded." if discarded else said, paid)
 
 
 @state_view("Was one coffee paid and served?")

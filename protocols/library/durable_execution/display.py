@@ -21,6 +21,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.side_effect_texts import payment_in_words
 from protocols.services.workflow_diagram import activity_phase, workflow_label
 from protocols.services.workflow_orders import Client, Server
@@ -71,7 +72,7 @@ def result_of(protocol: DurableExecution, view: View) -> str:
     view = current_order(view)
     payment = view.get("payment", Payment)
     paid = payment_in_words(payment.charged, payment.refunded)
-    return f"{view.get('server', Server).order_in_words()} {paid}"
+    return as_far_as_fits(view.get("server", Server).order_in_words(), paid)
 
 
 @state_view("What does a replay find?")

@@ -48,7 +48,7 @@ def result_is_dropped(protocol: DurableExecution, view: NetworkView) -> list[str
 
 @try_this(
     "Shipping Service refuses all orders",
-    "situation~has refused “Ship order”", "server.result=cancelled", "payment.refunded=1",
+    "situation~“Ship order” was refused", "server.result=cancelled", "payment.refunded=1",
     saved="Shipping Service refused the order. The workflow compensated: it released the goods and "
     "refunded the payment.",
 )  # fmt: skip

@@ -28,6 +28,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 
 from .client import ADD, REMOVE, Client
 from .messages import (
@@ -276,11 +277,13 @@ def keys_in_use(view: View) -> list[str]:
 def result_of(protocol: Dynamo, view: View) -> str:
     """What the servers store, of a key whose home replicas differ if there is one."""
     keys = sorted(keys_in_use(view), key=lambda key: key != view.get("c1", Client).key)
-    key = next((one for one in keys if _stale_homes(protocol, view, one)), keys[0])
+    key = next((one for one in keys if stale_homes(protocol, view, one)), keys[0])
     versions, homes = _newest_of(view, key), protocol.homes(key)
     if not versions:
-        return f"No server stores cart {key} yet. It belongs on {servers_named(homes)}."
-    if stale := _stale_homes(protocol, view, key):
+        return as_far_as_fits(
+            f"No server stores cart {key} yet.", f"It belongs on {servers_named(homes)}."
+        )
+    if stale := stale_homes(protocol, view, key):
         what = "a sibling" if len(versions) > 1 else "the newest version"
         return f"{servers_named(stale, 'lacks', 'lack')} {what} of cart {key}."
     stores = servers_named(homes, "stores", "store")
@@ -293,7 +296,7 @@ def _newest_of(view: View, key: str) -> Versions:
     return newest({version for one in view.each(Server) for version in _on_disk(one, key)})
 
 
-def _stale_homes(protocol: Dynamo, view: View, key: str) -> list[str]:
+def stale_homes(protocol: Dynamo, view: View, key: str) -> list[str]:
     versions = _newest_of(view, key)
     return [h for h in protocol.homes(key) if view.get(h, Server).store.get(key, ()) != versions]
 

@@ -6,11 +6,11 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 
-from .._shared.remarks import with_remark
 from .anomalies import has_read_stale, returned_items
 from .client import Client
-from .display import result_of
+from .display import keys_in_use, result_of, stale_homes
 from .messages import Confirm, Found, Read, Result, Store, Stored
 from .operation import GET, PUT
 from .rules import Server
@@ -33,26 +33,21 @@ def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
         return problem
     if busy:
         return _running(protocol, view, busy[0])
-    return with_remark(_settled(protocol, view, clients), _next_request(protocol, view, clients[0]))
+    return as_far_as_fits(
+        _settled(protocol, view, clients), _next_request(protocol, view, clients[0])
+    )
 
 
 def _settled(protocol: Dynamo, view: NetworkView, clients: list[Client]) -> str:
     if said := _hints(view) or _siblings(clients):
         return said
     stored = result_of(protocol, view)
-    if read := _read(clients):
-        return read + stored
-    return (
-        f"{stored} A read repair or a later put can fix that."
-        if " lack" in stored and protocol.read_repair
-        else stored
-    )
-
-
-def _read(clients: list[Client]) -> str:
-    readers = (one for one in clients if one.action == GET and not one.asking)
-    said = (f"{one.title} has read {items_named(one.cart(one.key))}. " for one in readers)
-    return next(said, "")
+    for one in clients:
+        if one.action == GET and not one.asking:
+            return as_far_as_fits(f"{one.title} has read {items_named(one.cart(one.key))}.", stored)
+    if protocol.read_repair and any(stale_homes(protocol, view, key) for key in keys_in_use(view)):
+        return as_far_as_fits(stored, "A read repair or a later put can fix that.")
+    return stored
 
 
 def _kind(client: Client) -> str:
@@ -182,7 +177,9 @@ def _siblings(clients: Iterable[Client]) -> str:
     for one in clients:
         if len(seen := one.seen.get(one.key, ())) > 1:
             merged = f"{len(seen)} siblings of cart {one.key} into {items_named(one.cart(one.key))}"
-            return f"{one.title} has merged {merged}. Its next put supersedes them."
+            return as_far_as_fits(
+                f"{one.title} has merged {merged}.", "Its next put supersedes them."
+            )
     return ""
 
 

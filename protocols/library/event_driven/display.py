@@ -26,6 +26,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Ack, Deliver, Nack, Publish
 from protocols.services.side_effect_texts import how_often
@@ -209,11 +210,13 @@ def result_of(protocol: EventDriven, view: View) -> str:
     stored = f"{_rows_in_words(users, 'user')} and {_rows_in_words(notes, 'note')}"
     said = f"The services store {stored}."
     if left := {event for _, event in protocol.unprocessed(view)}:
-        return f"{said} Subscribers have yet to process {quantity(len(left), 'event')}."
+        return as_far_as_fits(
+            said, f"Subscribers have yet to process {quantity(len(left), 'event')}."
+        )
     if ignored := sum(one.hits for one in view.each(Subscriber)):
-        return f"{said} Subscribers have ignored {quantity(ignored, 'duplicate')}."
+        return as_far_as_fits(said, f"Subscribers have ignored {quantity(ignored, 'duplicate')}.")
     has_events = any(protocol.subscribers_of(e) for one in (users, notes) for e in one.committed)
-    return f"{said} All events are processed." if has_events else said
+    return as_far_as_fits(said, "All events are processed.") if has_events else said
 
 
 def in_view(notes: dict[tuple[str, str], str]) -> dict[tuple[str, str], str]:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
 
-from .._shared.remarks import with_remark
 from .rules import POISON, Broker, Client, Owner, Subscriber, event_for
 
 if TYPE_CHECKING:
@@ -43,7 +43,9 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
         said = f"Notes Service cannot process {_quoted(poisoned[0])}"
         said += ", which is now in the dead-letter queue."
         return Problem("Stuck", said, NO_POISON, "poison") if protocol.story == POISON else said
-    return _under_way(view) or with_remark(protocol.result_of(view), _next_sign_up(protocol, view))
+    return _under_way(view) or as_far_as_fits(
+        protocol.result_of(view), _next_sign_up(protocol, view)
+    )
 
 
 def _quoted(name: str) -> str:

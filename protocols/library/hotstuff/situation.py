@@ -51,7 +51,7 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
         last = ahead.commands[-1]
         return f"Command {last} is committed, but not all replicas have executed it yet."
     if not waiting and blocked:
-        return f"{result_of(protocol, view)} A new command would have to wait."
+        return as_far_as_fits(result_of(protocol, view), "A new command would have to wait.")
     if not waiting:
         return _at_rest(protocol, view, ahead)
     return _while_ordering(protocol, view, ahead, listed_or_counted(sorted(waiting), "command"))
@@ -77,7 +77,7 @@ def _at_rest(protocol: HotStuff, view: NetworkView, ahead: Replica) -> str:
     executed = result_of(protocol, view)
     failed = view_of(after_gap(ahead.high)) - 1
     if failed > 0 and protocol.leader(failed) in view.down:
-        return f"{executed} On the way, view {failed} timed out."
+        return as_far_as_fits(executed, f"On the way, view {failed} timed out.")
     return executed
 
 

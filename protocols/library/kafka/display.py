@@ -29,6 +29,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import term_of as epoch_of
 
 from .controller import Controller
@@ -281,7 +282,7 @@ def result_of(protocol: Kafka, view: View) -> str:
         one.id for one in protocol.running_brokers(view)
     ):
         leads = f"{controller.leader.upper()} leads epoch {controller.leader_epoch}."
-    return f"{kept} {leads}"
+    return as_far_as_fits(kept, leads)
 
 
 @state_view(

@@ -8,7 +8,6 @@ from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, tr
 from protocols.services.leader_situation import absent_from, as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .controller import Controller
 from .display import most_repeated, result_of
 from .messages import CONTROLLER, PRODUCER
@@ -89,17 +88,19 @@ def _in_service(protocol: Kafka, view: NetworkView, leader: Broker) -> str:
     said = result_of(protocol, view)
     if waiting := view.get(PRODUCER, Producer).waiting:
         said = f"The Producer waits for the confirmation of {records_in_words(waiting)}."
-        said += f" {leader.title} leads epoch {leader.leader_epoch}."
+        said = as_far_as_fits(said, f"{leader.title} leads epoch {leader.leader_epoch}.")
     if CONTROLLER in view.down | view.paused:
-        return with_remark(
+        return as_far_as_fits(
             said, f"The Controller is {'down' if CONTROLLER in view.down else 'paused'}."
         )
     if PRODUCER in view.down:
-        return with_remark(said, "The Producer is down.")
+        return as_far_as_fits(said, "The Producer is down.")
     if outside := [one.upper() for one in protocol.brokers if one not in leader.isr]:
         lags = f"{with_verb(outside, 'is', 'are')} not in the ISR."
-        return with_remark(said, f"{leader.title} leads epoch {leader.leader_epoch}; {lags}", lags)
-    return with_remark(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
+        return as_far_as_fits(
+            said, f"{leader.title} leads epoch {leader.leader_epoch}; {lags}", lags
+        )
+    return as_far_as_fits(said, absent_from(view, leader, list(view.each(Broker)), "brokers"))
 
 
 def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) -> str | Problem:

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import (
     ASKING,
@@ -127,7 +127,7 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
         said.append(f"{view.name_of(lock.holder)} has {held}token {lock.last}.")
     if waiting := [one.title for one in busy if one.phase == ASKING and one.id != lock.holder]:
         said.append(f"{with_verb(waiting, 'waits', 'wait')} for the lock.")
-    return with_remark(*said or [result_of(protocol, view), *([] if busy else _remarks(view))])
+    return as_far_as_fits(*said or [result_of(protocol, view), *([] if busy else _remarks(view))])
 
 
 def _remarks(view: NetworkView) -> Iterator[str]:

@@ -47,9 +47,10 @@ def _lock_without_holder(view: NetworkView, owner: Peer) -> str:
         return ""
     if holder.section == WAITING and any(one[:2] == grant[1:] for one in view.lost(Locked)):
         return f"{owner.title} has granted its lock to {holder.title}, but the grant never arrived"
-    if node in view.faulty:
-        return f"the lock of {owner.title} stays granted to {holder.title} after its crash"
-    return f"the lock of {owner.title} stays granted to {holder.title}, which does not hold it"
+    if any(one[:2] == (node, owner.id) for one in view.lost(Release)):
+        return f"{owner.title} stays locked, because the Release from {holder.title} never arrived"
+    fate = "has crashed" if node in view.faulty else "has given the lock up"
+    return f"{owner.title} stays locked for {holder.title}, which {fate}"
 
 
 @try_this("A partition holds back a lock", "situation=Waiting", "situation~not been delivered")

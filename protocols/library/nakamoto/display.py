@@ -26,6 +26,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
 
@@ -174,16 +175,16 @@ def result_of(protocol: Nakamoto, view: View) -> str:
         if shop.goods == STOCKED:
             return f"The shop has not delivered: the payment has {confirmations}."
         return f"The shop has delivered and keeps the payment, with {confirmations}."
-    return f"The shop's chain has {blocks}.{cost_of_forks(view)}"
+    return as_far_as_fits(f"The shop's chain has {blocks}.", cost_of_forks(view))
 
 
 def cost_of_forks(view: View) -> str:
-    """A sentence to append, with a leading space; empty if no miner has discarded a block."""
+    """A sentence; empty if no miner has discarded a block."""
     most = max(one.gave_up for one in view.each(Miner))
     if not most:
         return ""
     who = nodes_with_verb([one for one in view.each(Miner) if one.gave_up == most])
-    return f" {who} discarded {quantity(most, 'block')} after a fork."
+    return f"{who} discarded {quantity(most, 'block')}."
 
 
 @state_view(

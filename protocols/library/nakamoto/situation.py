@@ -60,7 +60,7 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     if not news and shop.served == shop.payments and not _has_lost_payment(shop):
         news = _reorganisation(protocol, view)
     if not news and len(miners) > 1 and len(running := view.up(Miner)) == 1:
-        return f"{_payments(protocol, view, shop)} {running[0].title} mines alone."
+        return as_far_as_fits(_payments(protocol, view, shop), f"{running[0].title} mines alone.")
     return news or _payments(protocol, view, shop)
 
 
@@ -138,12 +138,12 @@ def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     if _has_lost_payment(shop):
         return f"{payment} was in a block that is now discarded, but the shop has delivered."
     if not count:
-        return f"{payment} is in no block of the shop's chain yet. The miners search for a block."
+        return f"{payment} is in no block of the shop's chain yet."
     if count < protocol.enough:
         return f"{payment} has {count} of the {protocol.enough} confirmations that the shop needs."
     confirmations = quantity(count, "confirmation")
     said = f"{payment} has {confirmations}, so the shop has delivered."
-    return as_far_as_fits(said, cost_of_forks(view).strip())
+    return as_far_as_fits(said, cost_of_forks(view))
 
 
 @try_this("A partition splits the miners", "situation=Inconsistent", when="now")

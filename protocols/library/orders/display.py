@@ -31,6 +31,7 @@ from protocols.kernel import (
 )
 from protocols.services import saga
 from protocols.services.circuit_breaker import OPEN
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.saga import CONFIRMED, FAILED, PENDING
 from protocols.services.verb_agreement import quantity_or_no
 
@@ -265,7 +266,7 @@ def result_of(protocol: Orders, view: View) -> str:
     else:
         counted = (f"{quantity(count, 'order')} {end}" for end, count in sorted(ends.items()))
         said = f"{', '.join(counted)}."
-    return f"{said} {stock_in_words(protocol, view)}"
+    return as_far_as_fits(said, stock_in_words(protocol, view))
 
 
 def stock_in_words(protocol: Orders, view: View) -> str:

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.circuit_breaker import CLOSED, OPEN
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING
 
 from .._shared.breaker_texts import open_breaker
-from .._shared.remarks import with_remark
 from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words
 from .names import key_of
 from .narration import step_in_words
@@ -31,7 +31,7 @@ def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
     if problem := _no_result(protocol, view) or _no_service(protocol, view):
         return problem
-    return _running(protocol, view) or with_remark(
+    return _running(protocol, view) or as_far_as_fits(
         _settled(protocol, view), _next_order(protocol, view)
     )
 
@@ -83,7 +83,7 @@ def _no_service(protocol: Orders, view: NetworkView) -> Problem | None:
                 said = f"{name} has failed and cannot be undone without {view.name_of(service)}"
             if problem := view.blocked(said, orders, [service], kind=said):
                 breaker = "" if orders.breaker_of(service).state == CLOSED else FEW_CALLS
-                return problem._replace(sentence=with_remark(problem.sentence, breaker))
+                return problem._replace(sentence=as_far_as_fits(problem.sentence, breaker))
     return None
 
 
@@ -94,8 +94,8 @@ def _next_order(protocol: Orders, view: NetworkView) -> str:
     is_cut_off = clients and view.blocked("", "gateway", clients, 1)
     if is_cut_off or not view.connected(orders, "gateway"):
         return "A new order would get no result."
-    if breaker := open_breaker(orders):
-        return f"{breaker.strip(' .')}, so a new order would fail."
+    if breaker := open_breaker(orders, ", so a new order would fail"):
+        return breaker
     if not all(view.connected(orders, orders.service(step)) for step in protocol.path):
         return "A new order would not be confirmed."
     # A prepared run may end with an empty stock. That matters only to a user who keeps ordering.
@@ -107,7 +107,7 @@ def _running(protocol: Orders, view: NetworkView) -> str:
     orders = view.get("order", Order)
     pending, breaker = orders.pending_orders(), open_breaker(orders)
     if len(pending) > 1:
-        return f"Order Service works on {len(pending)} orders.{breaker}"
+        return as_far_as_fits(f"Order Service works on {len(pending)} orders.", breaker)
     if pending:
         order, step = pending[0], orders.step[pending[0]]
         title = order_title(protocol, order)
@@ -116,11 +116,11 @@ def _running(protocol: Orders, view: NetworkView) -> str:
         again = " again" if orders.tries[order] > 1 else ""
         asks = f"asks {view.name_of(orders.service(step))}{again} to {step_in_words(step)}"
         if breaker:
-            return f"Order Service works on {order_name(protocol, order)}.{breaker}"
+            return as_far_as_fits(f"Order Service works on {order_name(protocol, order)}.", breaker)
         return f"{title}: Order Service {asks}."
     waiting = [one for one in view.up(Client) if one.asked and not one.told]
     if waiting:
-        return f"{waiting[0].title} waits for the result of its order.{breaker}"
+        return as_far_as_fits(f"{waiting[0].title} waits for the result of its order.", breaker)
     return ""
 
 
@@ -138,20 +138,20 @@ def _compensation(view: NetworkView, order: str) -> str:
 def _settled(protocol: Orders, view: NetworkView) -> str:
     statuses = view.get("order", Order).status
     latest = next(reversed(statuses), "")
-    if latest and (breaker := open_breaker(view.get("order", Order))):
-        return f"{_end(protocol, view, latest)}.{breaker}"
+    if latest and open_breaker(view.get("order", Order)):
+        return f"{_end(protocol, view, latest)}."
     for client in view.each(Client):
         if client.told == GAVE_UP:
             status = statuses.get(client.key)
             end = "has failed" if status == FAILED else f"is {status or 'unknown to Order Service'}"
             name = order_name(protocol, client.key)
             said = f"{client.title} has given up: {name} {end}."
-            return f"{said} {stock_in_words(protocol, view)}"
+            return as_far_as_fits(said, stock_in_words(protocol, view))
     if protocol.orders > 1 or not latest or statuses[latest] == CONFIRMED:
         return result_of(protocol, view)
     why = _why_cancelled if statuses[latest] == CANCELLED else _why_stopped
     said = f"{_end(protocol, view, latest)}: {why(protocol, view, latest)}."
-    return f"{said} {stock_in_words(protocol, view)}"
+    return as_far_as_fits(said, stock_in_words(protocol, view))
 
 
 def _end(protocol: Orders, view: NetworkView, order: str) -> str:

@@ -27,6 +27,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services import paxos_ballots
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.paxos_acceptors import Acceptor, Learner, Prepare, Promise
 from protocols.services.paxos_ballots import Vote
 from protocols.services.verb_agreement import with_verb
@@ -121,7 +122,7 @@ def result_of(protocol: Paxos, view: View) -> str:
     knowing = [one.title for one in view.each(Proposer) if one.learnt]
     knowing += [one.title for one in view.each(Learner) if one.learnt]
     who = with_verb(knowing or ["No node"])
-    return f"Value {value} is chosen in ballot {ballot}. {who} learned it."
+    return as_far_as_fits(f"Value {value} is chosen in ballot {ballot}.", f"{who} learned it.")
 
 
 @state_view("Which value is chosen?", keep=True, held="accepted", final="accepted and chosen")

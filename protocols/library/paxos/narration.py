@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed, quantity
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.paxos_acceptors import (
     ABANDON,
     CHOSEN,
@@ -18,8 +19,6 @@ from protocols.services.paxos_acceptors import (
     vote_in_words,
     why_abandon,
 )
-
-from .._shared.remarks import with_remark
 
 if TYPE_CHECKING:
     from . import Paxos
@@ -46,7 +45,7 @@ def why_unsafe(sizes: QuorumSizes) -> str:
 
 
 def with_warning(sentence: str, sizes: QuorumSizes) -> str:
-    return sentence if sizes.intersect else with_remark(sentence, _unsafe(sizes))
+    return sentence if sizes.intersect else as_far_as_fits(sentence, _unsafe(sizes))
 
 
 def _unsafe(sizes: QuorumSizes) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypeVar
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.paxos_acceptors import Accepted, Acceptor, Learner, Promise
 from protocols.services.verb_agreement import with_verb
 
@@ -43,12 +44,16 @@ def _progress(protocol: Paxos, view: NetworkView) -> str | Problem:
             return problem
     if len(active) > 1 and not protocol.chosen(view):
         rivals = with_verb([one.title for one in active], plural="compete")
-        return f"{rivals} for a {quorum_noun(protocol)} of the acceptors. No value is chosen yet."
+        return as_far_as_fits(
+            f"{rivals} for a {quorum_noun(protocol)} of the acceptors.", "No value is chosen yet."
+        )
     if active:
         return _in_a_ballot(protocol, view, active[0])
     voters = [one.title for one in view.each(Acceptor) if one.accepted]
     if voters and not protocol.chosen(view) and not view.in_flight(Message):
-        return f"No value is chosen, but {with_verb(voters)} accepted one. No proposer is active."
+        return as_far_as_fits(
+            f"No value is chosen, but {with_verb(voters)} accepted one.", "No proposer is active."
+        )
     return result_of(protocol, view)
 
 
@@ -60,8 +65,8 @@ def _in_a_ballot(protocol: Paxos, view: NetworkView, me: Proposer) -> str:
         REFUSED: f"was pre-empted in ballot {me.ballot} and will try again",
     }[me.phase]
     if chosen := protocol.chosen(view):
-        return f"Value {chosen[0][1]} is chosen. {me.title} {doing}."
-    return f"{me.title} {doing}. No value is chosen yet."
+        return as_far_as_fits(f"Value {chosen[0][1]} is chosen.", f"{me.title} {doing}.")
+    return as_far_as_fits(f"{me.title} {doing}.", "No value is chosen yet.")
 
 
 def _without_quorum(protocol: Paxos, view: NetworkView, me: Proposer) -> Problem | None:

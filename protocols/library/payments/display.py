@@ -31,6 +31,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.circuit_breaker import OPEN
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.service_calls import RepeatingClient
 from protocols.services.side_effect_texts import how_often
 from protocols.services.verb_agreement import with_verb
@@ -274,8 +275,8 @@ def result_of(protocol: Payments, view: View) -> str:
         return f"The card is charged for {total} of {payments} payments: {where}."
     said = f"{with_verb(counts)} charged the card once." if counts else "The card is not charged."
     told = {one.told for one in view.each(Payer)}
-    outcome = OUTCOMES.get(told.pop()) if len(told) == payments == 1 else None
-    return f"{said} {outcome}" if outcome else said
+    outcome = OUTCOMES.get(told.pop(), "") if len(told) == payments == 1 else ""
+    return as_far_as_fits(said, outcome)
 
 
 @state_view(

@@ -6,10 +6,10 @@ from collections import Counter
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.service_calls import GIVEN_UP
 
 from .._shared.breaker_texts import open_breaker
-from .._shared.remarks import with_remark
 from .constants import CALL
 from .display import payment_of, result_of
 from .messages import CAPTURED, FAILED, REFUND, REVIEW, SUCCEEDED, Answer, Result
@@ -33,7 +33,7 @@ def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     return (
         problem
         or _running(protocol, view)
-        or with_remark(_settled(protocol, view), _next_payment(protocol, view))
+        or as_far_as_fits(_settled(protocol, view), _next_payment(protocol, view))
     )
 
 
@@ -43,7 +43,7 @@ def _name(payer: Payer) -> str:
 
 
 def _subject(payer: Payer) -> str:
-    return _name(payer).replace("the ", "The ")
+    return payer.title if " " in payer.title else f"The {payer.title}"
 
 
 def _missing_precaution(protocol: Payments, view: NetworkView) -> Problem:
@@ -114,12 +114,12 @@ def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
 
 
 def _next_payment(protocol: Payments, view: NetworkView) -> str:
-    """A sentence with a leading space, if it would not succeed."""
+    """A sentence, if it would not succeed."""
     payers = [one for one in view.up(Payer) if one.id not in view.paused]
     if view.blocked("", "gateway", payers, min(len(payers), 1)):
-        return " A new payment would get no result."
+        return "A new payment would get no result."
     providers = _providers(protocol, view.get("gateway", Gateway))
-    return " A new payment would not succeed." if view.blocked("", "gateway", providers, 1) else ""
+    return "A new payment would not succeed." if view.blocked("", "gateway", providers, 1) else ""
 
 
 def _will_report(view: NetworkView, provider: str) -> bool:
@@ -135,13 +135,15 @@ def _running(protocol: Payments, view: NetworkView) -> str:
         key, provider = payment_of(gateway.current), view.name_of(gateway.provider)
         if gateway.result:
             outlook = _next_payment(protocol, view) if gateway.result == REVIEW else ""
-            return f"The Gateway stores the result for {key}: {gateway.result}.{outlook}"
+            return as_far_as_fits(
+                f"The Gateway stores the result for {key}: {gateway.result}.", outlook
+            )
         if gateway.step != CALL:
             return f"The Gateway must find out whether {provider} has charged the card for {key}."
         again = " again" if gateway.tried + (not gateway.waiting) > 1 else ""
         asks = "will ask" if again and not gateway.waiting else "asks"
         said = f"The Gateway {asks} {provider}{again} to charge the card for {key}."
-        return with_remark(said, open_breaker(gateway))
+        return as_far_as_fits(said, open_breaker(gateway))
     for one in view.up(Payer):
         if not one.told:
             what = "the refund of" if one.key.startswith(REFUND) else "the result for"
@@ -153,25 +155,25 @@ def _settled(protocol: Payments, view: NetworkView) -> str:
     said = result_of(protocol, view)
     last = max(view.each(Payer), key=lambda one: one.payments)
     if protocol.payments(view) > 1 and last.told == REVIEW:
-        return f"{said} A person must check {payment_of(last.key)}."
+        return as_far_as_fits(said, f"A person must check {payment_of(last.key)}.")
     if protocol.payments(view) > 1 and last.told == FAILED:
-        return f"{said} The payment for {payment_of(last.key)} has failed."
+        return as_far_as_fits(said, f"The payment for {payment_of(last.key)} has failed.")
     if last.told == GIVEN_UP:
-        return with_remark(said, f"{_subject(last)} has given up on {payment_of(last.key)}.")
+        return as_far_as_fits(said, f"{_subject(last)} has given up on {payment_of(last.key)}.")
     gateway = view.get("gateway", Gateway)
-    return with_remark(said, open_breaker(gateway), _use_of_keys(protocol, view, last.key))
+    return as_far_as_fits(said, open_breaker(gateway), _use_of_keys(protocol, view, last.key))
 
 
 def _use_of_keys(protocol: Payments, view: NetworkView, key: str) -> str:
-    """A sentence with a leading space, if a key has prevented a second charge."""
+    """A sentence, if a key has prevented a second charge."""
     gateway = view.get("gateway", Gateway)
     if not protocol.keys or protocol.mutated("short-lived-keys"):
         return ""
     was_retried = not protocol.webhooks and gateway.book.get(key) == SUCCEEDED
     if was_retried and any(one.message == Result(key, CAPTURED) for one in view.lost(Result)):
-        return " The Gateway's retry had the same key and charged nothing."
+        return "The Gateway's retry had the same key and charged nothing."
     repeats = gateway.arrivals - len(gateway.amounts)
-    return f" The Gateway knew the key of {quantity(repeats, 'repeated request')}." * (repeats > 0)
+    return f"The Gateway knew the key of {quantity(repeats, 'repeated request')}." * (repeats > 0)
 
 
 def _payer(view: NetworkView) -> str:

@@ -14,6 +14,7 @@ from protocols.services.byzantine_replication import (
     executed_in_words,
 )
 from protocols.services.lagging_replicas import left_behind
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared import too_few_nodes
@@ -61,26 +62,30 @@ def _progress(protocol: PBFT, view: NetworkView) -> str | Problem:
     if op:
         return _while_ordering(view, op, primary, running)
     if blocked:
-        return f"{executed_in_words(view)} A new operation would have to wait."
+        return as_far_as_fits(executed_in_words(view), "A new operation would have to wait.")
     if protocol.endless and len({executed[one.id] for one in running}) > 1:
         late = [one for one in running if executed[one.id] < max(executed.values())]
-        return f"The Client has its result. {nodes_with_verb(late)} yet to catch up."
+        return as_far_as_fits(
+            "The Client has its result.", f"{nodes_with_verb(late)} yet to catch up."
+        )
     return _at_rest(view, client, primary, entered)
 
 
 def _at_rest(view: NetworkView, client: Client[PBFT], primary: Replica, entered: int) -> str:
     executed = executed_in_words(view)
     if caught_up := [one for one in view.up(Replica) if reporters(one)]:
-        return f"{nodes_with_verb(caught_up)} caught up from equal reports. {executed}"
+        return as_far_as_fits(
+            f"{nodes_with_verb(caught_up)} caught up from equal reports.", executed
+        )
     if asking := [one for one in view.up(Replica) if one.view > entered]:
         waits = nodes_with_verb(asking, "waits", "wait")
-        return f"No operation is open. {waits} for others to join a view change."
+        return as_far_as_fits("No operation is open.", f"{waits} for others to join a view change.")
     if entered:
-        return f"A view change made {primary.title} the primary. {executed}"
+        return as_far_as_fits(f"A view change made {primary.title} the primary.", executed)
     if primary.id in view.down:
         return executed
     if not (client.results and primary.executed):
-        return f"{primary.title} is the primary of view 0. {executed}"
+        return as_far_as_fits(f"{primary.title} is the primary of view 0.", executed)
     results = "results" if len(client.results) > 1 else "result"
     return f"{executed.removesuffix('.')}, and the Client has its {results}."
 
@@ -90,33 +95,40 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
     changing = [one.view for one in running if one.view > entered]
     if any(op in one.executed for one in running):
         needed = quorums.one_honest(primary.protocol.f)
-        return f"Operation {op} is committed. The Client waits for {needed} equal replies."
+        return as_far_as_fits(
+            f"Operation {op} is committed.", f"The Client waits for {needed} equal replies."
+        )
     if len(changing) > primary.protocol.f:
         successor = view.name_of(primary.primary(min(changing)))
         asked = f"{len(changing)} replicas have asked for a view change"
-        return f"Operation {op} is late. {asked}; {successor} is next as the primary."
+        return as_far_as_fits(
+            f"Operation {op} is late.", f"{asked}; {successor} is next as the primary."
+        )
     if primary.id in view.down | view.paused:
         silent = f"{primary.title}, the primary, does not answer"
-        return f"{silent}. If that lasts, operation {op} must wait for a view change."
+        return as_far_as_fits(
+            f"{silent}.", f"If that lasts, operation {op} must wait for a view change."
+        )
     if primary.id in view.traitors:
         return _with_lying_primary(op, primary, running)
     who = f"{primary.title}, the primary of view {entered},"
+    did = f"has {'' if op in primary.asked else 'not '}received operation {op}."
+    if is_numbered := any(at == entered and one == op for (at, _), one in primary.accepted.items()):
+        did = f"has given operation {op} a sequence number."
     if entered:
-        who = f"A view change made {primary.title} the primary. It"
-    if any(at == entered and one == op for (at, _), one in primary.accepted.items()):
-        return f"{who} has given operation {op} a sequence number."
-    if op in primary.asked:
-        return f"{who} has received operation {op}."
-    if entered:
-        return f"{who} has not received operation {op}."
-    return f"The Client waits for operation {op}. {who} has not received it."
+        return as_far_as_fits(f"A view change made {primary.title} the primary.", f"It {did}")
+    if is_numbered or op in primary.asked:
+        return f"{who} {did}"
+    return as_far_as_fits(f"The Client waits for operation {op}.", f"{who} has not received it.")
 
 
 def _with_lying_primary(op: str, primary: Replica, running: list[Replica]) -> str:
     given = {key for one in running for key, its in one.accepted.items() if its == op}
     if sum(at == primary.entered for at, _ in given) > 1:
         return f"{primary.title}, the primary, has given operation {op} conflicting numbers."
-    return f"The Client waits for operation {op}. {primary.title}, the primary, is a traitor."
+    return as_far_as_fits(
+        f"The Client waits for operation {op}.", f"{primary.title}, the primary, is a traitor."
+    )
 
 
 def _without_quorum(protocol: PBFT, view: NetworkView, op: str) -> Problem | None:

@@ -26,6 +26,7 @@ from protocols.services.client_updates import (
     update_rows,
     value_of,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import quantity_or_no
 
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server
@@ -97,7 +98,7 @@ def result_of(protocol: PrimaryBackup, view: View) -> str:
     said = applied_in_words({one.title: one.log for one in up})
     serving = [one for one in up if one.duty != BACKUP]
     if len(serving) > 1:
-        return f"{said} Both serve clients (split brain)."
+        return as_far_as_fits(said, "Both serve clients (split brain).")
     if serving and serving[0].duty == ALONE:
         return f"{said} {serving[0].title} serves alone."
     if serving and protocol.rejoin:

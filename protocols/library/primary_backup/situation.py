@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import applied_in_words, value_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
 
@@ -137,7 +137,7 @@ def _settled(protocol: PrimaryBackup, view: NetworkView, with_log: list[Server])
         return f"{applied} {serving[0].title} is paused."
     backup = view.get(serving[0].peer, Server)
     is_empty = backup.duty == EMPTY and backup.id not in view.down
-    return with_remark(result_of(protocol, view), f"{backup.title} has no log." * is_empty)
+    return as_far_as_fits(result_of(protocol, view), f"{backup.title} has no log." * is_empty)
 
 
 def _pair(view: NetworkView) -> tuple[str, str] | None:

@@ -24,6 +24,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 
 from .rules import IDLE, READING, WRITING, Client, Held, Put, Server, Stored
 
@@ -120,9 +121,13 @@ def result_of(protocol: QuorumStore, view: View) -> str:
     """The last finished request, and how many servers store the newest value."""
     done = view.get("c", Client).done
     said = f"The Client has {done[-1][0]} value {done[-1][2]}." if done else "No request has ended."
+    return as_far_as_fits(said, newest_value(protocol, view))
+
+
+def newest_value(protocol: QuorumStore, view: View) -> str:
     copies = [(one.version, one.value) for one in view.each(Server)]
     newest = max(copies)
-    return f"{said} Value {newest[1]} is on {copies.count(newest)} of {protocol.n} servers."
+    return f"Value {newest[1]} is on {copies.count(newest)} of {protocol.n} servers."
 
 
 @state_view("Did the read see the last write?", final="finished request")

@@ -8,8 +8,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
-from .._shared.remarks import with_remark
-from .display import result_of
+from .display import newest_value, result_of
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
 
 if TYPE_CHECKING:
@@ -38,13 +37,13 @@ def _settled(protocol: QuorumStore, view: NetworkView, client: Client) -> str:
     said = result_of(protocol, view)
     kind, version, _ = client.done[-1] if client.done else ("written", 0, "")
     if kind == "written" and version < client.version:
-        said = f"The Client crashed during its last write. {said.partition('. ')[2]}"
+        said = as_far_as_fits("The Client crashed while writing.", newest_value(protocol, view))
     elif client.id in view.down:
-        return with_remark(said, "The Client is down.")
+        return as_far_as_fits(said, "The Client is down.")
     reached = sum(view.connected(client, one) for one in protocol.servers)
     if client.id in view.down or reached >= max(protocol.w, protocol.r):
         return said
-    return with_remark(
+    return as_far_as_fits(
         said, f"A new {'write' if reached < protocol.w else 'read'} would have to wait."
     )
 
@@ -79,7 +78,7 @@ def _without_quorum(protocol: QuorumStore, view: NetworkView, client: Client) ->
     reason = quorum_as_reason(view, client, protocol.servers, needed)
     said = f"The {request} cannot end{reason}."
     problem = view.blocked("", client, silent, missing, kind="no quorum")
-    stored = result_of(protocol, view).partition(". ")[2] if what == "write" else ""
+    stored = newest_value(protocol, view) if what == "write" else ""
     return problem and problem._replace(sentence=as_far_as_fits(said, stored))
 
 

@@ -26,6 +26,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services import raft_core
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.linearizability import history_of
 from protocols.services.raft_core import LEADER, NO_OP, RaftServer, command_of, shown, term_of
 from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
@@ -193,8 +194,8 @@ def result_of(protocol: RaftKv, view: View) -> str:
     reads = (one for one in last if one.action == "read" and one.end is not None)
     results = ((one.client, "no value" if one.result is None else one.result) for one in reads)
     if said := ", and ".join(f"{client} has read {result}" for client, result in results):
-        return f"{leads}, and the store has {value}. {said}."
-    return f"{leads}. The store's only key has {value}."
+        return as_far_as_fits(f"{leads}, and the store has {value}.", f"{said}.")
+    return as_far_as_fits(f"{leads}.", f"The store's only key has {value}.")
 
 
 def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:

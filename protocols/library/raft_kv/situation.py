@@ -11,7 +11,6 @@ from protocols.services.raft_core import LEADER, shown
 from protocols.services.raft_situation import RaftCluster
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .client import Client
 from .display import is_skipped_duplicate, result_of
 from .rules import Server
@@ -48,7 +47,7 @@ class _Store(RaftCluster[Server]):
             return as_far_as_fits(leads, f"{doing}.")
         if leader.commit < leader.last_index():
             return super().progress(leader)
-        return with_remark(result_of(self.protocol, self.view), self.remark(leader))
+        return as_far_as_fits(result_of(self.protocol, self.view), self.remark(leader))
 
     def remark(self, leader: Server) -> str:
         """Restarted servers that lack committed entries, or else a duplicate that ends the log."""

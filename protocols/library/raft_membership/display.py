@@ -27,6 +27,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services import quorums, raft_properties
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer, shown, term_of
 from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
 from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
@@ -126,7 +127,7 @@ def result_of(protocol: RaftMembership, view: View) -> str:
         return "No live server is the leader."
     executed = quantity(leader.counter, "command") if leader.counter else "no command"
     leads = f"{leader.title} leads term {leader.term} and has executed {executed}."
-    return f"{leads} {voters_and_majority(leader)}"
+    return as_far_as_fits(leads, voters_and_majority(leader))
 
 
 def voters_and_majority(server: Server) -> str:

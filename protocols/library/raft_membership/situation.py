@@ -10,7 +10,6 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.raft_core import CANDIDATE, AppendEntries
 from protocols.services.raft_situation import RaftCluster
 
-from .._shared.remarks import with_remark
 from .configuration import configuration_from
 from .display import result_of, voters_and_majority
 from .narration import names
@@ -44,7 +43,7 @@ class _Cluster(RaftCluster[Server]):
             return said
         opinions = {voters_and_majority(one) for one in self.view.up(Server) if one.may_stand()}
         agreed = opinions.pop() if len(opinions) == 1 else "The servers disagree about the voters."
-        return with_remark(said, agreed)
+        return as_far_as_fits(said, agreed)
 
     def in_service(self, leader: Server) -> str | Problem:
         for learner in leader.learners():
@@ -59,7 +58,9 @@ class _Cluster(RaftCluster[Server]):
         if learners := leader.learners():
             return f"{leads} and lets {names(leader, learners)} catch up before the change."
         if configuration_from(leader.configuration).is_joint:
-            return f"{leads}. Each commit needs a majority of the old and of the new voters."
+            return as_far_as_fits(
+                f"{leads}.", "Each commit needs a majority of the old and of the new voters."
+            )
         if leader.is_changing():
             return f"{leads} and changes the voters to {names(leader, leader.voters())}."
         if leader.commit < leader.last_index():

@@ -31,6 +31,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import quantity_or_no
 
@@ -325,8 +326,8 @@ def result_of(protocol: RedisSentinel, view: View) -> str:
         said = f"{masters[0].title} is master and has {writes_in_words(masters[0].data)}."
     refused = [value for one in view.each(Client) for value in one.refused]
     if refused and not protocol.retries:
-        said += f" Refused: {listed_or_counted(refused, 'write')}."
-    return f"{lost_in_words(lost)} {said}" if lost else said
+        said = as_far_as_fits(said, f"Refused: {listed_or_counted(refused, 'write')}.")
+    return as_far_as_fits(lost_in_words(lost), said) if lost else said
 
 
 @state_view(

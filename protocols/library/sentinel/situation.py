@@ -55,7 +55,7 @@ def _in_service(protocol: RedisSentinel, view: NetworkView, master: Server) -> s
             return f"{master.title} is master. {waits}"
     if not view.up(Client):
         down = with_verb((one.title for one in view.each(Client)), "is", "are")
-        absent = f"{down} down. {absent}".strip()
+        absent = f"{down} down."
     elif len(master.replicas) < protocol.min_replicas:
         absent = f"{master.title} has too few replicas and would refuse a new write."
     result, resent = result_of(protocol, view), _resent(protocol, view, master)

@@ -29,7 +29,9 @@ def how_things_stand(protocol: SignedGenerals, view: NetworkView) -> str | Probl
     said = situation_of_generals(protocol, view, is_relaying=is_relaying, generals_for=generals_for)
     if isinstance(said, Problem) and said.way_out and (cause := _late_order(protocol, view)):
         return said._replace(sentence=f"The loyal lieutenants disagree: {cause}.")
-    is_safe = COMMANDER not in view.faulty and not any(map(protocol.mutated, protocol.mutations))
+    is_safe = view.faulty <= view.traitors - {COMMANDER} and not any(
+        map(protocol.mutated, protocol.mutations)
+    )
     if isinstance(said, str) and view.traitors and is_safe:
         return as_far_as_fits(said, "No traitor can forge a signed order.")
     return with_assumption(said, view)

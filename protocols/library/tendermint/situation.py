@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.lagging_replicas import left_behind
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 from .._shared import too_few_nodes
@@ -55,7 +56,9 @@ def _progress(protocol: Tendermint, view: NetworkView) -> str | Problem:
         value = next(one for one in running if decided[one.id] == most).decisions()[-1]
         at = f" at height {most}" if protocol.endless else ""
         return f"Value {value} is decided{at}, but not all validators know the decision yet."
-    return result_of(protocol, view) + (" A new block would have to wait." if blocked else "")
+    return as_far_as_fits(
+        result_of(protocol, view), "A new block would have to wait." if blocked else ""
+    )
 
 
 def _unheard(protocol: Tendermint, view: NetworkView, voting: list[Validator]) -> Problem | None:
@@ -74,16 +77,19 @@ def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
     proposer = ahead.proposer(ahead.round)
     who = f"{view.name_of(proposer)}, the proposer of round {ahead.round}{at},"
     if ahead.round not in ahead.proposals and proposer in view.down | view.paused:
-        return f"{who} is silent. Without a proposal, the others vote for nil."
+        return as_far_as_fits(f"{who} is silent.", "Without a proposal, the others vote for nil.")
     if proposer in view.traitors:
-        return f"{who} is a traitor. A decision still needs {protocol.quorum} equal votes."
+        return as_far_as_fits(
+            f"{who} is a traitor.", f"A decision still needs {protocol.quorum} equal votes."
+        )
     peers = (one for one in view.up(Validator) if one.height == ahead.height)
     if locked := [one for one in peers if one.lock is not None and one.lock_round == ahead.round]:
         locked = [one for one in locked if one.lock == locked[0].lock]
         have = all_or_named(locked, protocol.size, "validator")
         return f"{have} locked on value {locked[0].lock} in round {ahead.round}{at}."
-    failed = f"Round {ahead.round - 1} has ended without a decision. " if ahead.round else ""
-    return f"{failed}{view.name_of(proposer)} is the proposer of round {ahead.round}{at}."
+    failed = f"Round {ahead.round - 1} has ended without a decision." if ahead.round else ""
+    proposes = f"{view.name_of(proposer)} is the proposer of round {ahead.round}{at}."
+    return as_far_as_fits(failed, proposes) if failed else proposes
 
 
 def _after_last_round(

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, WORKING
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .._shared.remarks import with_remark
 from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 from .states import LOST, PRE
 
@@ -26,7 +26,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         return Problem("Broken", f"{differ} {design}" if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
     if not undecided:
-        return with_remark(protocol.result_of(view), _why_aborted(view))
+        return as_far_as_fits(protocol.result_of(view), _why_aborted(view))
     running = [one for one in undecided if one.id not in view.paused]
     if not running:
         said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.critical_section import WAITING, unfinished_requests
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .rules import Ack, Member, Station, Token, number_parts
 
@@ -63,7 +63,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     if not places:
         return "The token is lost. The first node that times out will create a new one."
     progress = _rival_tokens(view) or _progress(protocol, view, places)
-    return with_remark(progress, _resource_out_of_reach(view) if has_fault else "")
+    return as_far_as_fits(progress, _resource_out_of_reach(view) if has_fault else "")
 
 
 def _rival_tokens(view: NetworkView) -> str:
@@ -83,7 +83,8 @@ def _progress(protocol: TokenRing, view: NetworkView, places: list[str]) -> str:
     if view.paused.intersection(places):
         return "The token waits at a paused node."
     may_circulate = not view.partitioned and view.up(Station)[1:]
-    return f"{'The token circulates. ' if may_circulate else ''}{result_of(protocol, view)}"
+    result = result_of(protocol, view)
+    return as_far_as_fits("The token circulates.", result) if may_circulate else result
 
 
 def _with_regeneration(protocol: TokenRing, view: NetworkView) -> WayOut:

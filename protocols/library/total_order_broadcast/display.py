@@ -27,6 +27,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import LISTED_VALUES_MAX, all_or_named, nodes_with_verb
 
 from .account import operation_text
@@ -188,7 +189,7 @@ def result_of(protocol: TotalOrderBroadcast, view: View) -> str:
         names += " in different orders"
     elif not forgotten_count(live[0]):
         names = in_sequence(live[0].delivered)
-    return f"{have} delivered {names}. The balance is {live[0].balance}."
+    return as_far_as_fits(f"{have} delivered {names}.", f"The balance is {live[0].balance}.")
 
 
 def _rank(me: Member, name: str) -> str:

@@ -8,7 +8,6 @@ from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situ
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .account import DEPOSIT, INTEREST
 from .awaited import Awaited, awaited, in_words, on_their_way
 from .deliveries import find_disorder, find_divergence, not_delivered
@@ -37,7 +36,7 @@ def how_things_stand(protocol: TotalOrderBroadcast, view: NetworkView) -> str | 
             arrives = f"{in_words(view, [one])} arrives at {view.name_of(one.receiver)}"
             said = f"{_consequence(view, one)} until {arrives}."
             return Problem("Waiting", said, view.repair(view.nodes, heal=True), arrives)
-    return _progress(view) or with_remark(
+    return _progress(view) or as_far_as_fits(
         result_of(protocol, view), _next_broadcast(protocol, view)
     )
 

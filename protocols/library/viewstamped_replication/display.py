@@ -30,6 +30,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.client_updates import value_of
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import all_or_named
 
 from .client import Client
@@ -311,9 +312,11 @@ def result_of(protocol: ViewstampedReplication, view: View) -> str:
     leads = f"{primary.title} is the primary of view {primary.view}."
     most = max((one.log[: one.commit] for one in up), key=len)
     if not most:
-        return f"{leads} No live replica has executed an operation."
+        return as_far_as_fits(leads, "No live replica has executed an operation.")
     done = [one for one in up if one.log[: one.commit] == most]
-    return f"{leads} {all_or_named(done, protocol.n, 'replica')} executed {operations(most)}."
+    return as_far_as_fits(
+        leads, f"{all_or_named(done, protocol.n, 'replica')} executed {operations(most)}."
+    )
 
 
 @state_view("What is in each log?", columns="op-number", final="executed", held="not executed here")

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.client_updates import value_of
 from protocols.services.leader_situation import (
+    as_far_as_fits,
     partition_around,
     successors,
 )
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .client import Client
 from .display import result_of
 from .messages import RecoveryResponse, Reply
@@ -54,13 +54,24 @@ def _without_majority(
         if primary and is_alone and (problem := _isolated_client(view, primary)):
             return problem
         consequence, kind = f"{_no_reply(view, client)}, and no majority can act", "majority"
+        lack = f"{client.title} gets no reply to operation {value_of(client.pending[0])}"
     elif primary is None or any(one.status == VIEW_CHANGE for one in view.up(Replica)):
         consequence, kind = "no view change can finish", "view change"
+        lack = consequence
     else:
-        return with_remark(
+        return as_far_as_fits(
             result_of(protocol, view), "A new operation would have to wait for a majority."
         )
-    return view.blocked(consequence, primary, intact, protocol.majority, kind=kind)
+    problem = view.blocked(consequence, primary, intact, protocol.majority, kind=kind)
+    if problem and (recovering := _recovering(view, "does", "do")):
+        said = f"{recovering} not count for a majority while recovering, so {lack}."
+        return problem._replace(sentence=said)
+    return problem
+
+
+def _recovering(view: NetworkView, singular: str, plural: str) -> str:
+    titles = [one.title for one in view.up(Replica) if one.status == RECOVERING]
+    return with_verb(titles, singular, plural) if titles else ""
 
 
 def _no_reply(view: NetworkView, client: Client) -> str:
@@ -74,9 +85,9 @@ def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Re
     said = result_of(protocol, view)
     if client := next((one for one in view.up(Client) if one.pending), None):
         waits = f"{client.title} waits for the reply to operation {value_of(client.pending[0])}."
-        said = f"{primary.title} is the primary of view {primary.view}. {waits}"
-    if recovering := [one.title for one in view.up(Replica) if one.status == RECOVERING]:
-        return with_remark(said, f"{with_verb(recovering, 'is', 'are')} recovering.")
+        said = as_far_as_fits(f"{primary.title} is the primary of view {primary.view}.", waits)
+    if recovering := _recovering(view, "is", "are"):
+        return as_far_as_fits(said, f"{recovering} recovering.")
     return said
 
 

@@ -29,6 +29,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import all_or_named
 
@@ -155,11 +156,7 @@ def phases(protocol: Zab, message: Message, sending: Sending) -> Phase | None:
 def labels(protocol: Zab, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     if step.request:
-        return (
-            f"gets write {step.args['value']} from another client"
-            if step.request == "submit"
-            else ""
-        )
+        return f"is asked to write {step.args['value']}" if step.request == "submit" else ""
     if isinstance(step.message, NewLeader) and (deleted := was.history[len(me.history) :]):
         epoch = f"epoch {order(zxid_of(deleted[0]))[0]}"
         return Cell(deleted[0], epoch, GONE, f"deletes {_short(deleted)}")
@@ -259,12 +256,12 @@ def result_of(protocol: Zab, view: View) -> str:
     leads = f"{leader.title} leads epoch {leader.current_epoch}." if leader else "Nobody leads."
     most = max((server.known()[: server.committed] for server in up), key=len, default=[])
     if not (view.faulty or any(server.known() for server in up)):
-        return f"{leads} All logs are empty."
+        return as_far_as_fits(leads, "All logs are empty.")
     if not most:
-        return f"{leads} No live server has committed a transaction."
+        return as_far_as_fits(leads, "No live server has committed a transaction.")
     servers = [server for server in up if server.committed == len(most)]
     who = all_or_named(servers, protocol.n, "server")
-    return f"{leads} {who} committed {transactions_in_words(most)}."
+    return as_far_as_fits(leads, f"{who} committed {transactions_in_words(most)}.")
 
 
 @state_view(

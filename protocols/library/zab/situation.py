@@ -15,7 +15,6 @@ from protocols.services.leader_situation import (
 from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.remarks import with_remark
 from .display import result_of
 from .reads import Client
 from .rules import Propose, Server
@@ -34,10 +33,8 @@ def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
     running, majority = view.up(Server), protocol.majority
     leader = protocol.newest_leader(running)
     if leader and sum(view.connected(leader, one) for one in running) >= majority:
-        absent = absent_from(view, leader, list(view.each(Server)))
         progress = _progress(protocol, view, leader)
-        said = with_remark(progress, _old_proposal(view, leader), _last_read(view))
-        return as_far_as_fits(said, absent)
+        return as_far_as_fits(progress, _old_proposal(view, leader), _last_read(view))
     able = [view.get(one, Server) for one in successors(view, protocol.servers, majority)]
     if not able:
         return _without_majority(protocol, view, leader)
@@ -56,7 +53,7 @@ def _without_majority(
         consequence = f"{leader.title} cannot commit {listed_or_counted(proposed, 'transaction')}"
         return view.blocked(consequence, leader, servers, majority)
     if leader and not any(one.role == LOOKING for one in view.up(Server)):
-        return with_remark(
+        return as_far_as_fits(
             result_of(protocol, view), "A new write would have to wait for a majority."
         )
     consequence = f"no {'new ' if leader else ''}leader can be elected"
@@ -66,7 +63,8 @@ def _without_majority(
 def _progress(protocol: Zab, view: NetworkView, leader: Server) -> str:
     if proposed := leader.history[leader.committed :]:
         transactions = listed_or_counted(proposed, "transaction")
-        return f"{leader.title} leads epoch {leader.current_epoch} and proposes {transactions}."
+        said = f"{leader.title} leads epoch {leader.current_epoch} and proposes {transactions}."
+        return as_far_as_fits(said, absent_from(view, leader, list(view.each(Server))))
     return result_of(protocol, view)
 
 
