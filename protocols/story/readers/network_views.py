@@ -70,6 +70,8 @@ class Moments:
         ):
             return False
         traffic.read(event)
+        if self.past.twins:
+            self._follow_twins(event)
         return True
 
     def read(self, events: Sequence[Event], number: int) -> bool:
@@ -81,7 +83,9 @@ class Moments:
         traffic.read(event)
         if event.kind not in ROUTINE:
             self._read_rare(event)
-        if event.state or (event.withheld and event.kind not in HEARTBEAT):
+        if self.past.twins:
+            self._follow_twins(event)
+        if event.state or (event.withheld and event.kind == "timer-fired"):
             self._refresh(event)
         self._outdated = self._outdated or traffic.is_read(event)
         self._is_settled = bool(traffic.timers) and not (self._outdated or self._was_idle)
@@ -147,12 +151,14 @@ class Moments:
             case "run-ended" if details["reason"] == "quiescence":
                 self._in_rounds = frozenset()
 
+    def _follow_twins(self, event: Event) -> None:
+        if identity(event.node or "") in self.past.twins:
+            self.twin_activity = self.twin_activity.after(event)
+
     def _refresh(self, event: Event) -> None:
         node = event.node or ""
         if self.past.twins:  # the fields that are read of a twin's copies are not followed
             self._outdated = True
-            if identity(node) in self.past.twins:
-                self.twin_activity = self.twin_activity.after(event)
             if node not in self._nodes:
                 return
         thawed = self._nodes[node].__dict__

@@ -111,7 +111,8 @@ class TwinSentences:
         return ""
 
     def _withheld(self) -> str:
-        pairs = self._moments.twin_activity.withheld
+        # The other copy may still send the same message in this tick.
+        pairs = [*self._moments.twin_activity.missing_before(self._moments.now + self._view.idle)]
         copy = min((one for one, _ in pairs if is_second_copy(one) == self._is_second), default="")
         if not copy:
             return ""
