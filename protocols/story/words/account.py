@@ -110,7 +110,11 @@ def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tu
         yield "", f"No {harm} {'so far' if group is account.groups[-1] else 'followed'}.", ""
     if group.pending:
         name, reason = group.pending
-        yield "", f"“{_title(protocol, name)}” is not reached so far.", capitalised(reason)
+        yield (
+            "",
+            f"“{_title(protocol, name)}” is not reached so far.",
+            "" if has_twin else capitalised(reason),
+        )
 
 
 def _title(protocol: Protocol, name: str) -> str:
