@@ -140,7 +140,7 @@ def latest_transaction(view: Scene, first_message: type[Message]) -> tuple[Scene
         wanted = transfers_of(number, found, since)
         return [one._replace(message=one.message.of_instance(1)) for one in wanted]
 
-    caption = f"Transaction {number}."
+    caption = f"The table shows transaction {number}."
     behind = [one for one in view.each(TransactionSite) if one.instance < number]
     if in_doubt := [one for one in behind if one.is_in_doubt()]:
         caption += f" {nodes_with_verb(in_doubt, 'is', 'are')} in doubt about an earlier one."
@@ -156,7 +156,7 @@ def site_label(step: Step) -> str | Cell | None:
     if not me.decided or me.state in known:
         return None
     verb = VERB[me.state]
-    note = f"{verb}s"
+    note = f"{verb}s transaction {me.instance}" if me.instance > 1 or me.other_logs else f"{verb}s"
     if me.id == COORDINATOR:
         note = f"logs the decision to {verb}" if me.state in me.log else f"decides to {verb}"
     if step.timer:

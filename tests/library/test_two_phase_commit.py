@@ -297,7 +297,7 @@ def test_a_site_does_not_change_its_no_vote_when_prepare_arrives_again():
     faults = ("drop:c~p2.Decision", "copy:c~p2.Prepare.2", "delay:c~p2.Prepare.2*2:4")
     player = playing(*faults, "delay:p2~c.Vote.2:8", "request:c:begin@6")
     assert fields(player, "p2")["log"] == ["aborted"]
-    assert player.situation["text"] == "Transaction 2: All 4 nodes abort."
+    assert player.situation["text"] == "Transaction 2: All 4 nodes abort. Site 2 voted no."
 
 
 def test_the_other_sites_still_know_an_earlier_decision():
@@ -342,3 +342,19 @@ def test_a_paused_coordinator_collects_no_votes():
 def test_a_site_that_learns_the_decision_from_a_site_has_a_label_of_its_own():
     player = Player("two-phase-commit/?live=1&until=40&do=drop:c~p2.Decision&do=crash:c@4")
     assert [one["label"] for one in player.latest("marks")] == ["learns from a site and commits"]
+
+
+def test_a_site_that_is_behind_is_told_with_its_own_transaction():
+    player = Player("two-phase-commit").wait(6).do("request:c:begin").wait(2).do("cut:c,p1,p3/p2")
+    player.wait(5).do("request:c:begin").wait(15)
+    assert player.situation["text"].endswith("cannot learn the decision of transaction 2.")
+    marks = player.do("heal").wait(20).latest("marks")
+    assert [one["label"] for one in marks] == ["commits transaction 2"]
+
+
+def test_the_table_of_a_twin_coordinator_shows_one_transaction():
+    run = (
+        Player("two-phase-commit").wait(6).do("twin:c:p1,p2/p3").do("request:c:begin").wait(20).run
+    )
+    (table,) = run.views_at(len(run.events) - 1).values()
+    assert {row.cells["outcome"].text for row in table.rows.values()} == {"aborted", "unknown"}

@@ -440,3 +440,9 @@ def test_nobody_waits_after_all_operations_are_answered():
     assert player.situation["text"] == (
         "R0 is the primary of view 0. A new operation would have to wait for a majority."
     )
+
+
+def test_the_situation_says_that_a_recovering_replica_does_not_count():
+    player = Player("viewstamped-replication").wait(5).do("cut:c1,r0,r1/r2").do("crash:r0")
+    player.do("request:c1:submit:operation=a").do("recover:r0").wait(20)
+    assert player.situation["text"].startswith("R0 does not count for a majority while recovering")

@@ -100,7 +100,7 @@ def labels(protocol: ThreePhaseCommit, step: Step) -> str | Cell | None:
     aborts = was.instance == me.instance and (was.state, me.state) == (PREPARED, ABORTED)
     if has_states and aborts and set(me.heard.values()) <= {PREPARED, LOST}:
         return Cell("", COLOUR[ABORTED], FINAL, "finds no PreCommit: aborts")
-    return site_label(step)
+    return site_label(step) or ("times out and takes over" if step.timer == "lead" else None)
 
 
 @display_of(Leader).shown_as

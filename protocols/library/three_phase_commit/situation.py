@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import permutations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, WORKING
+from protocols.services.atomic_commitment import ABORTED, COMMITTED, COORDINATOR, PREPARED, WORKING
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
@@ -22,8 +23,8 @@ KEEP_ASKING = WayOut("Let nodes keep asking", parameters="keep_asking=1")
 def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Problem:
     if "agreement" in view.broken and not any(map(protocol.mutated, protocol.mutations)):
         design = "A silent node counts as crashed."
-        differ = protocol.agreement.judge(protocol, view)
-        return Problem("Broken", f"{differ} {design}" if differ else "")
+        differ = _disagreement(view) or protocol.agreement.judge(protocol, view)
+        return Problem("Broken", as_far_as_fits(differ, design) if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
     if not undecided:
         return as_far_as_fits(protocol.result_of(view), _why_aborted(view))
@@ -39,6 +40,15 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
     if any(_will_learn(protocol, view, one) for one in running):
         return f"{restarted} restarted and must ask the other nodes for the outcome."
     return _blocking(protocol, view, f"{restarted} restarted and cannot learn the outcome")
+
+
+def _disagreement(view: NetworkView) -> str:
+    """Of two nodes in the same transaction. The property's sentence leaves no room for a remark."""
+    for one, other in permutations(view.each(Leader), 2):
+        if one.instance == other.instance and COMMITTED in one.log and ABORTED in other.log:
+            committed = f"{_article([one])}{one.title} committed transaction {one.instance}"
+            return f"{committed}, but {_article([other], 'the ')}{other.title} aborted it."
+    return ""
 
 
 def _article(nodes: list[Leader], article: str = "The ") -> str:

@@ -68,7 +68,8 @@ def labels(protocol: TwoPhaseCommit, step: Step) -> str | Cell | None:
     if step.timer == "written":
         return "logs the decision" if step.after.log != step.before.log else ""
     label = site_label(step)
-    if label and isinstance(step.message, Decision) and step.sender != COORDINATOR:
+    is_from_site = isinstance(step.message, Decision) and step.sender != COORDINATOR
+    if label and is_from_site and not step.after.other_logs:  # else the number matters more
         state = step.after.state
         return Cell("", COLOUR[state], FINAL, f"learns from a site and {VERB[state]}s")
     return label

@@ -5,10 +5,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.atomic_commitment import COORDINATOR, PREPARED, VERB
-from protocols.services.shortened_lists import all_or_named, nodes_with_verb
+from protocols.services.atomic_commitment import ABORTED, COORDINATOR, NO, PREPARED, VERB
+from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.shortened_lists import (
+    all_or_named,
+    listed_or_counted,
+    named_or_counted,
+    nodes_with_verb,
+)
 
-from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Participant
+from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Member, Participant
 
 if TYPE_CHECKING:
     from . import TwoPhaseCommit
@@ -28,16 +34,37 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
     if COORDINATOR not in view.down and not coordinator.decided:
         return f"The Coordinator collects the votes for {transaction}."
     if not in_doubt:
-        return protocol.result_of(view)
+        is_known = not view.down and len({one.instance for one in view.each(Member)}) == 1
+        return as_far_as_fits(protocol.result_of(view), _why_aborted(view) if is_known else "")
     if COORDINATOR in view.down:
         return "The Coordinator is down, but the sites in doubt can ask the other sites."
     if missed := [one for one in in_doubt if not _will_be_told(view, one)]:
-        return f"{_sites(protocol, missed, 'has', 'have')} missed a decision and must ask for it."
+        who = _sites(protocol, missed, "has", "have")
+        return f"{who} missed the decision{_earlier(view, missed)} and must ask for it."
     if any(one.instance < coordinator.instance for one in in_doubt):
-        return "The decision of an earlier transaction is on its way."
+        return f"The decision{_earlier(view, in_doubt)} is on its way."
     verb = VERB[coordinator.state]
     waiting = _sites(protocol, in_doubt, "waits", "wait")
     return f"The Coordinator has decided to {verb} {transaction}. {waiting} for the decision."
+
+
+def _why_aborted(view: NetworkView) -> str:
+    """Empty if the Coordinator may have forgotten the votes in a crash."""
+    coordinator, sites = view.get(COORDINATOR, Coordinator), list(view.each(Participant))
+    if refusing := [one for one in sites if coordinator.votes.get(one.id) == NO]:
+        return f"{named_or_counted(refusing)} voted no."
+    silent = [one for one in sites if one.id not in coordinator.votes]
+    if coordinator.state == ABORTED and coordinator.votes and silent:
+        return f"No vote from {named_or_counted(silent)} arrived in time."
+    return ""
+
+
+def _earlier(view: NetworkView, sites: list[Participant]) -> str:
+    """“ of transaction 2”, unless all these sites are in the latest one."""
+    numbers = sorted({one.instance for one in sites})
+    if numbers == [view.get(COORDINATOR, Coordinator).instance]:
+        return ""
+    return f" of {listed_or_counted([*map(str, numbers)], 'transaction')}"
 
 
 def _blocked(
@@ -80,6 +107,7 @@ def _finds_out(
 
 def _blocking(protocol: TwoPhaseCommit, view: NetworkView, blocked: list[Participant]) -> Problem:
     voted = f"{_sites(protocol, blocked, 'voted', 'voted')} yes and cannot learn the decision"
+    voted += _earlier(view, blocked)
     # If all live sites are blocked, the crash of a further site leaves the problem the same.
     is_general = blocked == view.up(Participant) and (blocked[1:] or COORDINATOR in view.down)
     kind = "all sites" if is_general else " ".join(one.id for one in blocked)
