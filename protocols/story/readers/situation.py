@@ -18,6 +18,7 @@ from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Probl
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
+from protocols.kernel.common.sentences import fitted, without_remark
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
@@ -28,7 +29,6 @@ from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.twin_sentences import Stated
 from protocols.story.readers.twin_situation import Outlook, twin_situation
-from protocols.story.words.length import followed_by
 from protocols.story.words.tolerance import traitor_warning
 
 Json = dict[str, Any]
@@ -260,11 +260,11 @@ class SituationReader:
         if warning is None:
             return stated
         if isinstance(stated, Problem):
-            warned = stated._replace(sentence=followed_by(stated.sentence, warning.headline))
+            warned = stated._replace(sentence=_followed_by(stated.sentence, warning.headline))
             return warned if stated.word == "Broken" else stated
         if self._moments.now > 0:
             return stated
-        return str(warning) if warning.reason else followed_by(stated, warning.headline)
+        return str(warning) if warning.reason else _followed_by(stated, warning.headline)
 
     def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
         """A run with an end says how long it was out of service, then what it has not reached."""
@@ -272,7 +272,7 @@ class SituationReader:
         if not self._moments.past.twins:  # periods know only the first copies
             sentence = protocol.outage_of(view, periods(protocol.places, events)) or sentence
         pending = [one.title for one in protocol.properties if one.name in self._moments.pending]
-        return followed_by(sentence, f"{pending[0]} is not reached.") if pending else sentence
+        return _followed_by(sentence, f"{pending[0]} is not reached.") if pending else sentence
 
     def _ask(
         self, stated: str | Problem, broken: dict[str, str], number: int, *, is_idle: bool
@@ -297,7 +297,7 @@ class SituationReader:
         assert self.question
         return {
             "word": stated.word,
-            "text": str(stated.sentence),
+            "text": str(fitted(stated.sentence, word=stated.word)),
             "way_out": stated.way_out and way_out_json(stated.way_out),
             "kind": list(self.question.problem.kind),
             "broken": list(self.question.problem.broken),
@@ -318,6 +318,10 @@ class SituationReader:
 def way_out_json(way_out: WayOut) -> Json:
     """The button as the page gets it."""
     return way_out._asdict() | {"do": list(way_out.do), "remove": []}
+
+
+def _followed_by(text: str, warning: str) -> str:
+    return f"{without_remark(text)} {warning}"
 
 
 def _only_repairs(way_out: WayOut | None) -> bool:

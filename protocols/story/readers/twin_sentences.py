@@ -13,6 +13,7 @@ from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
+from protocols.kernel.common.sentences import fits, fitted
 from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
@@ -20,7 +21,6 @@ from protocols.story.facts.guesses import is_office
 from protocols.story.readers.general_situation import waiting
 from protocols.story.readers.network_views import Moments
 from protocols.story.words.faults import nodes_named
-from protocols.story.words.length import fits
 
 Stated = str | Problem | None
 
@@ -149,4 +149,5 @@ def _first_fitting(texts: Sequence[str], word: str = "") -> str:
 
 
 def _with_remark(text: str, remarks: Iterable[str], word: str = "") -> str:
-    return _first_fitting([*(f"{text} {one}" for one in remarks if one), text], word)
+    """The protocol's own second sentence says more, and there is no room for a third."""
+    return text if ". " in text else fitted(text, *remarks, word=word)
