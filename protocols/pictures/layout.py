@@ -341,17 +341,20 @@ class _Rows:
         self.layout.y |= {number: top for number in numbers if number in timeline.shown}
         self._free, self._last = dict.fromkeys(self._free, self.lowest()), {}
 
-    def add_notes(self, node: str, notes: list[Note]) -> list[PlacedNote]:
+    def add_notes(self, node: str, notes: list[Note], towards: float = 0) -> list[PlacedNote]:
+        """`towards` leads from the node to the sender of the message that has just arrived."""
         start = len(self.layout.notes)
         for note in notes:
             if not (note.words or note.cell):
                 continue
-            placed = _placed_at_zero(note, node, self.layout.lanes)
+            placed = _placed_at_zero(note, node, self.layout.lanes, towards)
             boxes = [one for one in (placed.box, placed.cell) if one and one.width]
             half = max(one.height for one in boxes) / 2
             above = {"note": -2, "arrival": 5}.get(self._last.get(node, ""), 3)
             y = self._free[node] + above + half
-            if note.cell and self._last.get(node) == "arrival":
+            if placed.cell and (placed.box.x - placed.cell.x) * towards > 0:
+                y -= 2  # the words stay below the head of the arrow
+            elif note.cell and self._last.get(node) == "arrival":
                 y -= 5 + min(half, DOT_PX / 2)  # the arrow points at the mark that it causes
             while any(_touch(one._replace(y=y), other) for one in boxes for other in self._taken):
                 y += 2
@@ -381,7 +384,9 @@ class _Rows:
         self.layout.y[number] = self._free[node]
         if arrow and arrow.end == number and arrow.fate in ("you", "loss"):
             self._free[node] += LINE_HEIGHT_PX  # keeps the next arrow off the cross
-        if placed := self.add_notes(node, self._timeline.notes.get(number, [])):
+        xs = self.layout.lanes.x
+        towards = xs[arrow.sender] - xs[node] if arrow else 0
+        if placed := self.add_notes(node, self._timeline.notes.get(number, []), towards):
             self.layout.note_y[number] = max(placed, key=lambda one: is_bold(one.note.kind)).box.y
         if self._events[number].withheld:
             self._add_withheld(number, node)
@@ -395,10 +400,11 @@ class _Rows:
             self.layout.withheld[number, one.receiver, one.label] = top, self._free[node] + 8
 
 
-def _placed_at_zero(note: Note, node: str, lanes: Lanes) -> PlacedNote:
+def _placed_at_zero(note: Note, node: str, lanes: Lanes, towards: float) -> PlacedNote:
     """A note stands on the lifeline. The label of a cell stands beside it, if possible left.
 
     That of a second copy stands right, because between the copies it could belong to either.
+    So does one whose message comes from the left, unless a second copy stands there.
     """
     x, bold, cell = lanes.x[node], is_bold(note.kind), None
     room: float = (
@@ -418,8 +424,9 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes) -> PlacedNote:
     if cell and lines:
         width -= 6
         reach = (cell.width + width) / 2 + 2
-        is_outer = is_second_copy(node) and cell.x + reach + width / 2 <= lanes.width - 2
-        is_left = not is_outer and cell.x - reach - width / 2 >= lanes.left
+        prefers_right = is_second_copy(node) or (towards < 0 and second_copy(node) not in lanes.x)
+        is_right = prefers_right and cell.x + reach + width / 2 <= lanes.width - 2
+        is_left = not is_right and cell.x - reach - width / 2 >= lanes.left
         x = cell.x - reach if is_left else cell.x + reach
     box = Box(_within(x, width, lanes), 0, width, len(lines) * NOTE_LINE_PX + 3, "")
     return PlacedNote(box, lines, note, cell)

@@ -97,10 +97,12 @@ def test_a_delayed_heartbeat_divides_its_fold():
     ("link", "tick"),
     [
         (LATE_PRECOMMITS, 203),
+        ("pbft/?endless=1&live=1&until=99&do=crash:0@10&do=request:client:submit@11", 27),
+        ("viewstamped-replication/?live=1&until=40&do=request:c1:submit:operation=a@1", 7),
         ("mysticeti/?endless=1&live=1&until=110&do=crash:b@48&do=crash:c@106", 105),
     ],
 )
-def test_a_fold_does_not_divide_a_phase(link, tick):
+def test_no_fold_has_half_a_phase_a_request_to_other_nodes_or_a_first_execution(link, tick):
     found = folds_of(Run(protocols.parse(link)).finish())
     assert found and not any(one.first_tick <= tick <= one.last_tick for one in found)
 

@@ -125,6 +125,7 @@ class QuietTicks:
         self._seen: set[Hashable] = set()  # since the user's last action
         self._met = frozenset[Hashable]()  # how messages have met faults, since the last fault
         self._exchanges: dict[Hashable, tuple[int, int]] = {}  # its `began`, and the variants in it
+        self._asked: dict[Hashable, str | None] = {}  # the receiver of a text that has had only one
         self._step = Flight(0, 0, is_loud=False)  # what has caused the present step
         self._phase: Shown | None = None  # of the latest message, if that is in no fold
         self._phase_senders = frozenset[str | None]()
@@ -136,7 +137,7 @@ class QuietTicks:
         """A copy that can read other events."""
         made = copy(self)
         made._flights, made._seen = dict(self._flights), set(self._seen)
-        made._exchanges = dict(self._exchanges)
+        made._exchanges, made._asked = dict(self._exchanges), dict(self._asked)
         return made
 
     def read(self, event: Event, news: Shown, step: Step | None) -> Shown | None:
@@ -230,9 +231,15 @@ class QuietTicks:
             is_new = self._is_new_at(event, what)
             self._exchanges[shape] = (began, 1 if is_new else VARIANTS_MAX)
             self._seen.add((shape, label))
+            self._asked[shape, label] = event.receiver
             return is_new
-        # An election on a ring passes on other numbers; the next election only repeats it.
         first_began, variants = self._exchanges[shape]
+        if self._asked.get((shape, label), event.receiver) != event.receiver:
+            del self._asked[shape, label]
+            # A client that turns to other servers after a fault does more than repeat itself.
+            if self._met and began != first_began and self._is_new(("elsewhere", what)):
+                return True
+        # An election on a ring passes on other numbers; the next election only repeats it.
         goes_on = self._pending and first_began == began and variants < VARIANTS_MAX
         if not (goes_on and self._is_new((shape, label))):
             return False
@@ -268,6 +275,7 @@ class QuietTicks:
         """After a request, a fault, a repair or a violation, everything is new again."""
         self._seen.clear()
         self._exchanges.clear()
+        self._asked.clear()
         if event.kind != "request-made":
             self._met = frozenset()
         if event.kind not in ("request-made", "node-started"):
@@ -329,6 +337,7 @@ class QuietTicks:
         if len(self._seen) >= SEEN_MAX:
             self._seen.clear()
             self._exchanges.clear()
+            self._asked.clear()
         self._seen.add(sign)
         return True
 
