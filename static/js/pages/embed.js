@@ -106,7 +106,7 @@ const playback = createPlayback({
 });
 
 const session = createSession({
-  store, socket, playback, diagram, memory: createRunCache(),
+  store, socket, playback, diagram, toast, memory: createRunCache(),
   // A frame shares the browser's history with the page around it, so this history is in memory.
   history: createHistory(memoryHistory(() => false, () => {}), original, () => {}),
   isHidden: pageHidden,

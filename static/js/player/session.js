@@ -43,6 +43,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
  * @property {import("./long-run.js").Parts["inParts"]} [inParts]
  * @property {boolean} [inClass] the teacher decides when a fault shows its consequence
+ * @property {(notice: string) => void} [toast]
  * @property {() => void} [acted] told when a person has asked for a change
  * @property {() => void} changed told once, when the link's digest is not this run's
  */
@@ -370,13 +371,14 @@ const showsConsequence = ({ parts: { store, hasTask, inClass } }) =>
   !(inClass || hasTask?.() || store.get().description.drawn);
 
 /** @param {Session} session @param {Change} change */
-function act(session, { add, remove, also = [], plays = false }) {
+function act(session, { add, remove, also = [], plays = false, notice }) {
   const added = add === null ? also : [add, ...also];
   session.digest = "";
   session.parts.store.set({ fresh: false });
   if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
   else if (plays && isLive(session.trace)) session.plays = true;
   send(session, { added, removed: remove });
+  if (notice) session.parts.toast?.(notice);
   session.parts.acted?.();
 }
 

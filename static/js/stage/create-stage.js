@@ -100,6 +100,7 @@ export function createStage(options = {}) {
       playback,
       diagram,
       memory,
+      toast,
       history,
       isHidden: pageHidden,
       hasTask,
