@@ -19,7 +19,8 @@ export function platesFor(texts, arrows, now) {
   return texts.flatMap((box) => {
     const letters = lettersOf(box);
     const under = lines.filter((line) => crosses(line, letters));
-    const pale = under.some((line) => !line.faint && (box.h > TEXT_LINE_PX || runsAlong(line, box)));
+    // Along a turned label runs only its own arrow, which must not strike it out.
+    const pale = box.angle === 0 && under.some((line) => !line.faint && (box.h > TEXT_LINE_PX || runsAlong(line, box)));
     return under.length > 0 || Math.abs(box.y - now) < box.h / 2 ? { ...box, pale } : [];
   });
 }

@@ -98,8 +98,9 @@ function addLabel({ ground, settings, written }, { withheld, text }) {
   // The messages of both copies may end in one cross.
   if (putAlong(text, WORD) || written.get(`${WORD} ${x1}`) === y1) return true;
   written.set(`${WORD} ${x1}`, y1);
-  const atCross = [1, -1].map((side, cost) => ({
-    box: box(x1, y1 + side * TEXT_LINE_PX, settings.measure(WORD) + PAD, TEXT_LINE_PX),
+  // Below the cross, an arrow that is delivered may pass between it and the word.
+  const atCross = [0, 3].map((higher, cost) => ({
+    box: box(x1, y1 - TEXT_LINE_PX - higher, settings.measure(WORD) + PAD, TEXT_LINE_PX),
     cost,
   }));
   return put(labelAt(cheapest(ground, atCross, null, MOST_CROSSED), WORD, ground)) || putAlong(WORD);
