@@ -33,6 +33,7 @@ def test_the_switch_makes_two_copies_and_takes_them_back(page: Page):
     stage.after(switch.click)
     assert stage.changes() == []
     expect(copies).to_have_count(0)
+    expect(page.locator("#toasts")).to_contain_text("as if this node had never been a traitor")
 
     page.locator("#undo").click()
     page.locator("#view-map").click()
