@@ -1,8 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { crosses } from "../../../../static/js/diagram/layout/boxes.js";
-import { boxOf, lettersOf } from "../../../../static/js/diagram/layout/label-placement.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { phasesIn } from "../../../../static/js/diagram/layout/phases.js";
 import { marksLabels } from "../../../../static/js/diagram/layout/shared-labels.js";
@@ -247,15 +245,10 @@ test("an exchange without a majority lists its texts only if each sender has its
   );
 });
 
-test("the label of a lie among honest replies lies on none of them", () => {
-  const reply = (from) =>
-    from === 4
-      ? { ...look("Reply to the request of the client for the operation b in the first view: result 4"), honest: {} }
-      : look("ok");
-  const { marks } = lay(inOrder(...[2, 3, 4, 5].map((from) => hop(`${from}~1.Reply`, 0, 1, reply(from)))), {}, 5);
-  const { label } = marks.byKey.get("message 4~1.Reply");
-  const under = [...marks.byKey.values()].filter(({ way }) => crosses(way, lettersOf(boxOf(label))));
-  assert.deepEqual([label.tight, under], [false, []]);
+test("a lie without room keeps its content, or at least its tag", () => {
+  const shown = (text) => exchange((from) => (from === "2" ? { ...look(text), honest: {} } : look("a"))).slice(1);
+  const long = "Vote for a long name ".repeat(5);
+  assert.deepEqual([shown(`${long}: b`), shown(long)], [["b"], [""]]);
 });
 
 test("a blocked message has its label on the side of its sender", () => {
