@@ -171,7 +171,11 @@ def test_a_crowded_grid_in_print_has_all_headings_its_signs_and_a_legend():
     picture = storyboard_svg(run, PictureOptions(theme="print"))
     *_, last = panels(picture).values()
     assert set("ABCDEFGHIJKLMNOPQRST") < set(last)
-    assert last.count("×") > 19 and last.count("✓") > 19 * 18
+    ends = (
+        [float(a.get(at)) for at in ("x1", "y1", "x2", "y2")] for a in elements(picture, "line")
+    )
+    slopes = [round((y1 - y2) / (x2 - x1)) for x1, y1, x2, y2 in ends if x1 != x2]
+    assert slopes.count(1) >= 19 and slopes.count(2) > 19 * 18  # the rising strokes of × and ✓
     assert "✓ alive" in words(picture) and "× dead" in words(picture)
     assert defects(picture) == []
 

@@ -36,7 +36,7 @@ CUT_MIN_CHARS: Final = 5  # a shorter beginning of a text says nothing
 FOLD: Final = ...
 """stands for the rows or columns that are folded away"""
 SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
-SIGN_STROKES: Final = {"✓": ((-2, 0, -1, 3), (-1, 3, 2, -3)), "×": ((-2, -2, 2, 2), (-2, 2, 2, -2))}
+SIGN_STROKES: Final = {"✓": ((-2, 0, -1, 3), (2, -3, -1, 3)), "×": ((-2, -2, 2, 2), (2, -2, -2, 2))}
 """in px from the centre of a cell that is too narrow for the sign as a text"""
 
 width_of = lru_cache(4096)(text_width.text_width)
