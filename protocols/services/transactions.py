@@ -152,6 +152,8 @@ def site_label(step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     if step.request:
         return "will vote no" if step.request == "refuse" else ""
+    if me.is_in_doubt() and was.instance == me.instance and was.other_logs != me.other_logs:
+        return "refuses while in doubt"
     known = (was.state, *was.log) if was.instance == me.instance else ()
     if not me.decided or me.state in known:
         return None

@@ -72,7 +72,7 @@ def test_nobody_waits_for_a_client_that_crashes_after_success(start, client):
         (f"{ORDERS}&inactive=1", [], "Order 1 is rejected: the customer is inactive."),
         ("orders/?a=0", [], "item A was out of stock"),
         ("payments/?keys=1", ["drop:p1~gateway.Result"], "retry had the same key"),
-        ("payments/?keys=1", ["copy:client~gateway.Pay"], "key of 1 repeated request"),
+        ("payments/?keys=1", ["copy:client~gateway.Pay"], "key of 1 duplicate"),
         ("coffee-shop/?poll=1", [RESULT_DROPPED], "“Take payment” took 2 attempts."),
         ("durable-execution/?poll=1", [RESULT_DROPPED], "“Process payment” took 2 attempts."),
         ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "after a replay"),

@@ -358,3 +358,8 @@ def test_the_table_of_a_twin_coordinator_shows_one_transaction():
     )
     (table,) = run.views_at(len(run.events) - 1).values()
     assert {row.cells["outcome"].text for row in table.rows.values()} == {"aborted", "unknown"}
+
+
+def test_the_no_vote_of_a_site_in_doubt_is_explained():
+    player = Player("two-phase-commit").add("drop:c~p2.Decision").wait(6).do("request:c:begin")
+    assert "Site 2 voted no while in doubt about transaction 1" in player.wait(9).situation["text"]

@@ -185,7 +185,7 @@ def _why_cancelled(protocol: Orders, view: NetworkView, order: str) -> str:
     """The failed step is not stored, but the price shows which items were reserved."""
     price = sum(CENTS[sku] * count for sku, count in protocol.items.items())
     if view.get("order", Order).cents[order] < price:
-        return "Order Service got no confirmation of a reservation"
+        return "a reservation was not confirmed"
     if not protocol.payment:
         return "its reservation had expired"
     if order in view.get("payment", Payment).closed:

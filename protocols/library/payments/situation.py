@@ -173,7 +173,7 @@ def _use_of_keys(protocol: Payments, view: NetworkView, key: str) -> str:
     if was_retried and any(one.message == Result(key, CAPTURED) for one in view.lost(Result)):
         return "The Gateway's retry had the same key and charged nothing."
     repeats = gateway.arrivals - len(gateway.amounts)
-    return f"The Gateway knew the key of {quantity(repeats, 'repeated request')}." * (repeats > 0)
+    return f"The Gateway knew the key of {quantity(repeats, 'duplicate')}." * (repeats > 0)
 
 
 def _payer(view: NetworkView) -> str:

@@ -14,7 +14,7 @@ from protocols.services.shortened_lists import (
     nodes_with_verb,
 )
 
-from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Member, Participant
+from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Participant
 
 if TYPE_CHECKING:
     from . import TwoPhaseCommit
@@ -34,8 +34,7 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
     if COORDINATOR not in view.down and not coordinator.decided:
         return f"The Coordinator collects the votes for {transaction}."
     if not in_doubt:
-        is_known = not view.down and len({one.instance for one in view.each(Member)}) == 1
-        return as_far_as_fits(protocol.result_of(view), _why_aborted(view) if is_known else "")
+        return as_far_as_fits(protocol.result_of(view), _why_aborted(view))
     if COORDINATOR in view.down:
         return "The Coordinator is down, but the sites in doubt can ask the other sites."
     if missed := [one for one in in_doubt if not _will_be_told(view, one)]:
@@ -51,8 +50,12 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
 def _why_aborted(view: NetworkView) -> str:
     """Empty if the Coordinator may have forgotten the votes in a crash."""
     coordinator, sites = view.get(COORDINATOR, Coordinator), list(view.each(Participant))
-    if refusing := [one for one in sites if coordinator.votes.get(one.id) == NO]:
-        return f"{named_or_counted(refusing)} voted no."
+    for one in sites:
+        if coordinator.votes.get(one.id) == NO:
+            doubt = f" while in doubt about transaction {one.instance}"
+            return f"{one.title} voted no{doubt if one.instance < coordinator.instance else ''}."
+    if view.down or _earlier(view, sites):  # the result names these sites
+        return ""
     silent = [one for one in sites if one.id not in coordinator.votes]
     if coordinator.state == ABORTED and coordinator.votes and silent:
         return f"No vote from {named_or_counted(silent)} arrived in time."
