@@ -28,7 +28,7 @@ def test_an_operation_of_pbft_fits_a_laptop_and_raw_fields_come_on_request(stage
     expect(names).to_have_text(["Request", "Pre-prepare", "Prepare", "Commit", "Reply"])
     for name in names.all():
         expect(name).to_be_in_viewport(ratio=WHOLE)
-    expect(page.locator(".dg-label")).to_have_count(0)
+    expect(page.locator(".dg-label")).to_have_text(["Reply a: result 1 from all 4"])
     expect(page.locator(".dg-note").filter(has_text="all 4 execute a")).to_have_count(1)
     chips = page.locator('.dg-mark[data-kind="chip"]')
     expect(chips).to_have_count(0)
