@@ -34,7 +34,7 @@ class TwinSentences:
         self._moments, self._view, self._protocol = moments, view, moments.past.machine.protocol
         self._is_second = moments.twin_activity.lead > 0 or self._has_second_finished(views)
         copies = (views.first, views.second)
-        self._active, self._other = reversed(copies) if self._is_second else copies
+        self._active, self._other = copies[::-1] if self._is_second else copies
         self._said, self._other_said = said[-self._is_second], said[self._is_second - 1]
 
     def of_problem(self, word: str) -> str:

@@ -355,7 +355,8 @@ def _headings(corner: str, columns: tuple[Column, ...], left: int) -> tuple[Grou
 
 def _heading_blocks(columns: Sequence[Column]) -> list[tuple[Text, list[str]]]:
     """The style and the lines of each heading for which there is room."""
-    blocks, free = [], 0.0
+    blocks: list[tuple[Text, list[str]]] = []
+    free = 0.0
     for column in columns:
         lines, middle = _heading_lines(column), column.x + column.width / 2
         half = widest(lines) / 2
