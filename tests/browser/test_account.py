@@ -92,6 +92,13 @@ def test_a_long_list_keeps_the_newest_row_whole_and_more_shows_older_ones(person
     assert heights[0] == heights[2] < heights[1]
 
 
+def test_a_long_group_keeps_its_first_fault_in_sight(person):
+    page = person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
+    faults = "do=cut:0,1,2,3/4@24&do=twin:2:0,1/3,4@37&do=request:0:write@46"
+    run = "gossip/?n=5&mode=anti-entropy&schedule=optimal&bound=1&endless=1&live=1&until=56"
+    expect(Stage(page).open(f"/{run}&{faults}#e=9999").rows().first).to_be_in_viewport(ratio=0.99)
+
+
 def test_a_phone_shows_the_newest_row_with_its_repair(person):
     page = person(**PHONE, has_touch=True)
     stage, newest = Stage(page).open(LINK), page.locator("#newest-fault")

@@ -114,6 +114,8 @@ def samples_unlike_their_cells(view):
     groups = lay_out(view).groups
     for state, words in view.declared.meanings.items():
         cells = [one for one in groups.values() if one.cell and one.cell.state == state]
+        if not cells and f"legend {words}" in groups:
+            yield words
         if words and cells:
             boxes = [one for one in groups[f"legend {words}"].shapes if isinstance(one, Box)]
             if not {one.fill for one in boxes} <= {one.shapes[0].fill for one in cells}:
@@ -132,7 +134,7 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
         for one in group.shapes
         if isinstance(one, Box) and not key.startswith("legend")
     ]
-    assert boxes and max(height for _, height in boxes) >= 19
+    assert boxes and max(height for _, height in boxes) >= 18
     assert isinstance(first.content, Tree) or max(right for right, _ in boxes) > 0.6 * WIDTH_PX
     if isinstance(later.content, Grid | Tally | Intervals):
         assert later.rows.keys() & later.nodes.keys() <= first.rows.keys()

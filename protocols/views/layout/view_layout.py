@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from dataclasses import replace
 from functools import lru_cache
 from math import ceil
@@ -60,7 +60,7 @@ def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
     The empty group “footer” stands between the body and the words under it.
     """
     content = state.content
-    meanings = tuple((words, ()) for words in _meanings(state).values())
+    meanings = tuple((words, ()) for words in _meanings(state, (FINAL, HELD, MISSING)).values())
     _, least = _footer(meanings, (), str(content.caption), isinstance(content, Tally), 0)
     # Many rows need all the height that they can get.
     reserve = FOOTER_MIN_PX if len(state.rows) < parts.ROWS_MAX - 1 else 0
@@ -74,9 +74,7 @@ def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
     return layout
 
 
-def _meanings(state: ViewState, cells: Iterable[ShownCell] = ()) -> dict[CellState, str]:
-    """The usual states are explained also while no cell has them, so that the legend is steady."""
-    wanted = {FINAL, HELD, MISSING, *(cell.state for cell in cells)}
+def _meanings(state: ViewState, wanted: Container[CellState]) -> dict[CellState, str]:
     return {one: said for one, said in state.declared.meanings.items() if said and one in wanted}
 
 
@@ -84,15 +82,17 @@ def _samples(state: CellState, cells: list[ShownCell]) -> tuple[Look, ...]:
     """In several colours of the cells, so that none of them seems to stand for the state."""
     alike = [cell for cell in cells if cell.state == state]
     if state not in (HELD, FINAL):
-        return (Look("", alike[-1].hue if alike else None, state),)
-    hues = sorted({cell.hue for cell in alike} or {None}, key=str)
+        return (Look("", alike[-1].hue, state),)
+    hues = sorted({cell.hue for cell in alike}, key=str)
     return tuple(Look("", hue, state) for hue in hues[:SAMPLES_MAX])
 
 
 def _with_footer(state: ViewState, body: Body) -> ViewLayout:
     marks, top = _marks(state, body.height)
     cells = [group.cell for group in body.groups.values() if group.cell]
-    states = [(words, _samples(one, cells)) for one, words in _meanings(state, cells).items()]
+    # Readers take the sample of a state that no cell has for an empty slot.
+    meanings = _meanings(state, {cell.state for cell in cells})
+    states = [(words, _samples(one, cells)) for one, words in meanings.items()]
     items = [one for one in legend_items(state.declared, cells) if not _is_named(one, state)]
     states += [(name, (look,)) for name, look in items if look.lie]
     if isinstance(state.content, Tally) and any(cell.of_twin for cell in cells):

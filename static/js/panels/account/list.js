@@ -88,6 +88,7 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
       set(item, {
         "data-box": parts[lines.indexOf(line)] || null,
         "data-newest": newest?.group.includes(line) && (line === newest.row ? "row" : "group"),
+        "data-over": line.is_over,
         "data-ahead": line.seq >= count,
         "aria-current": line === current && "step",
       });

@@ -87,7 +87,7 @@ function addedRequestNote(store) {
   const note = el("p", { id: "added-request", class: "muted" });
   store.watch(["addedRequest", "scenario"], ({ addedRequest, scenario }) => {
     show(note, interventionsOf(scenario).includes(addedRequest?.text ?? ""));
-    setText(note, addedRequest ? `Parley pressed “${addedRequest.label}” to show the effect.` : "");
+    setText(note, addedRequest ? `Parley pressed “${addedRequest.label}” for you.` : "");
   });
   return note;
 }

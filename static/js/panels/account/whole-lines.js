@@ -34,6 +34,15 @@ export function scrollByWholeLines(list) {
     show(more, isTooLong || isExpanded);
     const all = lines();
     const last = all.find((line) => line.matches(".account-actions"));
+    // A cause that is out of sight confuses more than a missing detail.
+    const group = all.find((line) => line.dataset.newest);
+    if (
+      !isExpanded &&
+      last &&
+      group?.dataset.newest === "group" &&
+      bottomOf(last) - group.offsetTop > list.clientHeight
+    )
+      set(list, { "data-brief": "newest" });
     // The list begins with a fault, so that no effect stands there without its cause.
     const first =
       last &&
