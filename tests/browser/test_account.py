@@ -106,7 +106,7 @@ def test_a_phone_shows_the_newest_row_with_its_repair(person):
     repair, now = newest.get_by_role("button", name="Restart"), tick(page)
     expect(repair).to_be_in_viewport(ratio=1)
     assert f"recover:s4@{now + 1}" in stage.after(repair.tap).changes()
-    expect(newest).to_contain_text("S4, then the leader, was down")
+    expect(newest).to_contain_text("S4 (then the leader) was down")
     expect(repair).to_have_count(0)
     page.locator("#sheet-open").tap()
     expect(stage.row(CUT).get_by_role("button", name="Heal")).to_be_visible()

@@ -93,6 +93,27 @@ LINKS = {
     "a delay on a FIFO link": (
         "lamport-mutex/?live=1&until=20&do=request:0:want@0&do=delay:0~1.Request:5"
     ),
+    "a restart erases a lock": (
+        "maekawa/?k=3&live=1&until=30&do=request:1:want@0&do=drop:1~2.Release&do=crash:2@19"
+        "&do=recover:2@27"
+    ),
+    "the others get the write": (
+        "gossip/?n=5&mode=anti-entropy&endless=1&live=1&until=45&do=cut:0,1,2,3/4@22&do=heal@37"
+        "&do=request:0:write@31"
+    ),
+    "a standstill that is allowed": (
+        "reliable-broadcast/?live=1&until=10&do=crash:1@0&do=traitor:0:split"
+    ),
+    "a lie would only block later": (
+        "ben-or/?n=3&f=1&ones=1&against=crashes&seed=8&live=1&until=10&do=crash:0@0"
+        "&do=drop:2~1.Report&do=traitor:2:split"
+    ),
+    "a survived crash only moves the leader": (
+        "raft-kv/?n=3&clients=2&reads=index&confirm=majority&prevote=1&check_quorum=1&sticky=0"
+        "&lease=10&wait=10&t=12&h=5&seed=1&live=1&until=75&do=crash:s1@34&do=recover:s1@59"
+        "&do=request:c1:read@35&do=request:c1:write:value=a@29&do=request:c1:write:value=c@68"
+        "&do=request:c2:write:value=b@63&do=request:s1:campaign@1&do=twin:s2:c1,s1/c2,s3@62"
+    ),
 }
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1"
 

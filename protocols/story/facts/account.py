@@ -68,6 +68,7 @@ class Finding(NamedTuple):
     is_shared: bool = False
     involved: Sequence[int] = ()
     kept: FaultSet = frozenset()
+    foreseen: str = ""  # the sentence of a problem that only a new request would have
 
     @property
     def causes(self) -> list[int]:
@@ -92,7 +93,7 @@ class Finding(NamedTuple):
 class Episode(NamedTuple):
     """A problem from the tick `at` to `end`, which is None while it lasts.
 
-    `text` is its first sentence. `has_changed`: it was later of another kind. `broken`
+    `text` is an early sentence of it. `has_changed`: it was later of another kind. `broken`
     names the violated property. `finding` has the causes at its onset, and `latest` at its end.
     `has_new_request`: one has come since its onset, and the situation may be about that one.
     `is_repaired`: it has ended with a fault.
@@ -128,11 +129,13 @@ class NoEffect(NamedTuple):
 
     `is_final`: it has left no difference that could show later. `is_idle`: the nodes have had
     nothing to do since before its onset. For a twin, `channels` have carried a message since.
+    `has_changed_state`: it has erased or doubled the state of a node, which no message shows yet.
     """
 
     until: int | None
     is_final: bool
     is_idle: bool
+    has_changed_state: bool
     channels: frozenset[tuple[str, str]] = frozenset()
 
 
@@ -148,6 +151,7 @@ class Row(NamedTuple):
     has_more_hits: bool = False
     is_late: bool = False  # that message arrived after its round
     missed_at: int | None = None  # the first request that came while its node was down or paused
+    has_erased: bool = False  # some of its node's state
     no_effect: NoEffect | None = None
 
 
@@ -158,6 +162,7 @@ class Group(NamedTuple):
     `progress` is a step that shows it, or one that nodes take despite a lasting problem.
     `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
     `is_finished`: the nodes have run all their rounds. Past the limit of work, `is_judged` is off.
+    `is_stalled`: the nodes are idle, and have made none of the progress that they would have made.
     """
 
     rows: Sequence[Row]
@@ -165,12 +170,25 @@ class Group(NamedTuple):
     reactions: Sequence[Step] = ()
     goes_on: bool = False
     progress: Step | None = None
-    pending: tuple[str, str] | None = None  # a liveness property that it delays, and the reason
+    pending: str | None = None  # what is missing for a liveness property that it delays
     is_tolerated: bool = False
     blockers: Finding | None = None
     saved: str = ""
     is_judged: bool = True
     is_finished: bool = False
+    is_stalled: bool = False
+
+    @property
+    def blamed(self) -> set[int]:
+        """The faults that have a part in one of its problems."""
+        findings = [self.blockers, *(f for o in self.episodes for f in (o.finding, o.latest))]
+        return {n for one in findings if one for n in (*one.causes, *one.further, *one.involved)}
+
+    @property
+    def has_recovered(self) -> bool:
+        """Whether the run goes on after problems that have left no harm."""
+        is_harmed = any(one.word in ("Lost", "Broken") for one in self.episodes)
+        return self.goes_on and bool(self.episodes) and not (is_harmed or self.blockers)
 
     @property
     def acting(self) -> list[int]:
@@ -227,7 +245,9 @@ def gist_of(account: Account) -> Gist:
         return Gist(Claim.WOULD_BLOCK, blockers.causes)
     acting = [group for group in groups if group.acting]
     if not acting:
-        return Gist(Claim.NO_EFFECT, everything)
+        found_none = (row.no_effect for group in groups for row in group.rows)
+        has_changed_state = any(one and one.has_changed_state for one in found_none)
+        return Gist(Claim.NOTHING if has_changed_state else Claim.NO_EFFECT, everything)
     acted = [one for group in acting for one in group.acting]
     if worst and (causes := united(s for o in episodes for s in (*o.finding.sets, *o.latest.sets))):
         if acting[-1].goes_on:

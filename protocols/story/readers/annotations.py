@@ -307,13 +307,18 @@ class _Reader:
             self._hit = self._hit if is_single else self._hit | {channel}
             self.entries += (journal.Hit(number, event.at, event, arrow["label"], is_quiet),)
 
+    def _note_unusual(self, event: Event, number: int) -> None:
+        self.situation.note(event)
+        if event.kind == "node-crashed" and event.node and event.state:
+            self.entries += (journal.Erased(number, event.at, event.node),)
+
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
         event = events[number]
         kind, moments = event.kind, self._moments
         if not self._noun and moments.skip(event):
             return  # nearly every event of a long run
         if event.by or kind not in ROUTINE:
-            self.situation.note(event)
+            self._note_unusual(event, number)
         if kind == "request-made" and self._tries:
             self._tries.note(event)
         if self._noun and event.body is not None and instance_of(event.body) > self._instance:

@@ -39,4 +39,12 @@ class Saved(NamedTuple):
     sentence: str
 
 
-Entry = Shown | Hit | Saved
+class Erased(NamedTuple):
+    """A crash has changed the state of this node."""
+
+    seq: int
+    at: int
+    node: str
+
+
+Entry = Shown | Hit | Saved | Erased

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import combinations, takewhile
 from typing import Final
@@ -51,19 +51,22 @@ class Inquiry:
         self._first = max(history.last_change, history.now - TOLERANCE_TICKS)
         self._last = history.now + TOLERANCE_TICKS
 
-    def finding(self, group: FaultSet) -> Finding:
-        """Earlier faults than those of the group stay in the replays, unless they are enough."""
+    def finding(self, group: FaultSet, survived: Iterable[int]) -> Finding:
+        """Earlier faults than those of the group stay in the replays, unless they are enough.
+
+        For a violation only the `survived` ones stay: any other may have prepared it.
+        """
         history = self._history
         if not history.faults:
             return Finding(history.now, (), "all", [frozenset()])
-        for doubted in dict.fromkeys(self._suspects(group)):
+        whole = history.everything.difference(survived) if self._is_violation else group
+        for doubted in dict.fromkeys([whole, *self._suspects(group)]):
             with suppress(Unanswered):
                 found = self._among(doubted)
                 if self._is_uncertain(found):
                     break
                 if found.sets and (found.causes or not found.kept):
-                    is_whole = doubted >= (history.everything if self._is_violation else group)
-                    return found if is_whole else found._replace(tried="latest")
+                    return found if doubted >= whole else found._replace(tried="latest")
         return Finding(history.now, history.faults, "none")
 
     @property
@@ -79,8 +82,6 @@ class Inquiry:
 
     def _suspects(self, group: FaultSet) -> Iterator[FaultSet]:
         history = self._history
-        if self._is_violation:  # a fault that did no harm then may have prepared it
-            yield history.everything
         yield group
         yield history.everything
         ends = ((one, history.end_of(one)) for one in group)
@@ -95,6 +96,7 @@ class Inquiry:
 
         sets = enough = minimal_sets(history, doubted, gives_it)
         preferences: Sequence[Callable[[FaultSet], bool]] = (
+            lambda some: self._is_violation or bool(self._at(kept | some, history.now)),
             lambda some: self._has_kind(kept | some),
             self._came_before,
             self._has_acted,

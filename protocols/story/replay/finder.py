@@ -103,8 +103,10 @@ class Finder:
         shown = next(
             o for o in reversed(self._source.journal) if o.seq == seq and isinstance(o, Shown)
         )
-        start = max((one for one in self._starts(tick) if one < len(history.faults)), default=0)
-        return Inquiry(history, shown).finding(_members(history, start))
+        starts = [one for one in self._starts(tick) if one < len(history.faults)]
+        closed = (self._closed(history.faults[b].onset.tick - 1, a) for a, b in pairwise(starts))
+        survived = (fault for one in closed if one.is_survived for fault in one.acting)
+        return Inquiry(history, shown).finding(_members(history, max(starts, default=0)), survived)
 
     def _history(self, now: int) -> History:
         """It stays the same from one change to the next."""
@@ -159,20 +161,14 @@ class Finder:
         episodes = self._episodes(now, history.faults[start].onset.tick)
         is_well = not is_closed and all(one.end is not None for one in episodes)
         blocking = self._trial(now, start) if is_well else None
-        findings = [f for one in episodes for f in (one.finding, one.latest)]
-        named = {
-            n
-            for one in [*findings, blocking]
-            if one
-            for n in (*one.causes, *one.further, *one.involved)
-        }
-        rows = []
+        group = Group((), episodes, blockers=blocking, saved=history.saved)
+        rows, named = [], group.blamed
         for fault in members:
             row = self._row(history, fault)
             if not (row.hit or fault in named or len(members) > FAULTS_MAX):
                 row = row._replace(no_effect=self._no_effect(now, fault, is_closed=is_closed))
             rows.append(row)
-        group = Group(rows, episodes, blockers=blocking, saved=history.saved)
+        group = group._replace(rows=rows)
         if not group.acting:
             return group
         try:
@@ -186,7 +182,9 @@ class Finder:
         onset, hit = history.faults[fault].onset.tick, history.first_hits[fault]
         state = self._state(onset - 1) if onset else None
         row = Row(fault, (*state.holders.items(),) if state else ())
-        row = row._replace(missed_at=history.missed_request(fault))
+        row = row._replace(
+            missed_at=history.missed_request(fault), has_erased=history.has_erased(fault)
+        )
         if hit is None:
             return row
         hits = history.hits[fault]
@@ -273,6 +271,14 @@ class Finder:
             *(one.at for one in history.requests),
         )
         is_repaired = any(one.onset.tick != end == one.until for one in history.faults if end)
+        text = first.text
+        if end is not None and problem.word == "Waiting":
+            # At its first instant, nodes also lack what is still on its way to them.
+            changes = (*actions, *(one.until or 0 for one in history.faults))
+            stop = min(end, first.at + CALM_TICKS, *(at for at in changes if at > first.at))
+            settled = self._state(stop - 1)
+            if settled and settled.problem and settled.problem.is_among([problem]):
+                text = settled.sentence
         return Episode(
             is_repaired=is_repaired,
             is_overtaken=end in actions and not is_repaired,
@@ -280,7 +286,7 @@ class Finder:
             at=first.at,
             seq=first.seq,
             end=end,
-            text=first.text,
+            text=text,
             has_changed=any(o.question and o.question.problem != problem for o in shown),
             has_new_request=any(one.at > first.at for one in history.requests[-1:]),
             broken="".join(problem.broken[:1]),

@@ -14,7 +14,7 @@ from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.simulation.event import channel_of
 from protocols.story.facts.account import FaultSet
 from protocols.story.facts.faults import Incident, RunFault, Setting, Started, incidents, without
-from protocols.story.readers.journal import Entry, Hit, Saved, Shown
+from protocols.story.readers.journal import Entry, Erased, Hit, Saved, Shown
 from protocols.story.readers.muted import muted
 from protocols.story.readers.request_button import request_button
 from protocols.story.replay.replays import Replay, Replays, Snapshots, Unanswered, Variant
@@ -99,6 +99,18 @@ class History:
     def first_hits(self) -> list[Hit | None]:
         """For each fault; a heartbeat only if there is nothing else."""
         return [min(each, key=lambda one: one.is_quiet, default=None) for each in self.hits]
+
+    def has_erased(self, fault: int) -> bool:
+        """Whether it is a crash that has changed the state of its node."""
+        match self.faults[fault]:
+            case Incident([do.Crash(node) | do.PowerLoss(node), *_]) as found:
+                return (found.onset.tick, node) in self._erased
+            case _:
+                return False
+
+    @cached_property
+    def _erased(self) -> set[tuple[int, str]]:
+        return {(one.at, one.node) for one in self._journal if isinstance(one, Erased)}
 
     def missed_request(self, fault: int) -> int | None:
         """The tick of the first request for a node that this fault has stopped."""

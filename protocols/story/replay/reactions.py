@@ -46,7 +46,9 @@ def no_effect(history: History, fault: int, now: int) -> NoEffect | None:
     )
     is_twin = any(isinstance(one, Twin) for one in history.faults[fault].parts)
     ticks = history.replay(history.everything, onset).between(onset, now) if is_twin else ()
-    return NoEffect(None, is_final, is_idle, frozenset(c for one in ticks for c in one.channels))
+    channels = frozenset(channel for one in ticks for channel in one.channels)
+    has_changed_state = not is_final and (is_twin or history.has_erased(fault))
+    return NoEffect(None, is_final, is_idle, has_changed_state, channels)
 
 
 def changes_deeds(history: History, fault: int, last: int) -> bool:
@@ -92,6 +94,7 @@ class Comparison:
         self._progress = [one for one in decisive if one.kind in self._usual]
         state, has_rounds = self._real.at(now), bool(history.scenario.protocol.rounds())
         self._is_finished = has_rounds and state.is_idle and not (state.pending or group.episodes)
+        self._is_at_rest = state.is_idle and not state.pending
 
     def judged(self) -> Group:
         """The group with all that the comparison shows."""
@@ -112,6 +115,7 @@ class Comparison:
             reactions = [s for s in reactions if not last or _deed(s) != _deed(last)]
         shows_progress = (
             goes_on
+            or pending
             or self._is_finished
             or any(one.word in BLOCKED for one in lasting)
             or not (reactions or group.episodes)
@@ -122,6 +126,9 @@ class Comparison:
             goes_on=goes_on,
             pending=pending,
             is_finished=self._is_finished,
+            is_stalled=self._is_at_rest
+            and bool(self._expected)
+            and not self._decisive(self._real, self._now),
             is_tolerated=self._is_tolerated(),
         )
 
@@ -175,7 +182,11 @@ class Comparison:
         new = [*timeouts, *new] if new or not self._group.episodes else []
         ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
         signs = sorted([*self._progress, *(one for one in holders if is_office(one.name))])
-        after = (s for s in signs for end in ends if 0 <= s.at - end <= TOLERANCE_TICKS)
+        # What follows a later request may belong to that one.
+        spans = [
+            range(end, min(end + TOLERANCE_TICKS + 1, self._next_request(end))) for end in ends
+        ]
+        after = (one for one in signs if any(one.at in span for span in spans))
         if back := next((one for one in after if one.label or is_office(one.name)), None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
         new = list({(one.at, one.label or one.name): one for one in new}.values())
@@ -194,13 +205,15 @@ class Comparison:
             routine = _routine(self._progress)
             later = (one for one in later if one.kind not in routine)
         if all(one.until == one.onset.tick for one in faults):  # no later request meets them
-            asked = (one.at for one in history.requests if one.at > faults[-1].onset.tick)
-            stop = next(asked, self._ahead)
+            stop = self._next_request(faults[-1].onset.tick)
             later = (one for one in later if one.at < stop)
         found = max(
             {one.kind: one for one in later}.values() if self._never_rests else later, default=None
         )
         return found and self._with_all_nodes(found)
+
+    def _next_request(self, tick: int) -> int:
+        return next((one.at for one in self._history.requests if one.at > tick), self._ahead)
 
     def _with_all_nodes(self, step: Step) -> Step:
         if step.weight is Weight.HOLDER and not step.label:  # they may have followed each other
@@ -234,8 +247,9 @@ class Comparison:
             coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
             arrival = max(after, self._acts_since() + self._history.scenario.network.hi)
             return any(o.at > arrival for o in self._progress) and any(o.at > now for o in coming)
-        if group.episodes:  # it has not recovered while a later request is open
-            after = max(after, self._history.last_change - 1)
+        if group.episodes:  # it has not recovered while a request that met a fault is open
+            ends = (self._history.end_of(one) or now for one in group.acting)
+            after = max(after, min(self._history.last_change, max(ends)) - 1)
         since = [real.at(now), *real.between(max(after + 1, self._first), now)]
         if real.at(ahead).pending or all(one.pending for one in since):
             return False
@@ -243,7 +257,7 @@ class Comparison:
         taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
         return bool(group.episodes) or self._is_finished or not due or due[-1].label in taken
 
-    def _pending(self) -> tuple[str, str] | None:
+    def _pending(self) -> str | None:
         """What the run has not reached and does not reach soon, although it would have by now."""
         is_due = not (self._other.at(self._now).pending or self._other.at(self._ahead).pending)
         stays = is_due and all(one.pending for one in self._real.between(self._now, self._ahead))
@@ -284,23 +298,23 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
     """The faults with which a request after this tick would have to wait. Raises Unanswered."""
     last, kept = tick + TOLERANCE_TICKS, history.everything - group
 
-    def is_blocked(some: FaultSet) -> bool:
+    def obstacle(some: FaultSet) -> str:
         replay = history.with_new_request(kept | some, tick)
         if replay is None:
-            return False
+            return ""
         soon = replay.at(tick + CALM_TICKS)
         if not (soon.problem or soon.pending) and any(
             one.decisive for one in replay.between(tick + 1, soon.at)
         ):
-            return False
+            return ""
         ticks = [replay.at(last - CALM_TICKS), *replay.between(last - CALM_TICKS, last)]
-        return all(one.problem and one.problem.word in BLOCKED for one in ticks)
+        stays = all(one.problem and one.problem.word in BLOCKED for one in ticks)
+        return ticks[0].sentence if stays else ""
 
     # With a twin, a wait means that some honest node is left behind, not that the request waits.
     has_twin = any(isinstance(part, Twin) for one in history.faults for part in one.parts)
-    if has_twin or not is_blocked(group):
+    if has_twin or not (foreseen := obstacle(group)):
         return None
-    found = Finding(
-        tick, history.faults, "all", minimal_sets(history, group, is_blocked), kept=kept
-    )
+    sets = minimal_sets(history, group, lambda some: bool(obstacle(some)))
+    found = Finding(tick, history.faults, "all", sets, kept=kept, foreseen=foreseen)
     return found if found.causes else None

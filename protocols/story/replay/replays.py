@@ -55,7 +55,7 @@ class Tick(NamedTuple):
     of each kind of step. `deeds` are the tick's messages, requests, decisive steps and changes
     of holders. `state` has all that later ticks depend on.
     `steps` are those of honest nodes and of twins, which do what their labels say; `decisive`
-    ones are honest. `pending` has a liveness property that is not reached, and the reason.
+    ones are honest. `pending` says why a liveness property is not reached.
     """
 
     at: int
@@ -64,9 +64,10 @@ class Tick(NamedTuple):
     holders: Mapping[str, str]
     latest: Mapping[tuple[str, ...], int]
     used: Mapping[AnyFault, int]
-    pending: tuple[str, str] | None
+    pending: str | None
     is_idle: bool
     state: tuple[object, ...]
+    sentence: str  # of the situation
     problems: tuple[ProblemKey | None, ...] = ()
     steps: tuple[Step, ...] = ()
     decisive: tuple[Step, ...] = ()
@@ -294,10 +295,11 @@ class Replay:
         live, situation = self._simulation.live, self._situation
         world, names = live.world, situation.moments.pending
         verdicts = zip(live.scenario.protocol.properties, world.verdicts, strict=False)
-        pending = next(((p.name, why) for p, why in verdicts if why and p.name in names), None)
+        pending = next((why for p, why in verdicts if why and p.name in names), None)
         state = (*world.states.values(), *world.timers, *world.timers.values(), *world.flights)
         used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
-        return Tick(world.now, length, problem, holders, latest, used, pending, rests, state)
+        said = situation.shown.get("text", "")
+        return Tick(world.now, length, problem, holders, latest, used, pending, rests, state, said)
 
     def _remember(self) -> None:
         kept, length, situation = self.checkpoints, self.ticks[-1].length, self._situation

@@ -81,40 +81,39 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     for word, text, detail in _verdicts(protocol, account, group):
         yield Line("verdict", *last, text, word, detail)
     if group.blockers:
-        line = Line("verdict", *last, "A new request would have to wait.")
+        line = Line("verdict", *last, f"If a new request came: {group.blockers.foreseen}")
         yield line.with_causes(causes_by_number(group.blockers))
 
 
 def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
     """The word, the text and the detail of each."""
     word, is_bare = "Survived" * group.is_survived, not (group.episodes or group.reactions)
-    is_well = not (group.episodes or group.blockers or group.pending)
     step = group.progress
     progress = f"{step_clause(protocol, step)} (tick {step.at})." if step else ""
     # A twin can leave a node behind in ways that the protocol does not report as a problem.
     has_twin = any(isinstance(p, do.Twin) for n in group.acting for p in account.faults[n].parts)
+    pending = None if has_twin else group.pending
+    is_well = not (group.episodes or group.blockers or pending)
     if group.saved and all(one.end is not None for one in group.episodes):
         yield word, group.saved, ""
     elif group.is_survived:
         yield word, progress, ""
+    elif group.has_recovered and not has_twin:
+        yield "The run recovered", "", ""
     elif group.is_finished and is_well:
         yield "", f"In the end: {progress}" if progress else "No problem followed.", ""
-    elif progress and group.goes_on and is_well:
-        yield "", f"{'Meanwhile' if has_twin else 'The run goes on'}: {progress}", ""
-    elif progress and not (group.goes_on or group.episodes):
-        yield "", f"Meanwhile: {progress}", ""
+    elif progress and (is_well if group.goes_on else not group.episodes):
+        lead = "The run goes on" if group.goes_on and not has_twin else "Meanwhile"
+        yield "", f"{lead}: {progress}", ""
     elif is_bare and not group.is_judged:
         yield "", "Parley could not replay this run without these faults.", ""
+    elif is_bare and group.is_stalled and is_well:
+        yield "", "The nodes get no further, but that violates no property.", ""
     elif is_bare and group.acting and is_well:
         harm = "violation" if has_twin else "problem"
         yield "", f"No {harm} {'so far' if group is account.groups[-1] else 'followed'}.", ""
-    if group.pending:
-        name, reason = group.pending
-        yield (
-            "",
-            f"“{_title(protocol, name)}” is not reached so far.",
-            "" if has_twin else capitalised(reason),
-        )
+    if pending:
+        yield "", capitalised(pending), ""
 
 
 def _title(protocol: Protocol, name: str) -> str:
@@ -168,6 +167,8 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
             (violated, *causes)
         )
         return
+    if is_over and one.word == "Waiting":
+        when = f"from tick {one.at}"
     # The word of a problem may go long before the nodes have what they waited for.
     if one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
         causes += (f" That obstacle ended at tick {one.end}.",)
@@ -191,6 +192,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     else:
         text = _heading(protocol, fault, row, group.reactions)
         details += _circumstances(scenario, fault, row)
+        details.append(_erasure(protocol, fault, row, group))
     # The reactions to a single harmless fault say more than the first message that it met.
     is_told = group.reactions and not (group.episodes or group.rows[1:])
     is_traitor = any(isinstance(one, do.Traitor | do.Twin) for one in fault.parts)
@@ -202,7 +204,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         details.append(_no_hit(fault))
     if row.missed_at is not None:
         details.append("It missed a request.")
-    warning = fault_warning(protocol, faults[: row.fault + 1])
+    warning = fault_warning(protocol, faults[: row.fault + 1], group.blamed)
     detail = " ".join(filter(None, [*details, warning]))
     is_excess = bool(is_traitor and warning) and fault.until is None
     return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1)._replace(
@@ -210,6 +212,19 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         repair=repair_for(protocol, fault),
         find_harm=is_excess and _may_find_harm(protocol, account),
     )
+
+
+def _erasure(protocol: Protocol, fault: Incident, row: Row, group: Group) -> str:
+    """A node with a disk is built to restart, so its memory matters only beside a problem."""
+    match fault.parts:
+        case [do.Crash(node), do.Recover()] if row.has_erased:
+            if not any(one.durable for one in protocol.places[node].seat.role.fields):
+                return "The crash erased its memory."
+            lasts = group.blockers or any(one.end is None for one in group.episodes)
+            matters = lasts and row.fault in group.blamed
+            return "The crash erased what was not on its disk." if matters else ""
+        case _:
+            return ""
 
 
 def _may_find_harm(protocol: Protocol, account: Account) -> bool:
@@ -268,7 +283,8 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         who, status = nodes_named(protocol, [node]), held[node]
         successors = (o for o in reactions if o.weight is Weight.HOLDER and node not in o.nodes)
         then = "then " * (until is not None or any(one.at >= at for one in successors))
-        named = f"{who}, {then}the {status}," if is_office(status) else f"{who} ({then}“{status}”)"
+        role = f"the {status}" if is_office(status) else f"“{status}”"
+        named = f"{who}, {role}," if is_office(status) and not then else f"{who} ({then}{role})"
         said = said.replace(who, named, 1)
     return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
 
@@ -288,13 +304,15 @@ def _quoted(event: Event, label: str) -> str:
 
 
 def _no_effect(protocol: Protocol, fault: RunFault, found: NoEffect) -> str:
-    said = "No effect." if found.is_final else "No effect so far."
-    if found.until is not None:
-        said = f"No effect up to tick {found.until}."
+    when = " so far" if found.until is None else f" up to tick {found.until}"
+    claim = "No message has changed" if found.has_changed_state else "No effect"
+    said = f"{claim}{'' if found.is_final else when}."
     if found.is_idle:
         return f"{said} The nodes were idle."
     if len(fault.parts) == 1 and isinstance(twin := fault.parts[0], do.Twin):
         return f"{said} {why_no_effect(protocol, twin, found.channels)}"
+    if found.has_changed_state:
+        return said
     return f"{said} {_no_hit(fault) or 'It changed no message.'}"
 
 

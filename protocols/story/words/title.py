@@ -16,7 +16,7 @@ from protocols.story.facts.faults import RunFault, kind_of_fault
 TITLE_MAX_CHARACTERS: Final = 70
 NUMBERS: Final = {2: "two", 3: "three", 4: "four", 5: "five"}
 CLAIMS: Final = {
-    Claim.WOULD_BLOCK: "{name}: {faults} would block a new request",
+    Claim.WOULD_BLOCK: "{name}: {faults} would hinder a new request",
     Claim.NO_EFFECT: "{name}: no effect {when} from {faults}",
     Claim.RECOVERED: "{name} recovers from {faults}",
     Claim.SURVIVED: "{name} survives {faults}",

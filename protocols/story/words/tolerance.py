@@ -96,8 +96,11 @@ def _messages(free: frozenset[AnyFault]) -> str:
     return f"{listed(words, 'or')} messages"
 
 
-def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
-    """A sentence if the last of these faults goes beyond what the protocol tolerates."""
+def fault_warning(protocol: Protocol, faults: Sequence[RunFault], blamed: Collection[int]) -> str:
+    """A sentence if the last of these faults goes beyond what the protocol tolerates.
+
+    An assumption is named only at the first of the `blamed` faults that goes against it.
+    """
     budget, last = protocol.tolerates(), faults[-1]
     kinds = [(one, MENU.get(do.kind_of(one.parts[0]))) for one in faults if one.parts]
     if not last.parts or not (kind := kinds[-1][1]):
@@ -109,8 +112,11 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault]) -> str:
         return ""
     if kind not in budget.counting:
         assumed = ASSUMPTIONS.get(type(last.parts[0]))
-        is_first = all(each is not kind for _, each in kinds[:-1])
-        return f"The guarantees assume that {assumed}." if assumed and is_first else ""
+        harmful = [one for number, one in enumerate(faults) if number in blamed]
+        is_first = (
+            next((one for one, each in kinds if each is kind and one in harmful), None) is last
+        )
+        return f"Some guarantees assume that {assumed}." if assumed and is_first else ""
     present = [
         (str(one.parts[0][0]), each)
         for one, each in kinds
