@@ -53,6 +53,15 @@ test("the switch splits each role in halves, and leaves the second side not empt
   assert.equal(switched("a", viewOf("a b")).add, "twin:a:/b@0");
 });
 
+test("the switch silences a node that only relays what others have signed", () => {
+  const order = (name, chain) => ({ ...sent(name, 0), body: { kind: "Signed", value: "x", chain } });
+  const messages = [{ kind: "Signed", fields: [{ name: "value", domain: ["x", "y"], sealed: "chain" }] }];
+  const view = viewOf("a b c", [order("a~b.Signed", ["a"]), order("b~c.Signed", ["a", "b"])]);
+  view.description = { ...description, menu: ["traitor"], default_strategy: "split", messages };
+  assert.equal(switched("a", view).add, "traitor:a:split");
+  assert.equal(switched("b", view).add, "traitor:b:silent");
+});
+
 test("a further twin takes the sides of the first", () => {
   assert.equal(switched("s2", viewOf("s1 s1_b s2 s3 s4", [], ["twin:s1:s2,s4/s3@0"])).add, "twin:s2:s4/s3@0");
 });

@@ -185,3 +185,8 @@ def test_a_served_request_stays_served_when_the_token_is_lost():
     cells = cells_at(player.run)
     assert cells["Served"] == ["0 missing", "1 missing", "1 missing"]
     assert ["open" in one for one in cells["1"]] == [True, False, False]
+
+
+def test_the_situation_warns_of_a_request_number_that_a_restart_has_lost():
+    player = Player("suzuki-kasami").wait(15).do("crash:1").do("recover:1")
+    assert "Node 1 lost its request number in a crash" in player.situation["text"]

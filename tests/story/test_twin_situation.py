@@ -55,6 +55,23 @@ def test_a_property_that_fails_on_one_copy_does_not_freeze_the_situation():
     assert 4 in [at for at, _, _ in player.add(*(f"request:{w}" for w in writes)).situations()]
 
 
+@pytest.mark.parametrize(("read_at", "word"), [(5, ""), (9, "Inconsistent")])
+def test_a_read_is_stale_only_if_it_began_after_the_write_had_ended(read_at, word):
+    player = Player("abd-register/?live=1&until=18&do=twin:s2:c1,s1/c2,s3@0")
+    player.add("cut:c1,s1/c2,s3@0", "request:c1:write:value=a@4", f"request:c2:read@{read_at}")
+    assert (player.word, "C2 has read v0" in player.situation["text"]) == (word, True)
+
+
+def test_a_twin_is_not_among_the_nodes_that_agree():
+    player = Player("flooding-consensus").add("twin:3:1,2/4@0").wait(30)
+    assert player.situation["text"].startswith("Nodes 1, 2 and 4 decide")
+
+
+def test_a_partition_stays_the_reason_for_waiting_beside_a_twin():
+    player = Player("gossip").add("cut:0,1,2,3/4@24", "twin:2:0,1/3,4@37", "request:0:write@46")
+    assert player.wait(55).word == "Waiting"
+
+
 def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
     text = Player("two-generals/?live=1&until=40&do=twin:b:/a@0").situation["text"]
     assert text.endswith("This counts General B\N{PRIME}, not General B.")
@@ -69,6 +86,9 @@ def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
         ("two-phase-commit", "c:p1,p2/p3", "Site 3 has not heard of the transaction."),
         ("event-driven", "users:client/broker", "withheld messages from the Broker."),
         ("choreography", "customer:order/notification", "Order 2 is shipped."),
+        ("quorum-store", "s1:c,s2/s3", "No node has talked to S1\N{PRIME}."),
+        ("crdt", "b:a/c", "Every honest replica shows"),
+        ("kafka", "b1:b2,c,p/b3", "B3 is left outside the ISR, without the committed record"),
     ],
 )
 def test_the_situation_tells_what_the_twin_has_led_to(slug, twin, words):

@@ -232,6 +232,23 @@ class AbdRegister(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.result", *stored, cells=cells)
         return None
 
+    def _stale_result(self, node: str, at_request: View, view: View) -> str:
+        """`held` counts a traitor as a server that has every value, so it misses these reads."""
+        reader, before = view.get(node, Client), at_request.get(node, Client)
+        if before.doing != "read" or not reader.result or node in view.traitors:
+            return ""
+        for one in view.honest(Client):
+            for seq, name, value in at_request.get(one.id, Client).finished[-1:]:
+                if (seq, name) > reader.stamp and value != reader.result:
+                    did = "written" if name == one.id else "read"
+                    said = f"{reader.title} has read {reader.result}, but began after "
+                    said += f"{one.title} had {did} {value}"
+                    # Beside a traitor, the timestamps of two writers may contradict real time.
+                    if self.many:
+                        return f"{said}, which has a higher timestamp."
+                    return f"{said}. This stale read violates linearizability."
+        return ""
+
     @safety("No request of a client returns an older value than the client's earlier requests",
         title="Monotonic reads")  # fmt: skip
     def no_going_back(self, view: View) -> str | None:

@@ -248,6 +248,9 @@ class Crdt(Protocol, parts=(display, situation)):
             ("right_value", "same_value")),
     }  # fmt: skip
 
+    def _honest_result(self, view: View) -> str:
+        return self.result_of(view) if view.up(Replica) else ""
+
     free_play = FreePlay("distinct=1")
 
     presets = PRESETS

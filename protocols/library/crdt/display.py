@@ -101,7 +101,7 @@ def result_of(protocol: Crdt, view: View) -> str:
     values = {str(one.value) for one in view.up(Replica)}
     if not values:
         return "All replicas are down."
-    replica = "live replica" if view.down else "replica"
+    replica = f"{'live ' * bool(view.down)}{'honest ' * bool(view.traitors)}replica"
     if len(values) > 1:
         return f"The {replica}s still show {len(values)} different values."
     value = values.pop()

@@ -234,6 +234,11 @@ class FloodingConsensus(Protocol, parts=(display, situation)):
         """A node that crashed after its decision is included."""
         return [one for one in view.honest(Peer) if one.decision is not None]
 
+    def _honest_result(self, view: View) -> str:
+        if not self.decided_nodes(view):
+            return ""
+        return f"{self.result_of(view)} A traitor's decision does not count."
+
     def disagreement(self, view: View) -> Violation | None:
         """Two different decisions, each with all nodes that have made it."""
         groups: dict[int | None, list[Peer]] = {}

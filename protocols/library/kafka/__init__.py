@@ -342,8 +342,12 @@ class Kafka(Protocol, parts=(display, situation)):
             return "No live broker leads in the Controller's latest epoch."
         if not leader.has_min_isr():
             return f"{leader.title} cannot commit: {isr_is_too_small(leader)}."
-        if outside := [one.title for one in up if one.id not in leader.isr]:
-            return f"{with_verb(outside, 'is', 'are')} not in the ISR."
+        if outside := [one for one in up if one.id not in leader.isr]:
+            who = with_verb([one.title for one in outside], "is", "are")
+            if missed := leader.log[max(len(one.log) for one in outside) : leader.high_watermark]:
+                lacked = records_in_words(missed)
+                return f"{who} left outside the ISR, without the committed {lacked}."
+            return f"{who} not in the ISR."
         end = len(leader.log)
         if behind := [one.title for one in up if not one.high_watermark == len(one.log) == end]:
             return f"{with_verb(behind)} not yet committed the log of the leader, {leader.title}."

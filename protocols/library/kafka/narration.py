@@ -241,6 +241,8 @@ def isr_is_too_small(me: Broker) -> str:
 
 
 def records_in_words(records: Sequence[str]) -> str:
+    if len(set(records)) == 1 < len(records):
+        return f"{len(records)} copies of record {records[0]}"
     return listed_or_counted(records, "record")
 
 

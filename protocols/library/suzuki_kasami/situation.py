@@ -59,10 +59,14 @@ def _until_next_request(protocol: SuzukiKasami, view: NetworkView) -> Problem | 
 
 
 def _request_never_served(view: NetworkView, me: Peer) -> str:
-    holder = _idle_holder(view) if me.section == WAITING else None
+    holder = _idle_holder(view)
     if holder is None:
         return ""
     number = me.requested[me.index]
+    if me.section != WAITING:
+        is_reused = max(number + 1, holder.requested[me.index]) <= holder.served[me.index]
+        forgot = f"{me.title} lost its request number in a crash, and would reuse an old one"
+        return forgot if is_reused and me.id in view.faulty and not me.token else ""
     if number <= holder.served[me.index]:
         return f"{holder.title} keeps the token and counts request number {number} as served"
     if number > holder.requested[me.index]:

@@ -17,12 +17,14 @@ class TwinActivity(NamedTuple):
     """`lead`: how many more messages have changed the second copy than the first.
 
     `sent` has the latest messages of each twin. `withheld` has those that each copy did not send,
-    with the tick since which it has withheld that message.
+    with the tick since which it has withheld that message. `used` has the copies that have sent
+    or received any.
     """
 
     lead: int = 0
     sent: Mapping[Route, Message] = {}
     withheld: Mapping[Route, tuple[Message, int]] = {}
+    used: frozenset[str] = frozenset()
 
     def at_request(self) -> TwinActivity:
         """Counts anew. The active copy stays the same until the other one changes."""
@@ -30,7 +32,9 @@ class TwinActivity(NamedTuple):
 
     def after(self, event: Event) -> TwinActivity:
         """The event is at a copy of a twin."""
-        copy, (lead, sent, withheld) = event.node or "", self
+        copy, (lead, sent, withheld, used) = event.node or "", self
+        if event.kind in ("message-sent", "message-delivered"):
+            used |= {copy}
         if event.kind == "request-made":
             lead = int(is_second_copy(copy))
         elif event.kind == "message-delivered" and event.state:
@@ -41,7 +45,7 @@ class TwinActivity(NamedTuple):
             route = (copy, receiver, message.kind)
             if route not in withheld or withheld[route][0] != message:
                 withheld = {**withheld, route: (message, event.at)}
-        return TwinActivity(lead, sent, withheld)
+        return TwinActivity(lead, sent, withheld, used)
 
     def missing_before(self, tick: int) -> Iterator[tuple[str, str]]:
         """The copy and the receiver of each withheld message that the other copy has not sent."""

@@ -13,7 +13,7 @@ from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
-from protocols.kernel.common.sentences import fits, fitted
+from protocols.kernel.common.sentences import fits, fitted, without_remark
 from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
@@ -52,10 +52,14 @@ class TwinSentences:
         if rivals := self._rivals():
             harms = [self._missing(self._active), self._withheld()]
             return _with_remark(rivals, harms)
+        if (honest := self._protocol._honest_result(self._view)) and not self._missing(self._view):
+            return honest
         own = self._sentence(self._said, self._active)
         if not own:
             texts = [self._waits(), self._missing(self._active), "No property is violated now."]
             return _with_remark(_first_fitting(texts), [self._withheld()])
+        if (unused := self._unused_copies()) and ". " not in without_remark(own):
+            return fitted(own, unused)
         if own != self._sentence(self._other_said, self._other):
             return _with_remark(own, [self._withheld(), self._counted_copies()])
         if self._missing(self._active):
@@ -63,6 +67,14 @@ class TwinSentences:
         # A run that decides once ends with one more decision in its diagram than is counted.
         is_over = self._view.idle and not self._moments.usual_request
         return _with_remark(own, ["A traitor's two copies count as one node."] * is_over)
+
+    def _unused_copies(self) -> str:
+        """Second copies at rest, once the first has talked and withheld nothing."""
+        if not self._view.idle or self._moments.twin_activity.withheld:
+            return ""
+        used, twins = self._moments.twin_activity.used, self._moments.past.twins
+        unused = [second_copy(one) for one in twins if one in used and second_copy(one) not in used]
+        return f"No node has talked to {self._named(unused)}." if unused else ""
 
     def _has_second_finished(self, views: TwinViews) -> bool:
         """Whether every message has arrived, and the answer to the first copy at the second."""
@@ -111,6 +123,8 @@ class TwinSentences:
         return ""
 
     def _withheld(self) -> str:
+        if self._view.down or self._view.partitioned:  # these may be the reason instead
+            return ""
         # The other copy may still send the same message in this tick.
         pairs = [*self._moments.twin_activity.missing_before(self._moments.now + self._view.idle)]
         copy = min((one for one, _ in pairs if is_second_copy(one) == self._is_second), default="")

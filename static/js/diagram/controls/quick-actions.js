@@ -9,7 +9,7 @@
 import { additionOf, faultTick, liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
 import { nodesUpTo } from "../../interventions/partition-names.js";
-import { isSwitchedOn, stopLying, turnTo, undoLies } from "../../interventions/traitor/switch.js";
+import { isSwitchedOn, stopLying, turnTo, undoLies, usualStrategy } from "../../interventions/traitor/switch.js";
 import { isTwin, makeTwin, offersTwins, UNDO_TWIN_HELP, undoTwin } from "../../interventions/traitor/twins.js";
 import { stateAt } from "../../run/state.js";
 import { tickNow } from "../../run/ticks.js";
@@ -51,7 +51,8 @@ export function traitorSwitch(id, view) {
   if (isTwin(id, view) && offersTwins(view)) return { ...on, help: UNDO_TWIN_HELP, change: () => undoTwin(id, view) };
   if (!strategy) return offersTwins(view) ? { ...off, change: () => makeTwin(id, view) } : null;
   if (isSwitchedOn(id, view)) return { ...on, change: () => stopLying(id, view) ?? undoLies(id, view) };
-  return isTwin(id, view) ? null : { ...off, change: () => turnTo(id, strategy, liesStartNow(view, id), view) };
+  const change = () => turnTo(id, usualStrategy(id, view), liesStartNow(view, id), view);
+  return isTwin(id, view) ? null : { ...off, change };
 }
 
 /** Crash, or Restart for a node that is down. @param {string} id @param {View} view @returns {Action | null} */

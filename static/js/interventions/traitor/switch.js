@@ -1,5 +1,5 @@
 // When a node begins and stops to lie.
-import { inForce, liesStartNow } from "../intervention.js";
+import { inForce, liesStartNow, whyFixed } from "../intervention.js";
 import { secondCopy } from "../../run/twins.js";
 
 /** @typedef {import("../intervention.js").Change} Change */
@@ -23,6 +23,17 @@ export function isSwitchedOn(id, view) {
   const current = liesStartNow(view, id) ? turns.filter((one) => tickOf(one) <= view.next) : turns;
   const strategies = current.map(strategyOf);
   return strategies.length > 0 && (strategies.at(-1) !== PERSON || strategies.every((one) => one === PERSON));
+}
+
+/** The protocol's usual strategy. A node that only relays what others have signed cannot lie, so it keeps silent.
+ * @param {string} id @param {View} view */
+export function usualStrategy(id, { description, story }) {
+  const sent = story.messages.filter(({ from }) => from === id);
+  const onlyRelays = sent.every(({ kind, honest, body }) => {
+    const fields = description.messages.find((one) => one.kind === kind)?.fields ?? [];
+    return fields.some((one) => one.sealed && whyFixed(one, honest ?? body, id));
+  });
+  return sent.length > 0 && onlyRelays ? "silent" : description.default_strategy;
 }
 
 /** The node follows the strategy from the start, or from the next tick on; earlier lies then stay.
