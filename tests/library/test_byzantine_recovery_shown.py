@@ -108,7 +108,7 @@ def test_hotstuff_gives_one_reason_for_two_traitors_and_does_not_claim_progress(
     faults = "do=traitor:1:equivocate@3&do=traitor:4:equivocate@7&do=request:0:submit:command=b@32"
     player = Player(f"hotstuff/?n=6&endless=1&live=1&until=130&{faults}")
     (reason,) = {text for _, word, text in player.situations() if word}
-    assert reason.startswith("Commits stop")
+    assert reason.startswith("No new commit")
     assert player.pending() == ["progress"]
 
 

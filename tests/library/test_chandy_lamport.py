@@ -115,7 +115,7 @@ def test_the_statuses_of_a_node_and_the_result():
     assert head_texts(whole, "2") == [
         "not recorded, has 100 coins",
         "recording, 1 channel",
-        "recorded 100+20 coins",
+        "snapshot 1: 100+20 coins",
     ]
     assert (
         headline(whole) == "The snapshot shows 300 coins: "

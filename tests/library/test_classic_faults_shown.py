@@ -69,7 +69,8 @@ def test_both_sides_of_a_partition_are_seen_mining_and_the_discarded_branch_is_n
     player.try_this(0).wait(190)
     miners = {node for node, _ in marks(player)[before:]}
     assert miners & set("ab") and miners & set("cd")
-    assert "Miners c and d have discarded" in player.way_out().wait(70).situation["text"]
+    assert any("has discarded" in text for *_, text in player.way_out().wait(70).situations())
+    assert "discarded" not in player.situation["text"]
 
 
 def test_swim_shows_every_wrong_verdict_of_a_partition():

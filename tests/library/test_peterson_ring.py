@@ -95,8 +95,8 @@ def test_no_comparison_is_marked_after_the_win():
     run = elected("n=4&order=alternating")
     marks = [one["label"] for n in range(len(run.events)) for one in run.beside(n).get("marks", ())]
     assert "phase 2: 3 is out" in marks
-    assert "becomes a relay: candidate 2 is out" in marks
-    assert "starts phase 2 with candidate 3" in marks
+    assert "becomes a relay: predecessor's 2 < 4" in marks
+    assert "adopts predecessor's 3" in marks
     assert marks[-1] == "wins even as a relay: its own number is back"
 
 

@@ -43,3 +43,17 @@ POSTS = "do=request:0:write:text=question@0&do=request:1:write:text=answer@4"
 def test_the_situation_tells_the_whole_reason(link, words):
     player = Player(f"{link}&live=1&until=71")
     assert words in f"{player} {player.account}"
+
+
+def test_ben_or_says_why_a_vote_is_missing():
+    link = "ben-or/?n=3&f=1&ones=1&seed=8&live=1&until=40&do=drop:2~1.Report&do=traitor:2:split"
+    player = Player(link)
+    assert player.situation["text"].endswith("but Nodes 0 and 2 decided and stopped.")
+    player.add("crash:0@0")
+    assert player.situation["text"].endswith("Node 0 crashed and none from Node 2 got through.")
+    assert "Cause: 1 and 3 together." in player.account[-1]
+
+
+def test_hotstuff_names_the_quorum_that_needs_a_traitor():
+    player = Player("hotstuff").do("crash:2", "traitor:5:equivocate").wait(20)
+    assert "5 of 6 votes, so the next commit depends on Replica 5." in player.situation["text"]

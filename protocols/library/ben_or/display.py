@@ -23,6 +23,7 @@ from protocols.kernel import (
     Waits,
     display_of,
     message_phase,
+    quantity,
     state_view,
     step_label,
 )
@@ -59,7 +60,7 @@ def proposal_drawn_as(message: Proposal, sending: Sending) -> Arrow:
 @message_phase
 def message_phases(protocol: BenOr, message: Message, sending: Sending) -> Phase | None:
     """A decision has none, because other nodes begin the next phase in the same tick."""
-    detail = f"first {protocol.enough} count, its own too"
+    detail = f"each uses its first {quantity(protocol.enough, 'vote')}"
     if isinstance(message, Report):
         return Phase(f"Phase {message.phase}: Report", detail, replaces_label=True)
     if isinstance(message, Proposal):
@@ -84,8 +85,8 @@ def labels(protocol: BenOr, step: Step) -> Cell | str | None:
     if ends_one_phase_at_most and me.phase > was.phase:
         counted, note = [*was.votes().values(), vote.value], f"adopts {me.estimate}"
         if _needs_coin(protocol, counted):
-            toss = "counts only “unsure”;" if set(counted) == {UNSURE} else "tosses its"
-            note = f"{toss} own coin: {me.estimate}"
+            why = "gets “unsure” first and " if set(counted) == {UNSURE} else ""
+            note = f"{why}flips a coin: {me.estimate}"
         return Cell(me.estimate, _colour(me.estimate), HELD, note)
     if (was.awaits, me.awaits) == (REPORT, PROPOSAL) and me.phase == was.phase:
         return _proposal_mark(me)
@@ -102,11 +103,12 @@ def _needs_coin(protocol: BenOr, proposals: Iterable[str]) -> bool:
 def _proposal_mark(me: Peer) -> Cell:
     """The reports that the node has counted, and what it proposes."""
     value = me.votes()[me.id]
-    counts = sorted(Counter(me.heard[f"{REPORT} {me.phase}"].values()).items())
-    reports = {one: f"{NUMBERS[count - 1]} {one}{'s' * (count > 1)}" for one, count in counts}
+    counts = Counter(me.heard[f"{REPORT} {me.phase}"].values())
     if value == UNSURE:
-        return Cell("", UNSURE, FINAL, f"counts {', '.join(reports.values())}: unsure")
-    return Cell("", _colour(value), FINAL, f"sees {reports[value]} and proposes {value}")
+        seen = "both values" if len(counts) > 1 else "too few reports"
+        return Cell("", UNSURE, FINAL, f"sees {seen} and says “unsure”")
+    seen = f"{NUMBERS[counts[value] - 1]} {value}{'s' * (counts[value] > 1)}"
+    return Cell("", _colour(value), FINAL, f"sees {seen} and proposes {value}")
 
 
 @display_of(Peer).shown_as
@@ -192,5 +194,8 @@ def estimates(protocol: BenOr, view: Scene) -> Grid:
                     continue  # an earlier step has made the cell, and finding a toss is slow
                 note = "coin" if _has_tossed(protocol, view, one.id, message.phase - 1) else ""
                 row[message.phase - 1] = _estimate_cell(message.value)._replace(note=note)
-    caption = "Column 0: initial values. A node's own message counts too."
+    caption = (
+        f"Column 0: initial values. A node acts once it has {quantity(protocol.enough, 'vote')}, "
+        "including its own, and ignores later ones, even in the same tick."
+    )
     return Grid(rows, caption=caption)

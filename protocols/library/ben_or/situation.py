@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.reliable_channels import blocked_by_network
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
 from .constants import LIES
 from .display import result_of
 from .narration import named
-from .rules import REPORT, Peer
+from .rules import REPORT, Decided, Peer, Proposal, Report
 
 if TYPE_CHECKING:
     from . import BenOr
@@ -38,13 +39,40 @@ def how_things_stand(protocol: BenOr, view: NetworkView) -> str | Problem | None
     if problem and problem.word == "Waiting":
         need = f"Each needs {quantity(protocol.enough, 'vote')}, with its own."
         return problem._replace(sentence=f"{problem.sentence} {need}")
-    if view.in_flight(Message) or (problem and len(view.faulty) <= protocol.f):
+    if view.in_flight(Message):
         return problem
-    lack = f"{named_or_counted(waiting)} cannot collect {quantity(protocol.enough, 'vote')}"
-    if len(view.faulty) <= protocol.f:
-        return Problem("Stuck", f"{lack}: the other nodes send no more messages.")
-    sentence = f"{lack}. With f = {protocol.f}, a node waits for all but {protocol.f} of the nodes."
-    return Problem("Stuck", sentence, _enough_nodes(protocol, view))
+    way_out = _enough_nodes(protocol, view) if len(view.faulty) > protocol.f else None
+    has_decision = any(one.decision is not None for one in view.each(Peer))
+    kind = ("left behind" if has_decision else "decide", *(one.id for one in waiting))
+    return Problem("Stuck", _missing_votes(protocol, view, waiting), way_out, kind)
+
+
+def _missing_votes(protocol: BenOr, view: NetworkView, waiting: list[Peer]) -> str:
+    """Explains the node that is furthest behind, because the others may be waiting for it."""
+    me = min(waiting, key=lambda one: (one.phase, one.awaits != REPORT))
+    cannot = f"{named_or_counted(waiting)} cannot decide."
+    if not me.awaits:
+        return cannot
+    votes = view.lost(Report) if me.awaits == REPORT else view.lost(Proposal)
+    lost = {(one.sender, one.receiver, one.message.phase) for one in votes}
+    lost |= {(one.sender, one.receiver, one.message.phase + 1) for one in view.lost(Decided)}
+    silent: dict[str, list[Peer]] = {}
+    for one in (view.get(node, Peer) for node in me.others if node not in me.votes()):
+        if (one.id, me.id, me.phase) in lost:
+            why = "none from {} got through"
+        elif one.decision is not None and one.decided_in < me.phase:
+            why = "{} decided and stopped"
+        else:
+            why = "{} crashed" if one.id in view.faulty - view.traitors else "{} sent none"
+        silent.setdefault(why, []).append(one)
+    reasons = " and ".join(why.format(named_or_counted(who)) for why, who in silent.items())
+    needs = f"{me.title if waiting[1:] else 'It'} needs {quantity(protocol.enough, me.awaits)}"
+    return as_far_as_fits(
+        cannot,
+        f"{needs} in phase {me.phase}, but {reasons}.",
+        f"{needs}, but {reasons}.",
+        f"{needs} in phase {me.phase}, but has only {len(me.votes())}.",
+    )
 
 
 def _wrong_decisions(protocol: BenOr, view: NetworkView) -> str:

@@ -243,11 +243,12 @@ class Bully(Protocol, parts=(display, situation)):
         leaders = self.live_leaders(view)
         if len(leaders) < 2 or not self.elections_have_ended(view):
             return None
-        return Violation(_both(leaders), cells={one.id: "leads" for one in leaders})
+        fields = (f"{one.id}.leader" for one in leaders)
+        return Violation(_both(leaders), *fields, cells={one.id: "leads" for one in leaders})
 
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",
-        title="Validity",
+        title="Highest-id rule",
     )
     def highest_leads(self, view: View) -> str | None:
         """Compares the lowest leader with the highest live node."""
@@ -255,7 +256,8 @@ class Bully(Protocol, parts=(display, situation)):
         if not leaders or leaders[0].id == up[-1].id or not self.elections_have_ended(view):
             return None
         said = f"{leaders[0].title} leads, although {up[-1].title} is alive."
-        return Violation(said, cells={leaders[0].id: "leads, but is not the highest"})
+        cells = {leaders[0].id: "leads, but is not the highest"}
+        return Violation(said, f"{leaders[0].id}.leader", cells=cells)
 
     @liveness(
         "Every live node eventually follows the live node with the highest id", title="Termination"

@@ -64,7 +64,9 @@ def labels(protocol: Bully, step: Step) -> Cell | str | None:
     if step.timer == "answer":
         return Cell("", me.title, FINAL, "gets no Ok and wins")
     if not me.above and (step.request or isinstance(step.message, Election | Coordinator)):
-        return Cell("", me.title, FINAL, "wins again")
+        return Cell(
+            "", me.title, FINAL, "starts an election and wins" if step.request else "wins again"
+        )
     if was.leader in me.above and me.leader == me.id:
         return Cell("", me.title, FINAL, f"suspects {me.name_of(was.leader)} and wins")
     if step.request:

@@ -39,7 +39,6 @@ from .checkpoints import (
     checkpoint_of,
     height,
     leads_to,
-    link,
     named,
 )
 from .narration import who_can_be_slashed
@@ -63,6 +62,11 @@ def _colour(checkpoint: str, parent: str = "") -> str:
     return f"{named(before)} ← {named(checkpoint)}"
 
 
+def _in_diagram(checkpoint: str) -> str:
+    """With the name of its block, a link into an empty epoch would look like a loop."""
+    return checkpoint if checkpoint == block_of(checkpoint) else f"empty epoch {height(checkpoint)}"
+
+
 @display_of(Block).drawn_as
 def block_drawn_as(message: Block, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(
@@ -72,7 +76,9 @@ def block_drawn_as(message: Block, sending: Sending) -> Arrow:
 
 @display_of(Vote).drawn_as
 def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
-    label = f"Vote {link(message.source, message.target)}"
+    label = f"Vote {_in_diagram(message.source)}→{_in_diagram(message.target)}"
+    if (block := block_of(message.target)) not in (message.target, block_of(message.source)):
+        label += f" after {block}"
     return Arrow(label, _colour(message.target), reply=True)
 
 
@@ -94,11 +100,11 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     new = max(me.justified.keys() - was.justified.keys(), key=by_height, default="")
     if me.final and (final := me.final[-1]) != last_final(was):
-        said = f"justifies {named(new)} and " * bool(new) + f"finalises {named(final)}"
-        said = f"catches up to {named(final)}" if isinstance(step.message, Chain) else said
+        said = f"justifies {_in_diagram(new)} and " * bool(new) + f"finalises {_in_diagram(final)}"
+        said = f"catches up to {_in_diagram(final)}" if isinstance(step.message, Chain) else said
         return Cell(block_of(final), _colour(final), FINAL, said)
     if new:
-        return Cell(block_of(new), _colour(new), HELD, f"justifies {named(new)}")
+        return Cell(block_of(new), _colour(new), HELD, f"justifies {_in_diagram(new)}")
     if me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
@@ -174,7 +180,13 @@ def _recent_checkpoints(
         }
         if height(target) > settled and leads_to(parents, source, target)
     }
-    known = {*justified, *parents, *voted}
+    rivals = {  # such as the second target of a traitor
+        target
+        for one in validators
+        for source, target in one.votes
+        if height(target) == top and leads_to(parents, source, target)
+    }
+    known = {*justified, *parents, *voted, *rivals}
     if not protocol.endless:
         return known
     return {one for one in known if top - TREE_EPOCHS < height(one) <= top or height(one) > settled}
@@ -257,14 +269,10 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
 
 
 def _tree_caption(validators: list[Validator], rows: Rows) -> str:
-    """Also explains the target of a traitor's vote, which only the diagram shows."""
-    me, oldest = validators[0], min(map(height, rows))
-    targets = {target for one in validators for _, target in one.votes if height(target) > oldest}
-    said = f"Dots are votes; a stake of {two_thirds_of(me.total_stake)} justifies."
-    in_tree, in_votes = ([one for one in some if one != block_of(one)] for some in (rows, targets))
-    if again := max(in_tree or in_votes, key=by_height, default=""):
-        said += f" “{named(again)}” is {block_of(again)} again, as the checkpoint of a chain"
-        said += f" with no block in epoch {height(again)}."
+    needed = two_thirds_of(validators[0].total_stake)
+    said = f"Dots: the votes that one validator has received. A stake of {needed} justifies."
+    if any(one != block_of(one) for one in rows):
+        said += " “Again”: on this chain the epoch is empty, so the last block is its checkpoint."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
         said += " Some epochs are not shown."
     return said

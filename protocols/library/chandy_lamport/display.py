@@ -88,7 +88,7 @@ def bank_shown_as(me: Bank) -> Status:
         )
     moving = sum(map(sum, me.channels.values()))
     coins = f"{me.recorded}+{moving}" if moving else me.recorded
-    return Status(f"recorded {in_coins(coins)}", colour=SNAPSHOT, filled=True)
+    return Status(f"snapshot {me.instance}: {in_coins(coins)}", colour=SNAPSHOT, filled=True)
 
 
 @display_of(Bank).waits_for
@@ -151,7 +151,7 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
         rows,
         totals={TOTAL: cell},
         caption=caption,
-        moments={name: cell._replace(note="the snapshot ends and adds up")} if adds_up else {},
+        moments={name: cell._replace(note="the snapshot of all banks adds up")} if adds_up else {},
     )
 
 

@@ -272,7 +272,7 @@ def _certified_rows(chain: Chain, first: int, final: int) -> Rows:
     for height in sorted(heights):
         key = chain[max(0, height - KEY_BLOCKS) : height]
         state = FINAL if height <= final else HELD
-        note = "latest command" if 0 < height == command else ""
+        note = f"command {key[-1][-1]}" if 0 < height == command else ""
         if rows and height - 1 not in heights:
             rows[*key, "…"] = (parent, Cell("…", state=state), ())
             parent = (*key, "…")
@@ -305,7 +305,6 @@ def _after_timeout(
     if not (resumed := after_gap(newest)):
         return ""
     lost = sorted(block for under, block in abandoned if under == resumed[:-1][-KEY_BLOCKS:])
-    result = f", so the next leader abandoned {listed_or_counted(lost, 'block')}" if lost else ""
     waiting = _waiting_block(resumed) if resumed[-1][-1] == EMPTY else ""
     also = f" Committing {resumed[-1]} also commits {waiting}." if waiting else ""
     failed = view_of(resumed) - 1
@@ -313,7 +312,7 @@ def _after_timeout(
         rivals = listed_or_counted(lost, "rival block")
         return f"The {rivals} got no certificate before view {failed} timed out.{also}"
     leader = view.get(protocol.leader(failed), Replica).title
-    return f"View {failed}, led by {leader}, timed out{result}.{also}"
+    return f"View {failed}, led by {leader}, timed out.{also}"
 
 
 def _last_proposals(protocol: HotStuff, view: Scene, leader: Replica) -> list[Proposal]:

@@ -9,7 +9,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import last_term as view_of
-from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
+from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 
 from .._shared import too_few_nodes
 from .display import after_gap, result_of
@@ -32,7 +32,7 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
     """A commit needs a quorum, and several working leaders in a row."""
     running = view.up(Replica)
     blocked = view.blocked("no new block gets a quorum of votes", None, view.nodes, protocol.quorum)
-    blocked = blocked or _too_few_leaders(protocol, view) or _too_few_honest(protocol, view)
+    blocked = blocked or _too_few_honest(protocol, view) or _too_few_leaders(protocol, view)
     if running and all(one.now_in > protocol.last_view for one in running):
         return _after_last_view(protocol, view, blocked)
     if not protocol.endless:
@@ -137,18 +137,20 @@ def _too_few_leaders(protocol: HotStuff, view: NetworkView) -> Problem | None:
 
 def _needs_leaders(needed: int, which: str) -> str:
     needs = f"each needs {needed} {which} leaders in a row, and the leader rotates"
-    return f"Commits stop: {needs}."
+    return f"No new commit: {needs}."
 
 
 def _too_few_honest(protocol: HotStuff, view: NetworkView) -> Problem | None:
-    """A traitor may also vote honestly, so it is left out only after several views have failed."""
+    """A traitor may vote honestly or have stopped lying, so the sentence predicts nothing."""
     honest = view.honest(Replica)
-    if (
-        not 0 < len(view.traitors) <= protocol.f
-        or max(one.failed for one in honest) < STALLED_VIEWS
-    ):
+    if not (0 < len(view.traitors) <= protocol.f and any(one.failed for one in honest)):
         return None
-    return view.blocked("too few honest replicas vote", None, honest, protocol.quorum, kind="votes")
+    found = view.blocked("", None, honest, protocol.quorum, kind="votes")
+    who = named_or_counted([view.nodes[one] for one in sorted(view.traitors)], "traitors")
+    needs = f"A block needs {protocol.quorum} of {protocol.size} votes"
+    return found and found._replace(
+        sentence=f"A view has timed out. {needs}, so the next commit depends on {who}."
+    )
 
 
 def _stopped_by_traitors(

@@ -104,6 +104,7 @@ def labels(protocol: Nakamoto, step: Step) -> str | Cell | None:
         chain = me.own if is_secret and me.own else me.chain
         block = chain[-1]
         payment = f" with payment {block.partition(PAYS)[2]}" if PAYS in block else ""
+        payment = payment or " with payment 1" * (protocol.confirmations(me.whole_chain()) == 1)
         note = "finds a secret block" if is_secret else f"finds a block{payment}"
         return Cell(named(block), _tip_colour(chain), FINAL, note)
     old, new = was.whole_chain(), me.whole_chain()
@@ -175,10 +176,12 @@ def result_of(protocol: Nakamoto, view: View) -> str:
         if shop.goods == STOCKED:
             return f"The shop has not delivered: the payment has {confirmations}."
         return f"The shop has delivered and keeps the payment, with {confirmations}."
-    return as_far_as_fits(f"The shop's chain has {blocks}.", cost_of_forks(view))
+    # An endless run would repeat the cost of a fork long after it.
+    cost = "" if _shows_only_newest(protocol) else _cost_of_forks(view)
+    return as_far_as_fits(f"The shop's chain has {blocks}.", cost)
 
 
-def cost_of_forks(view: View) -> str:
+def _cost_of_forks(view: View) -> str:
     """A sentence; empty if no miner has discarded a block."""
     most = max(one.gave_up for one in view.each(Miner))
     if not most:
@@ -241,8 +244,7 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
                     )
     if len({one[shared] for one in whole.values() if one[shared:]}) > 1:
         rows = _with_branches(rows, [one[shared:] for one in whole.values() if one[shared:]])
-        return Tree(rows, caption=_caption(chains))
-    return Tree(rows, caption=_caption(chains) + cost_of_forks(view))
+    return Tree(rows, caption=_caption(chains))
 
 
 def _with_branches(rows: Rows, branches: list[list[str]]) -> Rows:

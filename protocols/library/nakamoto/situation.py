@@ -10,7 +10,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
 from protocols.services.shortened_lists import listed_or_counted
 
-from .display import cost_of_forks, result_of
+from .display import result_of
 from .narration import named
 from .rules import (
     ATTACKER,
@@ -142,8 +142,7 @@ def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     if count < protocol.enough:
         return f"{payment} has {count} of the {protocol.enough} confirmations that the shop needs."
     confirmations = quantity(count, "confirmation")
-    said = f"{payment} has {confirmations}, so the shop has delivered."
-    return as_far_as_fits(said, cost_of_forks(view))
+    return f"The shop has delivered. {payment} now has {confirmations}."
 
 
 @try_this("A partition splits the miners", "situation=Inconsistent", when="now")

@@ -53,11 +53,12 @@ def number_drawn_as(message: Number, sending: Sending) -> Arrow:
 
 @message_phase
 def message_phases(protocol: PetersonRing, message: Message, sending: Sending) -> Phase | None:
-    """A Number does not carry its phase, so the marks on the lifelines name the phases."""
+    """Only a node's own number has one, as others still travel during the announcement."""
     if isinstance(message, Elected):
         return announcement(message.number)
-    is_number = isinstance(message, Number)
-    return Phase("Comparing numbers", "at most half survive") if is_number else None
+    if isinstance(message, Number) and str(message.number) == sending.sender:
+        return Phase("Comparing numbers", "each node judges its predecessor's number")
+    return None
 
 
 @step_label
@@ -176,23 +177,18 @@ def _number_rows(
 def _comparison_marks(
     protocol: PetersonRing, compared: list[Comparison], election: int
 ) -> dict[Hashable, Cell]:
-    """The first number of a phase is the node's candidate.
-
-    A node discards a lower number at once, but changes its mode only after the second number.
-    """
+    """A node judges the first number of a phase, which is that of its active predecessor."""
     marks: dict[Hashable, Cell] = {}
     for one in (one for one in compared if one.received):
         first, key = one.received[0], (election, one.node, one.phase)
-        if first < one.own:
+        if first < one.own and one.phase > 1:  # in phase 1, the next mark follows within a tick
             marks[key, first] = Cell("", first, GONE, f"phase {one.phase}: {first} is out")
         if one.higher and one.received[1:]:
-            note = f"becomes a relay: candidate {first} is out"
-            if first >= one.own:
-                note = f"phase {one.phase}: {first} < {one.higher}, so it becomes a relay"
+            note = f"becomes a relay: predecessor's {first} < {one.higher}"
             marks[key] = Cell(state=GONE, note=note)
         elif one.stays_active and first > one.own:
             keeps = protocol.mutated("keeps-its-number")
-            note = f"starts phase {one.phase + 1} with candidate {one.own if keeps else first}"
+            note = f"keeps {one.own}" if keeps else f"adopts predecessor's {first}"
             marks[key] = Cell("", first, FINAL, note)
     return marks
 
@@ -215,9 +211,12 @@ def phases(protocol: PetersonRing, view: Scene) -> Grid:
     reached = (at for row in rows.values() for at in row if isinstance(at, int))
     last = max([int(log2(protocol.n)), *reached])
     columns = {phase: str(phase) for phase in range(1, last + 1)} | {RESULT: RESULT}
-    caption = "A number survives a phase if it is higher than the remaining numbers on both sides."
-    if len(winners) == 1:
-        caption += f" Number {min(winners)} wins, even if its owner has become a relay."
+    caption = (
+        "A number survives if it beats the remaining numbers on both sides. The next active node "
+        "then adopts it; otherwise that node becomes a relay, which only forwards."
+    )
+    if protocol.skips():
+        caption += " Grey lines are Acks, added here to skip crashed nodes."
     return Grid(
         rows, columns, titles={node: f"Number {node}" for node in rows},
         notes=dict.fromkeys(rows, ""), caption=caption,

@@ -219,7 +219,7 @@ class Swim(Protocol, parts=(display, situation)):
         for one, other, standing in self.statuses(view):
             if standing.status == DEAD and other.id not in view.faulty:
                 said = f"{one.title} declares {other.title} dead, but {other.title} never crashed."
-                cells = {(one.id, other.id): f"{other.title} never crashed"}
+                cells = {(one.id, other.id): f"wrongly declares {other.title} dead"}
                 return Violation(said, f"{one.id}.view", other.id, cells=cells)
         return None
 

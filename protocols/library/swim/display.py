@@ -207,8 +207,10 @@ def membership(protocol: Swim, view: Scene) -> Grid:
     """A member that is down has no membership list."""
     rows = view.by_node(Member, _member_cells) | {one: {} for one in view.down}
     for judge, member in wrong_verdicts(view):
-        row = rows[judge.id]
-        rows[judge.id] = row | {member.id: row[member.id]._replace(colour=WRONGLY_DEAD)}
+        cell = rows[judge.id][member.id]._replace(colour=WRONGLY_DEAD)
+        if protocol.n <= WORDED_MEMBERS_MAX:  # a violation repeats the cell on the judge's line
+            cell = cell._replace(text=f"{member.id.upper()} {cell.text}")
+        rows[judge.id] = rows[judge.id] | {member.id: cell}
     caption = "Each row is what one member believes."
     if any(one.incarnation for one in view.each(Member)):
         caption += " A number is an incarnation."
