@@ -309,7 +309,8 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
             return ""
         ticks = [replay.at(last - CALM_TICKS), *replay.between(last - CALM_TICKS, last)]
         stays = all(one.problem and one.problem.word in BLOCKED for one in ticks)
-        return ticks[0].sentence if stays else ""
+        earliest = soon if soon.problem == ticks[0].problem else ticks[0]
+        return earliest.sentence if stays else ""
 
     # With a twin, a wait means that some honest node is left behind, not that the request waits.
     has_twin = any(isinstance(part, Twin) for one in history.faults for part in one.parts)
