@@ -44,7 +44,7 @@ ABORTED: Final = "aborted"
 DONE: Final = (COMMITTED, ABORTED)
 VERB: Final = {COMMITTED: "commit", ABORTED: "abort"}
 # A colour stands for the outcome that a message, a vote or a decision supports.
-COLOUR: Final = {COMMITTED: "for commit", ABORTED: "for abort"}
+COLOUR: Final = {COMMITTED: "yes or commit", ABORTED: "no or abort"}
 
 
 class ForCommit(Message):

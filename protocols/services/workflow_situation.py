@@ -94,15 +94,15 @@ def _ended(view: NetworkView, server: Server) -> str:
     result: str = server.protocol.result_of(view)
     failed = (one for one in server.history if one.kind is Kind.ACTIVITY_FAILED)
     if refused := next((one.name for one in failed if one.detail == REFUSED), ""):
-        after = f"{_quoted(refused)} was refused"
+        how = f" after {_quoted(refused)} was refused"
     elif retried := next((one for one in server.history if one.attempt > 1), None):
-        after = f"{_quoted(retried.name)} took {retried.attempt} attempts"
+        how = f"; {_quoted(retried.name)} took {retried.attempt} attempts"
     elif any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
-        after = "a replay of the workflow"
+        how = "; its workflow needed a replay"
     else:
         return result
     ended = "has expired" if server.result == "expired" else f"is {server.result}"
-    return as_far_as_fits(f"Order {server.instance} {ended} after {after}.", *parts_of(result)[1:])
+    return as_far_as_fits(f"Order {server.instance} {ended}{how}.", *parts_of(result)[1:])
 
 
 def _result_unknown(view: NetworkView, order: int) -> str | Problem | None:

@@ -145,7 +145,9 @@ def test_the_statuses_of_a_node_and_the_result():
 def test_the_view_shows_a_broadcast_as_held_back_until_its_cause_arrives():
     run = opened("causal-broadcast", "held-back")
     assert cells_at(run, 5)["2"] == ["ill final", "hooray"]
-    assert cells_at(run)["2"] == ["ill final", "well final", "hooray final"]
+    cells = run.views_at(len(run.events) - 1)["deliveries"].rows["2"].cells
+    assert [cells[at].text for at in (1, 2, 3)] == ["ill", "well", "hooray"]
+    assert {one.state for one in cells.values()} == {"final"}
 
 
 @pytest.mark.parametrize(

@@ -340,7 +340,7 @@ def test_a_peer_that_learned_news_in_this_round_says_why_it_does_not_answer():
     [
         (
             "do=cut:0,1,2,3/4@6",
-            "Waiting: Version 2 written by Peer 0 cannot reach every live peer: Peer 4 lacks it.",
+            "Inconsistent: Version 2 written by Peer 0 cannot reach Peer 4.",
         ),
     ],
 )

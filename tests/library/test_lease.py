@@ -78,7 +78,7 @@ def test_the_statuses_of_a_node_and_the_result():
 def test_the_view_marks_the_overwritten_value_and_the_late_write():
     run = protocols.Run(protocols.preset(SLUG, "no-fencing")).finish()
     assert cells_at(run)["lock"] == ["Client C1", "Client C2"]
-    assert cells_at(run)["storage"] == ["initial", "b broken", "a broken"]
+    assert cells_at(run)["storage"] == ["initial", "b, token 2 broken", "a, token 1 broken"]
 
 
 def test_a_client_repeats_its_request_after_a_restart_of_the_lock_service():

@@ -152,7 +152,7 @@ def test_sentinel_keeps_two_masters_and_lost_writes_in_view():
     )
     player = Player(f"{SPLIT_BRAIN}&until=100")
     assert (
-        said(player) == "Lost: 2 confirmed writes are gone: Redis 2 became master without them. "
+        said(player) == "Lost: 2 confirmed writes are gone: Redis 2, the new master, lacks them. "
         "Sentinel's design allows this."
     )
     assert said(player.way_out()) == "Redis 2 is master and has write a. Refused: writes b and c."

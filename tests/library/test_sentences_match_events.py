@@ -41,6 +41,11 @@ def by_protocol(value):
         (("two-phase-commit/?tries=0&until=24&do=crash:c@15&do=drop:c~p2.Decision.2"
           "&do=request:c:begin@6"),
          "Transaction 2: All 4 nodes have committed. The Coordinator is down."),
+        ("reliable-broadcast/?until=9&do=crash:1@0&do=traitor:0:split",
+         "No correct node delivers a value, which is allowed if the Sender is faulty. None gets 3"),
+        (("causal-broadcast/?until=9&do=delay:0~1.Post:5&do=request:0:write:text=question@0"
+          "&do=request:1:write:text=answer@4"),
+         "Every node has delivered 2 broadcasts. “question” and “answer” are concurrent"),
         ("zab/?start=empty&until=19&do=cut:client,z3/z1,z2@12&do=drop:z1~z3.CEpoch",
          "Z1 looks for a leader. Z2 follows Z3."),
         ("zab/?start=empty&until=4&do=drop:z1~z3.CEpoch&do=drop:z2~z3.CEpoch",

@@ -75,7 +75,7 @@ def test_nobody_waits_for_a_client_that_crashes_after_success(start, client):
         ("payments/?keys=1", ["copy:client~gateway.Pay"], "key of 1 duplicate"),
         ("coffee-shop/?poll=1", [RESULT_DROPPED], "“Take payment” took 2 attempts."),
         ("durable-execution/?poll=1", [RESULT_DROPPED], "“Process payment” took 2 attempts."),
-        ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "after a replay"),
+        ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "needed a replay"),
         ("durable-execution/?poll=1", ["request:customer:next_order@40"], "once for this order"),
         ("coffee-shop/?comes=60", [], "The order has expired."),
     ],

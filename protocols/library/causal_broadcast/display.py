@@ -22,6 +22,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
+from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .lines import author_of, line_of, text_of
@@ -42,7 +43,7 @@ def post_in_words(message: Post, name_of: Callable[[str], str]) -> str:
 
 @display_of(Post).drawn_as
 def post_drawn_as(message: Post, sending: Sending) -> Arrow:
-    label = f"“{message.text}” {vector_text(message.stamp)}"
+    label = f"{message.text} {vector_text(message.stamp)}"
     return Arrow(label, f"from Node {sending.sender}")
 
 
@@ -88,11 +89,14 @@ def peer_waits_for(me: Peer) -> Waits | None:
 
 
 def _broadcast_cells(peer: Peer) -> dict[int, Cell]:
-    count = len(peer.delivered)
-    return {
-        at: Cell(text_of(line), author_of(line), FINAL if at <= count else HELD)
-        for at, line in enumerate((*peer.delivered, *peer.buffer), 1)
-    }
+    """A held broadcast leaves room for the earlier ones that its timestamp counts."""
+    delivered = enumerate(peer.delivered, 1)
+    cells = {at: Cell(text_of(line), author_of(line), FINAL) for at, line in delivered}
+    at = len(cells)
+    for earliest, line in sorted((sum(stamp), line) for line, stamp in peer.buffer.items()):
+        at = max(at + 1, earliest)
+        cells[at] = Cell(text_of(line), author_of(line), HELD)
+    return cells
 
 
 def _why_held(me: Peer, line: str) -> str:
@@ -112,8 +116,15 @@ def result_of(protocol: CausalBroadcast, view: View) -> str:
     if behind := [one for one in live if set(one.delivered) != lines]:
         return f"{nodes_with_verb(behind, 'lacks', 'lack')} a broadcast that another node has."
     said = f"Every {node} has delivered"
-    if any(one.delivered != live[0].delivered for one in live):
-        return f"{said} {len(lines)} broadcasts, but the orders differ."
+    pairs = (pair for one in live for pair in zip(live[0].delivered, one.delivered, strict=False))
+    if swapped := next((pair for pair in pairs if pair[0] != pair[1]), None):
+        if view.faulty or protocol.mutated("fifo-only"):
+            return f"{said} {len(lines)} broadcasts, but the orders differ."
+        return as_far_as_fits(
+            f"{said} {len(lines)} broadcasts.",
+            f"{' and '.join(map(quoted, swapped))} are concurrent, so either may come first.",
+            "Concurrent ones may come in either order.",
+        )
     if len(lines) > QUOTED_BROADCASTS_MAX:
         order = "" if protocol.mutated("fifo-only") else " in causal order"
         return f"{said} all {len(lines)} broadcasts{order}."

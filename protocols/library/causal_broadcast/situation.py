@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 SLOW_TICKS = 12  # by which “Try this” delays a broadcast
 NO_REPAIR = "Nothing is resent."
+ERASED = "Its crash erased its memory."
 
 
 @situation
@@ -78,8 +79,9 @@ def _never_delivered(view: NetworkView, live: list[Peer]) -> Problem | None:
         for line, stamp in one.buffer.items():
             if stamp[author.index] >= number:
                 held = f"{one.title} holds back {quoted(line)} forever"
-                said = as_far_as_fits(f"{held}: it {_lack(view, one, author)[0]}.", NO_REPAIR)
-                return Problem("Stuck", said, kind=held)
+                said = f"{held}: it {_lack(view, one, author)[0]}."
+                remark = ERASED if one.id in view.faulty else NO_REPAIR
+                return Problem("Stuck", as_far_as_fits(said, remark), kind=held)
     for author in live:
         own = [line for line in author.delivered if author_of(line) == author.id]
         for one in live if author.id in view.faulty and own else ():
@@ -100,6 +102,8 @@ def _lost(view: NetworkView, gaps: list[tuple[Peer, Peer]]) -> Problem:
         said = f"{nodes_with_verb(nodes, 'lacks', 'lack')} earlier broadcasts"
         if all(lack[0].startswith("has forgotten") for _, lack in lacks):
             said = f"{nodes_with_verb(nodes)} forgotten earlier broadcasts in a crash"
+        elif all(one.id in view.faulty for one in nodes):
+            said += ": a crash erases a node's memory"
     return Problem(
         "Lost", f"{said}. {NO_REPAIR}", kind=tuple(f"{one.id} {author.id}" for one, author in gaps)
     )

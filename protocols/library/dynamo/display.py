@@ -216,7 +216,7 @@ def _server_label(step: Step, was: Server, me: Server) -> str | Cell | None:
     if len(me.hints) < len(was.hints):
         return "deletes its copy"
     if step.timer == "answers":
-        silent = {home.upper() for one in was.operations.values() for home in one.silent_homes}
+        silent = {server.upper() for one in was.operations.values() for server in one.awaited}
         return f"gets no answer from {listed(sorted(silent))}" if silent else "times out"
     return "" if step.timer else None
 

@@ -35,6 +35,12 @@ class Operation(NamedTuple):
         served = {home for server, home in self.asked if server in self.answered}
         return [home for server, home in self.asked if server == home and home not in served]
 
+    @property
+    def awaited(self) -> list[str]:
+        """For each silent home replica, the server that was asked last: it, or a substitute."""
+        latest = {home: server for server, home in self.asked}
+        return [latest[home] for home in self.silent_homes]
+
     def with_answer(self, server: str, versions: Versions) -> Operation:
         return self._replace(answers=tuple(sorted((*self.answers, (server, versions)))))
 

@@ -45,7 +45,8 @@ def _settled(protocol: Dynamo, view: NetworkView, clients: list[Client]) -> str:
     for one in clients:
         if one.action == GET and not one.asking:
             return as_far_as_fits(f"{one.title} has read {items_named(one.cart(one.key))}.", stored)
-    if protocol.read_repair and any(stale_homes(protocol, view, key) for key in keys_in_use(view)):
+    stale = {home for key in keys_in_use(view) for home in stale_homes(protocol, view, key)}
+    if protocol.read_repair and stale and not (view.partitioned or stale & view.down):
         return as_far_as_fits(stored, "A read repair or a later put can fix that.")
     return stored
 

@@ -314,7 +314,10 @@ class Gossip(Protocol, parts=(display, situation)):
             return "Every node is down."
         names = listed([view.nodes[node].title for node in lacking])
         who = names if len(lacking) <= LISTED else f"{len(lacking)} of {len(up)} live nodes"
-        said = f"{who} {'does' if len(lacking) == 1 else 'do'} not know everything."
+        common = everything.difference(*(knows[node] for node in lacking))
+        some = "some secrets" if self.mode == TELEPHONE else "some versions"
+        missing = named([max(common, key=age)]) if common and self.mode != TELEPHONE else some
+        said = f"{who} {'lack' if lacking[1:] else 'lacks'} {missing}."
         marked = lacking if view.quiet and self.n <= LISTED else []
         cells = {(node, item): "" for node in marked for item in sorted(everything - knows[node])}
         return Violation(said, *lacking, cells=cells)

@@ -113,10 +113,11 @@ def _out_of_reach(
             apart = [one for one in apart if not can_tell(teller, one)]
         if apart and (view.partitioned or not _is_on_its_way(view, item)):
             holder = min(holders, key=lambda one: one.id in view.down)
-            everybody = "everybody" if protocol.mode == TELEPHONE else "every live peer"
-            without = [one for one in lacking if item not in one.known]
-            said = f"{named([item])} cannot reach {everybody}: {_lack(without)} it"
-            return view.blocked(said, holder, apart, kind=(item, *(one.id for one in apart)))
+            said = f"{named([item])} cannot reach {_names(apart)}"
+            problem = view.blocked(said, holder, apart, kind=(item, *(one.id for one in apart)))
+            # No write waits: a peer accepts it alone.
+            is_write = protocol.mode != TELEPHONE
+            return problem._replace(word="Inconsistent") if problem and is_write else problem
     return None
 
 
@@ -127,7 +128,7 @@ def _is_on_its_way(view: NetworkView, item: str) -> bool:
 
 
 @try_this(
-    "A partition, and both sides write", "situation=Waiting", "two_versions=holds", when="now"
+    "A partition, and both sides write", "situation=Inconsistent", "two_versions=holds", when="now"
 )
 def both_sides_write(protocol: Gossip, view: NetworkView) -> list[str] | str:
     """After the partition heals, all peers agree on one of the two versions."""

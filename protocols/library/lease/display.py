@@ -49,7 +49,12 @@ def labels(protocol: Lease, step: Step) -> Cell | str | None:
         return f"wants to write {me.wish}" if was.phase == IDLE else None
     if isinstance(write := step.message, Write):
         if len(me.writes) > len(was.writes):
-            return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}")
+            why = (
+                ": no higher token seen"
+                if was.newest and not protocol.mutated("no-fencing")
+                else ""
+            )
+            return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}{why}")
         return Cell(write.value, f"token {write.token}", GONE, "rejects the old token")
     return TIMER_LABELS.get(step.timer)
 
@@ -122,7 +127,8 @@ def leases(protocol: Lease, view: Scene) -> Intervals:
             if (one.id, one.token) != (lock.holder, lock.last):
                 outdated.append(one.title)
     token = storage.writes[-1][0] if storage.writes else None
-    rows[STORAGE] = len(storage.writes), Cell(storage.value if token else "initial", token)
+    stored = f"{storage.value}, token {token}" if token else "initial"
+    rows[STORAGE] = len(storage.writes), Cell(stored, token)
     caption = f"{with_verb(outdated)} lost the lease without noticing." if outdated else ""
     if all(one.token is None for one in view.each(Client)):
         caption = "At the moment, no client believes that it holds the lock."

@@ -273,7 +273,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
 
     @safety(
         "The final status of a payment never changes, and there are no more receipts than payments",
-        title="Stability",
+        title="One result per payment",
         trusts=(Gateway, Payer),
     )
     def settled(self, view: View) -> str | None:
@@ -298,8 +298,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
         if not rest or booked == taken:
             return None
-        cells = {display.CHARGED: "", display.RECORDED: "The two totals differ"}
-        return Violation(said, cells=cells)
+        return Violation(said, cells={display.CHARGED: "", display.RECORDED: ""})
 
     @safety("No refund is paid more than once", title="At-most-once refund", trusts=(Provider,))
     def refunded_once(self, view: View) -> str | None:

@@ -176,6 +176,8 @@ def _gateway_label(step: Step) -> Cell | str | None:
     if me.breaker_of(was.provider).state == OPEN != was.breaker_of(was.provider).state:
         return "opens the circuit breaker"
     if isinstance(pay := step.message, Pay):
+        if was.current and any(_is_repeated(me, key) for key in me.open if key not in was.open):
+            return "queues a duplicate request"
         is_known = was.amounts.get(was.payment_for(pay.key)) == pay.amount and me.protocol.keys
         return Cell(note="recognises the key") if is_known and me.amounts == was.amounts else None
     if isinstance(step.message, Result) and step.message.state == OVERLOADED:
@@ -186,13 +188,30 @@ def _gateway_label(step: Step) -> Cell | str | None:
         case "silence":
             return f"no answer from {me.name_of(was.provider)}"
         case "go":
-            return "" if me.waiting else f"breaker open: skips {me.name_of(was.provider)}"
+            return _call_label(was, me)
         case "store":
             return Cell("", payment_of(was.current), HELD, f"stores “{was.result}”")
         case "expire":
             return "deletes the old keys"
         case _:
             return "breaker allows a test call"
+
+
+def _call_label(was: Gateway, me: Gateway) -> str:
+    if not me.waiting:
+        return f"breaker open: skips {me.name_of(was.provider)}"
+    if me.step != CALL:
+        return ""
+    if me.tried > 1:
+        return "retries the charge"
+    return "handles a queued duplicate" if _is_repeated(me, me.current) else ""
+
+
+def _is_repeated(me: Gateway, key: str) -> bool:
+    """Whether the gateway has taken an earlier request for this payment under another number."""
+    payment, _, number = key.partition("#")
+    known = (one.partition("#") for one in (*me.amounts, *me.book))
+    return bool(number) and any(one == payment and int(n or 0) < int(number) for one, _, n in known)
 
 
 def _backoff_label(me: Gateway) -> str:
@@ -317,7 +336,8 @@ def _lines(
     sent = Counter((one.receiver, one.message) for one in messages)
     for (to, message), times in sent.items():
         if isinstance(message, Charge):
-            text = f"Gateway asks {view.nodes[to].title}" + f" {how_often(times)}" * (times > 1)
+            whom = view.nodes[to].title
+            text = f"{whom} is asked {how_often(times)}" if times > 1 else f"Gateway asks {whom}"
             rows[to, message.key] = (text, _payment_cell(message.key, MISSING))
     for one in view.each(Provider):
         for key in shown(one.taken):

@@ -92,7 +92,7 @@ def append_entries_drawn_as(message: AppendEntries, sending: Sending) -> Arrow:
 def append_reply_drawn_as(message: AppendReply, sending: Sending) -> Arrow:
     arrow, asked = raft_core.AppendReply.drawn_as(message, sending), sending.cause
     if arrow.quiet and isinstance(asked, AppendEntries) and asked.for_read:
-        return Arrow("you still lead", arrow.colour, reply=True)
+        return Arrow("confirmation", arrow.colour, reply=True)
     return arrow
 
 

@@ -131,11 +131,11 @@ def joiners_in_words(protocol: ReliableBroadcast, view: View) -> str:
 def result_of(protocol: ReliableBroadcast, view: View) -> str:
     """Which honest nodes deliver which value."""
     delivered = [one for one in view.honest(Peer) if one.delivered]
-    if not delivered and view.faulty - view.traitors - {SENDER}:
-        return "No honest node remembers a delivered value."
     if not delivered:
         allowed = ", which is allowed if the sender is faulty" if SENDER in view.faulty else ""
-        return f"No honest node delivers a value{allowed}."
+        # A node that has crashed is honest, and may have forgotten a delivery.
+        kind = "correct" if view.faulty - view.traitors - {SENDER} else "honest"
+        return f"No {kind} node delivers a value{allowed}."
     who = all_or_named(delivered, protocol.n, "node", "delivers", "deliver")
     return f"{who} value {delivered[0].delivered}."
 

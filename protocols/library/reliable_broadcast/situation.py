@@ -51,7 +51,7 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
     if len(behind) == len(peers) and (SENDER in view.faulty or not peers):
         if view.in_flight(Message):
             return "No correct node has delivered a value. Some messages are still delayed."
-        return result_of(protocol, view)
+        return as_far_as_fits(result_of(protocol, view), _missing_quorum(protocol, peers))
     is_safe = len(view.faulty) <= protocol.f and not protocol.budget().nothing
     problem = blocked_by_network(view, behind, "deliver", is_within_budget=is_safe)
     if problem and problem.word == "Waiting" and len(behind) < len(peers):
@@ -60,6 +60,12 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
         return problem
     lack = f"{named_or_counted(behind)} cannot collect enough votes to deliver."
     return Problem("Stuck", lack, _enough_nodes(protocol, view))
+
+
+def _missing_quorum(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
+    if any(one.ready for one in peers):
+        return f"None gets {protocol.deliver} equal Readies."
+    return f"None gets {protocol.quorum} equal Echoes." if peers else ""
 
 
 def _deliveries(view: NetworkView) -> str:

@@ -278,7 +278,7 @@ def sentinel_shown_as(me: Sentinel) -> Status:
     """Its part in a failover, or else what it thinks of which master."""
     master, name = master_label(me.master), me.name_of(me.master)
     if me.phase in (SELECTING, PROMOTING):
-        return Status("elected", f"epoch {me.epoch}", Lasting.HOLDING, "leads the failover")
+        return Status("leader", f"epoch {me.epoch}", Lasting.HOLDING, "leads the failover")
     if me.phase in (CANDIDATE, VOTED):
         return Status(me.phase, f"epoch {me.epoch}")
     if me.suspecting:

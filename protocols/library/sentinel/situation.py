@@ -159,7 +159,7 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
                 both = f"There are two masters until a Sentinel demotes {old.title}"
             return Problem("Inconsistent", f"{both}. {only}", repair, "two masters")
         if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
-            cause = f"no Sentinel can exchange messages with {old.title}"
+            cause = "no Sentinel is connected to both"
             return Problem("Inconsistent", f"{both}, because {cause}.", repair, "two masters")
     return None
 
@@ -200,7 +200,7 @@ def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem
         sentence = f"{gone}: without persistence, {master.title} keeps its data only in memory."
         return Problem("Lost", sentence, WayOut("Turn on persistence", parameters="persistence=1"))
     them = "it" if len(lost) == 1 else "them"
-    cause = f"{master.title} became master without {them}"
+    cause = f"{master.title}, the new master, lacks {them}"
     sentence = f"{gone}: {cause}. Sentinel's design allows this."
     if protocol.min_replicas or not _were_written_alone(protocol, view, lost):
         return Problem("Lost", sentence)

@@ -269,7 +269,7 @@ class Zab(Protocol, parts=(display, situation)):
     def seats(self) -> list[Seat]:
         """z1 to zn, then the client."""
         servers = [Seat(one, Server, one.upper(), self._initial(one)) for one in self.servers]
-        return [*servers, Seat("client", Client, "Client")]
+        return [*servers, Seat("client", Client, "Reader")]
 
     def _initial(self, server: str) -> dict[str, Any]:
         if self.start == RUNNING:
@@ -368,7 +368,7 @@ class Zab(Protocol, parts=(display, situation)):
 
     @liveness(
         "Eventually all live servers follow one leader and have committed its history",
-        title="Progress", ends=True,
+        title="Convergence", ends=True,
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
         """Only a majority can reach this."""

@@ -156,7 +156,11 @@ def phases(protocol: Zab, message: Message, sending: Sending) -> Phase | None:
 def labels(protocol: Zab, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     if step.request:
-        return f"is asked to write {step.args['value']}" if step.request == "submit" else ""
+        return (
+            f"gets write {step.args['value']} from a local client"
+            if step.request == "submit"
+            else ""
+        )
     if isinstance(step.message, NewLeader) and (deleted := was.history[len(me.history) :]):
         epoch = f"epoch {order(zxid_of(deleted[0]))[0]}"
         return Cell(deleted[0], epoch, GONE, f"deletes {_short(deleted)}")
@@ -215,7 +219,7 @@ def server_waits_for(me: Server) -> Waits | None:
 @display_of(Client).shown_as
 def client_shown_as(me: Client) -> Status:
     """The result of the last read."""
-    return Status(me.answer or "idle")
+    return Status(me.answer or "no read yet")
 
 
 def _short(transactions: Sequence[str]) -> str:

@@ -79,8 +79,8 @@ PRESETS = (
         "stale-read", "A stale read from a follower",
         f"{Z3_MISSES_A}&do=request:client:read:server=z3@6&do=heal@9",
         "Z1 commits value a at tick 3, while a partition isolates Z3. Z3 has not timed out "
-        "yet, and later tells the client that there is no value. ZooKeeper allows this.",
-        "Let the client read from Z1 first: Z3 is then behind the client and refuses the read.",
+        "yet, and later tells the Reader that there is no value. ZooKeeper allows this.",
+        "Let the Reader read from Z1 first: Z3 is then behind the Reader and refuses the read.",
         at=8,
         action=Action("Read from Z1 first", "&do=request:client:read:server=z1@3",
             ("client.seen=1.1a", "client.answer=refused")),
@@ -123,7 +123,7 @@ PRESETS = (
         "zookeeper-4646", "ZOOKEEPER-4646: confirmed, but not on disk",
         f"mutation=acks-before-flush&{ZOOKEEPER_4646}",
         "Z3 confirms the history of Z1 and crashes before writing it. Z1 commits 1.1a, lets "
-        "the client read it, and crashes too. Z2 and Z3 go on without 1.1a.",
+        "the Reader read it, and crashes too. Z2 and Z3 go on without 1.1a.",
         "Fix the bug: Z3 crashes without confirming, so Z1 never commits 1.1a and refuses the "
         "read.",
         action=Action("Fix the bug", ZOOKEEPER_4646, ("durability", "client.answer=refused")),
