@@ -180,7 +180,11 @@ class Comparison:
         if not (self._group.episodes or new[1:] or any(o.weight is Weight.HOLDER for o in new)):
             new = sorted([*new, *messages[:1]])
         new = [*timeouts, *new] if new or not self._group.episodes else []
-        ends = [one.end for one in self._group.episodes if one.end and one.word in BLOCKED]
+        ends = [
+            one.end
+            for one in self._group.episodes
+            if one.end and (one.word in BLOCKED or (one.is_repaired and one.word == "Inconsistent"))
+        ]
         signs = sorted([*self._progress, *(one for one in holders if is_office(one.name))])
         # What follows a later request may belong to that one.
         spans = [
