@@ -143,7 +143,7 @@ def test_colours_follow_the_branches_in_the_view_and_on_the_arrows():
     hues = {key: row.cells[""].hue for key, row in run.views_at(-1)["checkpoint_tree"].rows.items()}
     assert hues["a1"] == hues["a2"] == hues["a2.3"] != hues["a1.2"] == hues["a3"]
     arrows = {one["label"]: one["hue"] for one in found(run, "arrow")}
-    assert arrows["Block a3 after a1"] == arrows["Vote a1→empty epoch 2"] == hues["a3"]
+    assert arrows["Block a3 after a1"] == arrows["Vote a1→empty 2"] == hues["a3"]
 
 
 def test_chains_and_dags_are_wide():

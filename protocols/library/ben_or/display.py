@@ -60,11 +60,10 @@ def proposal_drawn_as(message: Proposal, sending: Sending) -> Arrow:
 @message_phase
 def message_phases(protocol: BenOr, message: Message, sending: Sending) -> Phase | None:
     """A decision has none, because other nodes begin the next phase in the same tick."""
-    detail = f"each uses its first {quantity(protocol.enough, 'vote')}"
     if isinstance(message, Report):
-        return Phase(f"Phase {message.phase}: Report", detail, replaces_label=True)
+        return Phase(f"Phase {message.phase}: Report", replaces_label=True)
     if isinstance(message, Proposal):
-        return Phase(f"Phase {message.phase}: Propose", detail, replaces_label=True)
+        return Phase(f"Phase {message.phase}: Propose", replaces_label=True)
     return None
 
 
@@ -106,7 +105,7 @@ def _proposal_mark(me: Peer) -> Cell:
     counts = Counter(me.heard[f"{REPORT} {me.phase}"].values())
     if value == UNSURE:
         seen = "both values" if len(counts) > 1 else "too few reports"
-        return Cell("", UNSURE, FINAL, f"sees {seen} and says “unsure”")
+        return Cell("", UNSURE, FINAL, f"sees {seen}: unsure")
     seen = f"{NUMBERS[counts[value] - 1]} {value}{'s' * (counts[value] > 1)}"
     return Cell("", _colour(value), FINAL, f"sees {seen} and proposes {value}")
 

@@ -244,7 +244,8 @@ class Bully(Protocol, parts=(display, situation)):
         if len(leaders) < 2 or not self.elections_have_ended(view):
             return None
         fields = (f"{one.id}.leader" for one in leaders)
-        return Violation(_both(leaders), *fields, cells={one.id: "leads" for one in leaders})
+        cells = {one.id: "elects itself" for one in leaders[:-1]} | {leaders[-1].id: "leads"}
+        return Violation(_both(leaders), *fields, cells=cells)
 
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",

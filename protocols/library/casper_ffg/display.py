@@ -62,9 +62,9 @@ def _colour(checkpoint: str, parent: str = "") -> str:
     return f"{named(before)} ← {named(checkpoint)}"
 
 
-def _in_diagram(checkpoint: str) -> str:
+def _in_diagram(checkpoint: str, empty: str = "empty epoch") -> str:
     """With the name of its block, a link into an empty epoch would look like a loop."""
-    return checkpoint if checkpoint == block_of(checkpoint) else f"empty epoch {height(checkpoint)}"
+    return checkpoint if checkpoint == block_of(checkpoint) else f"{empty} {height(checkpoint)}"
 
 
 @display_of(Block).drawn_as
@@ -76,7 +76,7 @@ def block_drawn_as(message: Block, sending: Sending) -> Arrow:
 
 @display_of(Vote).drawn_as
 def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
-    label = f"Vote {_in_diagram(message.source)}→{_in_diagram(message.target)}"
+    label = f"Vote {_in_diagram(message.source, 'empty')}→{_in_diagram(message.target, 'empty')}"
     if (block := block_of(message.target)) not in (message.target, block_of(message.source)):
         label += f" after {block}"
     return Arrow(label, _colour(message.target), reply=True)
@@ -207,7 +207,7 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
     ends = {newest} | {one for one in tips | finalised if are_conflicting(parents, one, newest)}
     rows: Rows = {}
     shown = _recent_checkpoints(protocol, validators, parents) | (ends & tips)
-    for one in sorted(shown, key=by_height):
+    for one in sorted(shown, key=lambda one: (height(one), one != block_of(one), one)):
         state = HELD if one in justified else MISSING
         note = "genesis" if one == GENESIS else _support(validators, parents, one)
         if one in finalised or one in tips:
@@ -272,7 +272,7 @@ def _tree_caption(validators: list[Validator], rows: Rows) -> str:
     needed = two_thirds_of(validators[0].total_stake)
     said = f"Dots: the votes that one validator has received. A stake of {needed} justifies."
     if any(one != block_of(one) for one in rows):
-        said += " “Again”: on this chain the epoch is empty, so the last block is its checkpoint."
+        said += " If an epoch is empty on a chain, the block before is the checkpoint again."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
         said += " Some epochs are not shown."
     return said
