@@ -26,6 +26,7 @@ from protocols.views.layout.parts import (
 from protocols.views.view_state import Instant, ShownCell, ShownRow, ViewState
 
 NOW: Final[Instant] = (ticks_max + 1, 0)
+TICKS_APART_PX: Final = 16  # closer, “1” and “4” read as 14
 STEP_MIN_PX: Final = 5
 LAST_STEP_MIN_PX: Final = 32  # so that an interval that has ended does not seem to last
 BAR_MAX_PX: Final = 130
@@ -208,5 +209,5 @@ def _axis_group(xs: dict[Instant, int], bottom: int, first: int) -> Group:
             shapes += [Line(x, 15, x, bottom, "line", 1) for x in sorted({start, end})]
             shapes += [Line(start, 15, end, 15, "muted", 1)] if start < end else []
             shapes.append(small(middle, 7, str(tick)))
-            free = middle - half - 5
+            free = middle - half - TICKS_APART_PX
     return Group(0, 0, tuple(shapes))

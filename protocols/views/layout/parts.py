@@ -141,8 +141,9 @@ def cell_shapes(
         boxes.append(Box(width, 0, 11, 11, "bad", "panel", 0, 5.5))
         lines += [Line(width, top, width, end, "panel") for top, end in ((-3.5, 1), (2, 3.5))]
     if look.lie and width > 3 * LINE_PX and height > 2 * LINE_PX and len(words) == 1:
-        boxes.append(Box(width - 12, height - 2, 22, 13, "traitor", "", 0, 5))
-        texts.append(Text(width - 12, height - 2, "lie", "panel", True))
+        # At the top, because the next row is drawn later and would cover it.
+        boxes.append(Box(12, 2, 22, 13, "traitor", "", 0, 5))
+        texts.append(Text(12, 2, "lie", "panel", True))
     return (*boxes, *lines, *texts)
 
 

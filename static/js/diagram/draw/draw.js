@@ -61,8 +61,8 @@ export function drawView(frame, marks, view, range, eyes) {
   paintMarks(frame, captioned, view);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
   const texts = [...names, ...titles, ...captions, ...labels.map(({ label }) => boxOf(label))];
-  paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE));
-  drawStatusBars(frame, marks, view, range.from, to);
+  const bars = drawStatusBars(frame, marks, view, range.from, to);
+  paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE, bars));
   drawHighlights(frame, marks, view);
   drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
   drawFaultNumbers(frame, marks, view, range, eyes.sight.from);

@@ -120,9 +120,9 @@ function twins([lines], { xs, y0, y1, forks }) {
 }
 
 /** A line through the plate and the nodes concerned; across the page if none is named. @type {Placer} */
-function violation([line, plate, ...rings], { y0, xs, words, hasCells }, page) {
+function violation([line, plate, ...rings], { y0, xs, words }, page) {
   if (!words) return;
-  const ends = xs.length > 0 || hasCells ? [...xs, words.x] : [page.left + INSET, page.right - INSET];
+  const ends = xs.length > 0 ? [...xs, words.x] : [page.left + INSET, page.right - INSET];
   setAttributes(line, { d: `M${Math.min(...ends)} ${y0}H${Math.max(...ends)}` });
   stretch(plate, words.x - words.w / 2, words.y - words.h / 2, words.w, words.h);
   xs.forEach((cx, index) => setAttributes(rings[index], { cx, cy: y0 }));

@@ -17,7 +17,7 @@ const HALF_WIDTH_PX = 4;
 const APART_PX = 4;
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view
- * @param {number} from @param {number} to */
+ * @param {number} from @param {number} to @returns {Bar[]} the filled ones */
 export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to) {
   const bars = barsIn(marks, from, to).filter(({ period }) => spoilers || period.from < count);
   const knownOf = (/** @type {Bar} */ { period }) =>
@@ -33,6 +33,7 @@ export function drawStatusBars({ layers }, marks, { count, spoilers }, from, to)
     });
     write(path.children[0], barTitle(known));
   });
+  return pieces.filter(({ status }) => status.lasts === "holding");
 }
 
 /** @param {Bar} bar */

@@ -156,7 +156,8 @@ function labelOnArrow(marks, equal) {
     // At the sender, a word such as “blocked” would seem to hold for all its messages.
     const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, sendersSide(marks.ground, tried[0].way)));
     if (tried.some(putAlong) || (crossed === 0 && isFan && !form.word && !form.isBare && putAtSender())) {
-      marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
+      // The label of a delayed or lost message does not explain its retry.
+      if (!form.word) marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
       return;
     }
   }

@@ -13,7 +13,7 @@
  *   word: string, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]},
  *   margin?: {lines: string[], detail: string, mixed: boolean}}} Label `margin`: its lines there, for arrows of one or `mixed` hues;
  *   `shared`: the key of the equal arrow whose label stands for it; `replies`: those that its text counts
- * @typedef {{box: Box, cost: number}} Place
+ * @typedef {{box: Box, cost: number, isFurther?: boolean}} Place `isFurther`: another arrow fits between it and its own
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
  *   lines: (y: number) => Way[], lanes: Lanes, keepsLabels?: boolean}} Ground `keepsLabels`: paper has no pointer to show them
  */
@@ -117,8 +117,9 @@ function places(way, lanes, w, wish, close) {
   for (const x of spots(way, lanes, steep ? w : w * Math.cos(angle), wish)) {
     const t = run ? (x - way.x0) / run : 0.5;
     for (const side of sides) {
-      const cost = COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0) + (Math.abs(side) > 1 ? COST.further : 0);
-      all.push({ box: beside(way, t, angle, side, w, steep), cost });
+      const isFurther = Math.abs(side) > 1;
+      const cost = COST.away * Math.abs(t - wish) + (side > 0 ? COST.below : 0) + (isFurther ? COST.further : 0);
+      all.push({ box: beside(way, t, angle, side, w, steep), cost, isFurther });
     }
   }
   return all.sort((a, b) => a.cost - b.cost);
@@ -140,15 +141,16 @@ const top = (b) => b.y - height(b) / 2;
 const foot = (b) => b.y + height(b) / 2;
 
 /** What a text costs at a place; infinite where it cannot stand.
- * @param {Ground} ground @param {Box} b @param {Way|null} own the arrow that the text belongs to
+ * @param {Ground} ground @param {Place} place @param {Way|null} own the arrow that the text belongs to
  * @param {number} mostCrossed */
-function costHere(ground, b, own, mostCrossed) {
+function costHere(ground, { box: b, isFurther }, own, mostCrossed) {
   const half = (b.w / 2) * Math.cos(b.angle);
   const above = top(b);
   const below = 2 * b.y - above;
   if (b.x - half < ground.lanes.axis || b.x + half > ground.lanes.width || above < 0) return Infinity;
   let crossed = 0;
-  const letters = lettersOf(b);
+  // An arrow that passes nearer than the label's own counts as crossing it.
+  const letters = isFurther && !ground.keepsLabels ? box(b.x, b.y, b.w, 2 * OFF * FURTHER - EMPTY_PX.h, b.angle) : lettersOf(b);
   const lines = ground.lines(b.y);
   for (let index = 0; index < Math.min(lines.length, MOST_LINES); index += 1) {
     const line = lines[index];
@@ -168,7 +170,7 @@ export function cheapest(ground, all, own, mostCrossed = MOST_CROSSED) {
   for (const place of all) {
     if (place.cost >= best.cost) break;
     const affordable = Math.min(mostCrossed, (best.cost - place.cost) / COST.line);
-    const cost = place.cost + costHere(ground, place.box, own, affordable);
+    const cost = place.cost + costHere(ground, place, own, affordable);
     if (cost < best.cost) best = { box: place.box, cost };
     if (best.cost <= GOOD) break;
   }
@@ -199,7 +201,8 @@ const beyond = (way, w) => [0, 16, -16].map((dy) => ({
  */
 export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CROSSED) {
   const w = width + PAD;
-  const close = mostCrossed <= 1;
+  // An arrow to a wall is short, so a label away from it would stand at the sender's other arrows.
+  const close = mostCrossed <= 1 || Boolean(way.atWall && !ground.keepsLabels);
   const all = wish > 1 ? beyond(way, w)
     : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
   return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);

@@ -1,5 +1,5 @@
 /**
- * Finds the texts that an arrow crosses although they have the best place there is. Each gets a plate.
+ * Finds the texts that an arrow or a status bar crosses although they have the best place there is. Each gets a plate.
  * A plate is `pale` if it would hide so much of an arrow that nobody could follow it.
  *
  * @typedef {import("./boxes.js").Box} Box
@@ -10,12 +10,14 @@ import { piecesOf, restOf, showsRest } from "./arrows.js";
 import { crosses } from "./boxes.js";
 import { lettersOf, runsAlong, TEXT_LINE_PX } from "./label-placement.js";
 
-/** @param {Box[]} texts @param {Arrow[]} arrows @param {number} now the height of the now-line */
-export function platesFor(texts, arrows, now) {
+/** @param {Box[]} texts @param {Arrow[]} arrows @param {number} now the height of the now-line
+ * @param {import("./status-bars.js").Bar[]} [bars] */
+export function platesFor(texts, arrows, now, bars = []) {
   const lines = arrows.flatMap((arrow) => [
     ...piecesOf(arrow.weight === "quiet" ? { ...arrow.way, faint: true } : arrow.way),
     ...(showsRest(arrow) ? restOf(arrow.way) : []),
   ]);
+  for (const { x, y0, y1 } of bars) lines.push({ x0: x, y0, x1: x, y1, faint: true });
   return texts.flatMap((box) => {
     const letters = lettersOf(box);
     const under = lines.filter((line) => crosses(line, letters));

@@ -6,10 +6,10 @@
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {{key: string, kind: string, y0: number, y1: number, text: string, seq: number,
  *   xs: number[], walls?: import("./walls.js").Wall[], sides?: import("./walls.js").Side[], links?: number[][],
- *   words?: Box, hasCells?: boolean, forks?: boolean}} Band forks: one lifeline becomes two;
+ *   words?: Box, forks?: boolean}} Band forks: one lifeline becomes two;
  *   xs: the lifelines that it concerns; links: the x of both ends of each
  *   link of a partial partition;
- *   words: where its text stands; hasCells: marked cells show where a violation is
+ *   words: where its text stands
  * @typedef {import("./boxes.js").Box} Box
  */
 
@@ -149,14 +149,12 @@ function twinSides(marks, story) {
 const violations = (marks, story) => story.violations.map(({ property, seq }) => {
   const text = violationTitle(marks.settings.description, property);
   const y = placeOf(marks, seq);
-  const lifelines = conflictingEvents(story, seq).flatMap((at) => xAt(marks.lanes, story.events[at].node, seq) ?? []);
-  const cells = (story.events[seq].marks ?? []).toSorted((a, b) => a.seq - b.seq)
-    .flatMap((cell) => xAt(marks.lanes, story.events[cell.seq]?.node, seq) ?? []);
-  const xs = [...new Set(lifelines)].filter((x) => !cells.includes(x)).sort((a, b) => a - b);
+  const involved = [...conflictingEvents(story, seq), ...(story.events[seq].marks ?? []).map((cell) => cell.seq)];
+  const xs = [...new Set(involved.flatMap((at) => xAt(marks.lanes, story.events[at]?.node, seq) ?? []))].sort((a, b) => a - b);
   const passing = story.messages.filter(({ sent, end }) => sent < seq && end !== null && end > seq)
     .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
-  const words = plateOf(marks, xs.length > 0 ? xs : cells.slice(-1), y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
-  return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y, hasCells: cells.length > 0 };
+  const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
+  return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
 });
 
 /** A plate stands in sight and covers none of the nodes concerned: between two of them, else beside

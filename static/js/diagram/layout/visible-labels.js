@@ -180,7 +180,8 @@ function groundInSight(marks, { from, to, left, right }, heads) {
  * @returns {Label|null} */
 function moveLabel({ text, word, x, y, w }, part, taken, endsInHead) {
   const ground = without(taken, { x, y });
-  const along = lengthOf(part) >= w * LEAST_SHARE ? placeLabel(part, text, w - PAD, 0.5, ground, 1) : null;
+  const mostCrossed = word === "delayed" ? undefined : 1;
+  const along = lengthOf(part) >= w * LEAST_SHARE ? placeLabel(part, text, w - PAD, 0.5, ground, mostCrossed) : null;
   if (along && !along.tight) return { ...along, word };
   if (!endsInHead) return null;
   const ahead = (Math.sign(part.x1 - part.x0) || 1) * (w / 2 + HEAD_PX);

@@ -84,17 +84,22 @@ export function labelWithheld(marks, added) {
 }
 
 /** @param {Marks} marks @param {Mark} mark @returns {boolean} whether it has room */
-function addLabel({ ground, settings, written }, { withheld, text }) {
+function addLabel({ ground, lanes, settings, written }, { withheld, text }) {
   if (!withheld?.rests.length) return false;
   const put = (/** @type {import("./label-placement.js").Label} */ label, word = "") => {
     if (!label.tight) withheld.label = { ...label, word };
     return !label.tight;
   };
+  const { x1, y1 } = withheld.stub;
   const putAlong = (/** @type {string} */ said, word = "") => {
     const width = settings.measure(word ? `${said} · ${word}` : said);
-    return withheld.rests.some((line) => put(placeLabel(line, said, width, 0.5, ground, MOST_CROSSED), word));
+    // Further from its cross, the label would seem to speak of another node.
+    const reach = Math.max(lanes.gap, width) + lanes.twinGap;
+    const near = { ...lanes, axis: Math.max(lanes.axis, x1 - reach), width: Math.min(lanes.width, x1 + reach) };
+    return withheld.rests.some((line) =>
+      put(placeLabel(line, said, width, 0, { ...ground, lanes: near }, MOST_CROSSED), word),
+    );
   };
-  const { x1, y1 } = withheld.stub;
   // The messages of both copies may end in one cross.
   if (putAlong(text, WORD) || written.get(`${WORD} ${x1}`) === y1) return true;
   written.set(`${WORD} ${x1}`, y1);

@@ -212,11 +212,18 @@ test("what a twin withholds stops between its lifelines, unless the other copy s
   assert.deepEqual(withheldIn(lay([...events, sent("2_b~3.Ask", 1, look())], 900, { nodes })), []);
 });
 
-test("only a text that an arrow or the now-line crosses gets a plate", () => {
+test("only a text that an arrow, a bar or the now-line crosses gets a plate", () => {
   const { arrows } = lay([sent("1~2.Ask", 0), delivered("1~2.Ask", 1)]);
   const [crossed, free] = [0, 40].map((dy) => box(arrows[0].way.x1, arrows[0].y1 + dy, 50, 15));
   assert.deepEqual(platesFor([crossed, free], arrows, Infinity), [{ ...crossed, pale: true }]);
   assert.deepEqual(platesFor([free], arrows, free.y + 5), [{ ...free, pale: false }]);
+  assert.deepEqual(platesFor([free], arrows, Infinity, [{ x: free.x, y0: 0, y1: 900 }]), [{ ...free, pale: false }]);
+});
+
+test("the line of a violation reaches the node with the broken cell", () => {
+  const { marks, story } = lay(MARKED);
+  const { xs } = bandsIn(marks, story, 0, SIGHT.to).find(({ kind }) => kind === "violation");
+  assert.deepEqual(xs, [marks.lanes.x.get("2")]);
 });
 
 test("the label of a violation avoids a late message", () => {
