@@ -67,9 +67,9 @@ def test_a_twin_is_not_among_the_nodes_that_agree():
     assert player.situation["text"].startswith("Nodes 1, 2 and 4 decide")
 
 
-def test_a_partition_stays_the_reason_for_waiting_beside_a_twin():
+def test_a_partition_stays_the_cause_beside_a_twin():
     player = Player("gossip").add("cut:0,1,2,3/4@24", "twin:2:0,1/3,4@37", "request:0:write@46")
-    assert player.wait(55).word == "Waiting"
+    assert player.wait(55).word == "Inconsistent"
 
 
 def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
