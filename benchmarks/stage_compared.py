@@ -31,7 +31,7 @@ TURNS = number("TURNS", 7)
 ONLY_FIRST = number("ONLY_FIRST", 0)
 PAGES = (RUN, "raft/", "pbft/", "two-phase-commit/", "payments/")
 LIVE_RUN = "raft/?n=5&live=1&until=120&do=fire:s1.election@2#e=150"
-CLICKS = 16
+CLICKS = 40
 CLICK_PAUSE_MS = 200
 SCRUBS = 3
 ELEMENTS = "document.querySelectorAll('*').length"

@@ -213,8 +213,8 @@ def marks(run, node):
 def test_marks_say_which_votes_a_node_has_counted():
     run = protocols.Run(protocols.parse(f"{SLUG}/?seed=1")).finish()
     assert marks(run, "0") == [
-        "sees both values: unsure", "gets “unsure” first and flips a coin: 1",
-        "sees both values: unsure", "gets “unsure” first and flips a coin: 0",
+        "sees both values: unsure", "gets “unsure” first and tosses a coin: 1",
+        "sees both values: unsure", "gets “unsure” first and tosses a coin: 0",
         "sees two 0s and proposes 0", "decides 0",
     ]  # fmt: skip
 

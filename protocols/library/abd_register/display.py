@@ -57,7 +57,9 @@ def ack_drawn_as(message: Ack, sending: Sending) -> Arrow:
 
 @display_of(Value).drawn_as
 def value_drawn_as(message: Value, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=_colour(message.value))
+    """Without the timestamp, the client would seem to choose by majority."""
+    label = f"Value: {message.value}, timestamp {message.stamp[0]}"
+    return Message.drawn_as(message, sending)._replace(label=label, colour=_colour(message.value))
 
 
 @display_of(Write).drawn_as

@@ -85,7 +85,7 @@ def labels(protocol: BenOr, step: Step) -> Cell | str | None:
         counted, note = [*was.votes().values(), vote.value], f"adopts {me.estimate}"
         if _needs_coin(protocol, counted):
             why = "gets “unsure” first and " if set(counted) == {UNSURE} else ""
-            note = f"{why}flips a coin: {me.estimate}"
+            note = f"{why}tosses a coin: {me.estimate}"
         return Cell(me.estimate, _colour(me.estimate), HELD, note)
     if (was.awaits, me.awaits) == (REPORT, PROPOSAL) and me.phase == was.phase:
         return _proposal_mark(me)

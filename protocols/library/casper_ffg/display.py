@@ -270,7 +270,7 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
 
 def _tree_caption(validators: list[Validator], rows: Rows) -> str:
     needed = two_thirds_of(validators[0].total_stake)
-    said = f"Dots: the votes that one validator has received. A stake of {needed} justifies."
+    said = f"Dots are votes. A stake of {needed} justifies."
     if any(one != block_of(one) for one in rows):
         said += " If an epoch is empty on a chain, the block before is the checkpoint again."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):

@@ -151,7 +151,7 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
         rows,
         totals={TOTAL: cell},
         caption=caption,
-        moments={name: cell._replace(note="the snapshot of all banks adds up")} if adds_up else {},
+        moments={name: cell._replace(note="the snapshot ends and adds up")} if adds_up else {},
     )
 
 

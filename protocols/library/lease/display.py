@@ -49,12 +49,7 @@ def labels(protocol: Lease, step: Step) -> Cell | str | None:
         return f"wants to write {me.wish}" if was.phase == IDLE else None
     if isinstance(write := step.message, Write):
         if len(me.writes) > len(was.writes):
-            why = (
-                ": no higher token seen"
-                if was.newest and not protocol.mutated("no-fencing")
-                else ""
-            )
-            return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}{why}")
+            return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}")
         return Cell(write.value, f"token {write.token}", GONE, "rejects the old token")
     return TIMER_LABELS.get(step.timer)
 

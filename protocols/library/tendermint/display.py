@@ -118,6 +118,7 @@ def validator_shown_as(me: Validator) -> Status:
         return Status("gave up", f"after {now}")
     if me.lock is not None:
         reason = f"precommitted {me.lock} in round {me.lock_round}"
+        now = now if me.round == me.lock_round else f"now {now}"
         return Status(f"locked on {me.lock}", now, Lasting.HOLDING, reason, _colour(me.lock))
     proposes = me.proposer(me.round) == me.id
     now = f"height {me.height}, {now}" if me.protocol.endless else now

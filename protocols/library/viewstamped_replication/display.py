@@ -121,7 +121,8 @@ def do_view_change_in_words(message: DoViewChange, name_of: Callable[[str], str]
 
 @display_of(DoViewChange).drawn_as
 def do_view_change_drawn_as(message: DoViewChange, sending: Sending) -> Arrow:
-    return Arrow(f"DoViewChange: {_short(message.entries)}", "")
+    """With its log, the label would be shortened to that, and read as the StartViewChange's."""
+    return Arrow(f"DoViewChange {message.view}", "")
 
 
 @display_of(StartView).in_words

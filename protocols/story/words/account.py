@@ -334,7 +334,7 @@ def _hit(protocol: Protocol, fault: RunFault, event: Event, label: str, *, has_m
         case [do.Crash() | do.PowerLoss(), *_]:
             said = f"It missed {'messages such as ' * has_more}{_quoted(event, label)}"
         case [do.Traitor() | do.Twin(), *_] if event.body is None:
-            said = f"It withheld {_quoted(event, label)} from {receiver}"
+            said = f"At tick {event.at} it withheld {_quoted(event, label)} from {receiver}"
         case [do.Traitor() | do.Twin(), *_]:
             said = f"First lie: {_quoted(event, label)} to {receiver}"
         case [do.Pause() | do.Hold(), *_]:

@@ -78,7 +78,7 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
   function expect(added, plays) {
     const { trace, tick } = store.get();
     const isFaultNow = (/** @type {string} */ one) => LASTING_FAULT.test(one) && tickOf(one) >= tick;
-    store.set({ addedRequest: null });
+    if (added.some((one) => !one.startsWith("request:"))) store.set({ addedRequest: null });
     const pauses = awaited?.pauses ?? !playback.playing;
     awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(isFaultNow) };
   }
