@@ -158,11 +158,12 @@ def site_label(step: Step) -> str | Cell | None:
     if not me.decided or me.state in known:
         return None
     verb = VERB[me.state]
-    note = f"{verb}s transaction {me.instance}" if me.instance > 1 or me.other_logs else f"{verb}s"
+    which = f" transaction {me.instance}" if me.instance > 1 or me.other_logs else ""
+    note = f"{verb}s{which}"
     if me.id == COORDINATOR:
         note = f"logs the decision to {verb}" if me.state in me.log else f"decides to {verb}"
     if step.timer:
-        note = f"times out and {verb}s"
+        note = f"times out and {verb}s{which}"
     return Cell("", COLOUR[me.state], FINAL, note)
 
 

@@ -32,7 +32,7 @@ def drawn(player):
         ),
         (
             "zab/?live=1&until=120&do=cut:client,z3/z1,z2@30&do=crash:z1@70", "2 of 3",
-            "a partition separates Z3 and the Client from Z1 and Z2; Z1 is down",
+            "a partition separates Z3 and Reader from Z1 and Z2; Z1 is down",
         ),
     ],
 )  # fmt: skip

@@ -13,7 +13,7 @@ import msgspec
 
 from playground.features.pages.protocol_list import description
 from playground.infrastructure.monitoring.bug_log import log_bug
-from playground.infrastructure.wire.frames import trace_frame
+from playground.infrastructure.wire.frames import encode, trace_frame
 from protocols import Run, parse
 from protocols.frontends.stage import RunStream, StartedRun
 
@@ -35,7 +35,7 @@ def _frame(text: str) -> dict[str, Any] | None:
     try:
         frame = stream.turn(EVENTS_MAX)
         assert frame, "a new run has a first frame"
-        text_of_frame = msgspec.json.encode(trace_frame(frame))
+        text_of_frame = encode(trace_frame(frame))
     except Exception as error:
         log_bug(text, error)
         return None

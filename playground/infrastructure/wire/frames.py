@@ -217,9 +217,14 @@ def id_of(frame: str | bytes | None) -> str:
         return ""
 
 
+def encode(value: object) -> bytes:
+    """JSON. A protocol's text may be of a subclass of str, which msgspec alone refuses."""
+    return msgspec.json.encode(value, enc_hook=str.__str__)
+
+
 def write(frame: Down) -> str:
     """The text of a frame."""
-    return msgspec.json.encode(frame).decode()
+    return encode(frame).decode()
 
 
 def hello() -> Down:

@@ -99,7 +99,8 @@ def labels(protocol: ThreePhaseCommit, step: Step) -> str | Cell | None:
     has_states = isinstance(step.message, State) or step.timer == "states"
     aborts = was.instance == me.instance and (was.state, me.state) == (PREPARED, ABORTED)
     if has_states and aborts and set(me.heard.values()) <= {PREPARED, LOST}:
-        return Cell("", COLOUR[ABORTED], FINAL, "finds no PreCommit: aborts")
+        which = f" transaction {me.instance}" * (me.instance > 1)
+        return Cell("", COLOUR[ABORTED], FINAL, f"finds no PreCommit: aborts{which}")
     return site_label(step) or ("times out and takes over" if step.timer == "lead" else None)
 
 

@@ -106,7 +106,7 @@ def _result(live: LiveRun) -> Result:
         text = f"{text} {traitor_warning(protocol, live.world.traitors, live.world.twins)}".strip()
     if earlier:
         text = f"At tick {earlier['at']}: {earlier['reason']}" + (text and f" Now: {text}")
-    return {"broken": bool(violated or earlier), "text": text}
+    return {"broken": bool(violated or earlier), "text": str(text)}
 
 
 def _protocols_words(live: LiveRun, *, ended: bool, is_violated: bool) -> str:

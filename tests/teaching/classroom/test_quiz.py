@@ -113,7 +113,7 @@ def test_a_count_names_the_nodes_that_it_is_about():
     tick = player.do("crash:p2").now
     run = player.wait(AHEAD_TICKS).run
     many = next(one for one in questions(run, count_after_tick(run, tick)) if one.name == "many")
-    assert many.text.endswith("How many of Sites 1, 2 and 3 abort?")
+    assert many.text.endswith("How many of Sites 1, 2 and 3 abort transaction 2?")
     assert right(many) == "2"
 
 

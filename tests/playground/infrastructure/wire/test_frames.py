@@ -16,6 +16,7 @@ from playground.features.pages.protocol_list import first_scenario
 from playground.infrastructure.wire import frames, protocol_shapes, run_shapes, socket_limits
 from playground.infrastructure.wire.frames import id_of, read_command, write
 from protocols import KINDS, catalogue, describe, errors, header, parse, report_shapes
+from protocols.services.leader_situation import as_far_as_fits
 from tests.conftest import GOLDEN
 from tests.support.reference_client import Conversation, TraceClient, whole, wire_events
 
@@ -145,6 +146,11 @@ def exactly(value: Any, shape: Any) -> None:
     """The value, as JSON, has this shape and nothing beside it, at any depth."""
     plain = json.loads(json.dumps(value))
     assert json.loads(json.dumps(msgspec.convert(plain, shape, strict=True))) == plain
+
+
+def test_a_sentence_with_a_remark_is_sent_as_text() -> None:
+    assert frames.encode([as_far_as_fits("One.", "Two.")]) == b'["One. Two."]'
+    assert type(whole("two-phase-commit/").report()["result"]["text"]) is str
 
 
 def test_wire_js_is_up_to_date() -> None:
