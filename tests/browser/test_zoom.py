@@ -41,8 +41,9 @@ def test_the_diagram_and_the_controls_have_room(person: Callable[..., Page], lin
         for control in ("#usual-request", "#sheet-open", "#play", "#scrubber"):
             expect(page.locator(control)).to_be_in_viewport(ratio=WHOLE)
         page.evaluate("scrollTo(0, 0)")
-    for item in ("#replay", "#step-controls"):
-        choose(page, item)
+    choose(page, "#step-controls")
+    expect(page.locator("#speed")).to_be_visible()
     page.mouse.move(width / 2, 1)
     page.mouse.wheel(0, 1000)
     expect(page.locator("#speed")).to_be_in_viewport(ratio=WHOLE)
+    choose(page, "#replay")  # last, because a new situation may change the page's height

@@ -94,9 +94,8 @@ class TwinSentences:
 
     def _counted_copies(self) -> str:
         twins = self._moments.past.twins
-        copies = [self._named(twins), self._named(map(second_copy, twins))]
-        counted, other = reversed(copies) if self._is_second else copies
-        return f"This counts {counted}, not {other}."
+        other = self._named(twins if self._is_second else map(second_copy, twins))
+        return f"This leaves out the state of {other}."
 
     def _missing(self, view: View) -> str:
         return capitalised(failure(self._protocol, Nature.LIVENESS, view))

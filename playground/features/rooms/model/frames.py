@@ -43,6 +43,7 @@ from playground.infrastructure.wire.frames import (
     ServerFault,
     Text,
     asked_in,
+    encode,
     id_of,
 )
 from protocols import errors
@@ -325,7 +326,7 @@ def read_command(frame: str | bytes | None) -> tuple[str, RoomCommand]:
 
 def write(**frame: Any) -> str:
     """A frame from the server, given by its key."""
-    return msgspec.json.encode(RoomDown(**frame)).decode()
+    return encode(RoomDown(**frame)).decode()
 
 
 def changes_text(lines: list[bytes], revision: int) -> str:
