@@ -33,6 +33,7 @@ def test_the_stage_a_tour_and_the_editor_run(
         new_profile(browser, SimpleNamespace(url=url), watch, {}) as context,
     ):
         page = context.new_page()
+        page.set_default_navigation_timeout(PYTHON_START_MS)  # the new server compiles its modules
         stage = Stage(page).open("/byzantine-generals/?n=4&m=1&order=attack&seed=1")
         stage.grasp("0~1.Order")
         stage.after(stage.action("drop").click)
