@@ -116,7 +116,8 @@ def result_of(protocol: CausalBroadcast, view: View) -> str:
     if behind := [one for one in live if set(one.delivered) != lines]:
         return f"{nodes_with_verb(behind, 'lacks', 'lack')} a broadcast that another node has."
     said = f"Every {node} has delivered"
-    pairs = (pair for one in live for pair in zip(live[0].delivered, one.delivered, strict=False))
+    others = (one for one in live if one.delivered != live[0].delivered)
+    pairs = (pair for one in others for pair in zip(live[0].delivered, one.delivered, strict=False))
     if swapped := next((pair for pair in pairs if pair[0] != pair[1]), None):
         if view.faulty or protocol.mutated("fifo-only"):
             return f"{said} {len(lines)} broadcasts, but the orders differ."

@@ -326,7 +326,7 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
     @liveness(
         "Eventually every request has a reply, and all live replicas have executed the log of one "
         "primary",
-        title="Convergence", ends=True,
+        title="Progress", ends=True,
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
         """Names the first thing that is missing: a majority, a primary, a backup or a reply."""

@@ -368,7 +368,7 @@ class Zab(Protocol, parts=(display, situation)):
 
     @liveness(
         "Eventually all live servers follow one leader and have committed its history",
-        title="Convergence", ends=True,
+        title="Progress", ends=True,
     )  # fmt: skip
     def settled(self, view: View) -> str | None:
         """Only a majority can reach this."""
