@@ -155,16 +155,19 @@ def _is_named(item: LegendItem, state: ViewState) -> bool:
         row.detail if isinstance(state.content, Ledger) else row.title
         for row in state.rows.values()
     )
-    columns = (key for row in state.rows.values() for key in row.cells)
     return look.hue is not None and (
         name.startswith(BRANCH)
-        or (
-            isinstance(state.content, Grid)
-            and any(name in (key, f"{state.declared.columns} {key}") for key in columns)
-        )
+        or (isinstance(state.content, Grid) and _is_column(name, state))
         or name.endswith(tuple(state.nodes.values()))
         or any(name.lower() in one.lower() for one in titles)
     )
+
+
+def _is_column(name: str, state: ViewState) -> bool:
+    """A long run has many cells, so they are read only for a name that could match."""
+    rows, prefix = state.rows.values(), f"{state.declared.columns} "
+    headings = (f"{prefix}{key}" for row in rows for key in row.cells)
+    return any(name in row.cells for row in rows) or (name.startswith(prefix) and name in headings)
 
 
 def _marks(state: ViewState, top: float) -> tuple[Groups, float]:
