@@ -364,6 +364,6 @@ def test_moments_become_a_lesson(page: Page, accessible: Callable[..., None]) ->
     expect(page.locator("#scrubber")).to_have_value("14")
     expect(page.locator(".dg-ghost")).to_have_count(1)
     accessible(page)
-    choose(page, "#present")
+    choose(page, "#tour-teach")
     expect(page).to_have_url(re.compile("/room/.*/host"))
     expect(page.locator("#lesson-title")).to_have_text("My tour")

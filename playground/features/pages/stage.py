@@ -12,7 +12,6 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from playground.features.pages.compare_link import partners
 from playground.features.pages.errors import unknown
 from playground.features.pages.essay_sources import split_source
 from playground.features.pages.first_frame import first_frame
@@ -29,7 +28,6 @@ from playground.features.pages.protocol_list import (
     slugs_with_runs,
 )
 from playground.features.pages.run_title import title_of_run
-from playground.features.pages.site_links import table_address, teach_address
 from protocols import Scenario, catalogue, header, link_text, own_slugs, parse
 from protocols.search.bug_parameters import offer_for_bug
 
@@ -68,8 +66,6 @@ def on_stage(scenario: Scenario, name: str = "") -> dict[str, Any]:
         "title_of_run": title_of_run(head, name),
         "families": families(),
         "protocol_links": protocol_links(slug),
-        "table_address": table_address(),
-        "teach_address": teach_address(),
         "scenario": scenario.text,
         "header": head,
         "offers_adversary": slug == "paxos" and slug not in own_slugs(),
@@ -101,12 +97,10 @@ def parameters(request: HttpRequest, slug: str) -> HttpResponse:
 
 def _about(slug: str) -> dict[str, Any]:
     about = description(slug)
-    beside = [description(other) for other in partners(slug)]
     return {
         "slug": slug,
         "description": about,
         "title": about["title"],
-        "beside": beside,
         "sources": [split_source(text) for text in about["sources"]],
     }
 

@@ -50,7 +50,7 @@ function teachingWith({ store, origin, toast, session }) {
   ];
   if (store.get().description.drawn) return [room];
   // A tour's own menu starts a class with the whole lesson.
-  return document.getElementById("present") ? [tour, step] : [tour, room, step];
+  return document.getElementById("tour-teach") ? [tour, step] : [tour, room, step];
 }
 
 /** @param {Stage} stage */

@@ -24,7 +24,6 @@ export function createTourMenu({ toast, origin, link }, tour, tab) {
   withMarkdown("tour-edit", async (markdown) => tab.location.assign(addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`)));
   withMarkdown("tour-teach", async (markdown) =>
     (await import("../room/lesson/start-class.js")).startClass(markdown, lesson.steps[0].moment.scenario, origin, toast));
-  byId("present").onclick = () => byId("tour-teach").click();
   byId("tour-copy").addEventListener("click", async () => {
     const step = publicLink(tab.location.href);
     toast(await copyText(step) ? linkCopied(step) : "Copy the link from the address bar.");
