@@ -1331,7 +1331,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * The open question, as everybody sees it. `number` is the revision that asked it.
  *
  * `answer`, `because` and `rounds` (for each round, how many chose each option) are empty until
- * the phase is `reveal`. Only then may it have `evidence`.
+ * the phase is `reveal`. Only then may it have `evidence`, and a `verdict`: the account's word
+ * before the reason, such as Survived. `premise`: the beginning of `text` that names the faults.
  *
  * @typedef {object} RoomQuestion
  * @property {number} number
@@ -1344,6 +1345,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} because
  * @property {number[][]} rounds
  * @property {RoomEvidence} [evidence]
+ * @property {string} [premise]
+ * @property {string} [verdict]
  */
 
 /**
@@ -1361,6 +1364,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {"run"|"hand"|"lesson"} [made]
  * @property {RoomEvidence} [evidence]
  * @property {string[]} [adds]
+ * @property {string} [premise]
+ * @property {string} [verdict]
  */
 
 /**
@@ -1391,6 +1396,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} because
  * @property {RoomEvidence} evidence
  * @property {string[]} adds
+ * @property {string} premise
+ * @property {string} verdict
  */
 
 /**

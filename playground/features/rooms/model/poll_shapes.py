@@ -39,7 +39,8 @@ class RoomQuestion(Struct, frozen=True):
     """The open question, as everybody sees it. `number` is the revision that asked it.
 
     `answer`, `because` and `rounds` (for each round, how many chose each option) are empty until
-    the phase is `reveal`. Only then may it have `evidence`.
+    the phase is `reveal`. Only then may it have `evidence`, and a `verdict`: the account's word
+    before the reason, such as Survived. `premise`: the beginning of `text` that names the faults.
     """
 
     number: int
@@ -52,6 +53,8 @@ class RoomQuestion(Struct, frozen=True):
     because: str = ""
     rounds: list[list[int]] = []
     evidence: RoomEvidence | UnsetType = UNSET
+    premise: str | UnsetType = UNSET
+    verdict: str | UnsetType = UNSET
 
 
 class RoomAsk(Struct, forbid_unknown_fields=True, frozen=True):
@@ -69,6 +72,8 @@ class RoomAsk(Struct, forbid_unknown_fields=True, frozen=True):
     made: Made = "hand"
     evidence: RoomEvidence | UnsetType = UNSET
     adds: Annotated[list[Text], Meta(max_length=limits.nodes_max)] = []
+    premise: Annotated[str, Meta(max_length=room_limits.question_chars)] = ""
+    verdict: Annotated[str, Meta(max_length=room_limits.option_chars)] = ""
 
 
 class RoomPhase(Struct, forbid_unknown_fields=True, frozen=True):
@@ -96,6 +101,8 @@ class RoomIdea(Struct, frozen=True):
     because: str
     evidence: RoomEvidence
     adds: list[str]
+    premise: str = ""
+    verdict: str = ""
 
 
 class RoomIdeas(Struct, frozen=True):

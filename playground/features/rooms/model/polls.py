@@ -48,6 +48,10 @@ def ask(state: RoomState, wanted: RoomAsk) -> dict[str, Any]:
         about["scenario"] = reduce(Scenario.add, wanted.adds, parse(state.scenario)).text
     if wanted.evidence:
         about["evidence"] = to_builtins(wanted.evidence)
+    if wanted.premise:
+        about["premise"] = " ".join(wanted.premise.split())
+    if wanted.verdict:
+        about["verdict"] = wanted.verdict
     return about | {"made": wanted.made, "answer": wanted.answer, "because": wanted.because}
 
 

@@ -72,7 +72,7 @@ def _after_start(run: Run, count: int) -> int:
 
 
 def _idea(shown: Run, offer: Offer) -> RoomIdea:
-    one, run = offer
+    one, run = offer.question, offer.run
     adds = [str(change) for change in run.scenario.do if change not in shown.scenario.do]
     because = one.because[: room_limits.reason_chars]
     deciding = run.events[one.seq]
