@@ -696,3 +696,14 @@ def test_a_real_failure_begins_with_a_link_to_the_tour_that_it_builds_on(tour):
 @pytest.mark.parametrize("tour", SOURCES)
 def test_no_step_sends_the_reader_to_the_parameter_form(tour):
     assert "“Parameters”" not in SOURCES[tour]
+
+
+@pytest.mark.parametrize("position", [0, 1, -1])
+def test_always_choosing_the_same_position_does_not_pass_the_tours(position):
+    everywhere = []
+    for tour in SOURCES:
+        asked = [step["question"] for step in steps_of(tour).values() if step["question"]]
+        hits = [one["right"] == position % len(one["options"]) for one in asked]
+        assert sum(hits) <= len(hits) // 2 + 1, tour
+        everywhere += hits
+    assert 0.3 < sum(everywhere) / len(everywhere) < 0.45
