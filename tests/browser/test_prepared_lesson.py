@@ -79,8 +79,7 @@ def test_from_the_lobby_to_the_results(profile: Profile, accessible: Callable[[P
     for frames in lesson.frames.values():
         assert not re.search('NOTE|cannot see the loss|Nobody confirms|"report"', "".join(frames))
     go_on(host, "Reveal")
-    score = "2 of 3 students were right in the second vote, 1 in the first."
-    expect(screen.page.locator("#projector-foot")).to_have_text(score)
+    expect(screen.page.locator(".is-right .slide-votes b")).to_have_text(["1", "2"])
     expect(screen.page.locator(".is-right")).to_contain_text("Only General A")
 
     go_on(host, "Next step")

@@ -152,9 +152,9 @@ def everything_is_large_and_in_sight(screen: Stage, width: int, height: int) -> 
     page.set_viewport_size({"width": width, "height": height})
     labels = page.locator("#diagram text:visible")
     screen.until(lambda: abs(labels.evaluate_all(SMALLEST_LABEL) - max(height / 50, 12)) < 1)
-    for part in ("#projector-headline", ".choice", "#room-card .qr", ".dg-node"):
+    for part in ("#projector-headline", ".slide-options li", "#room-card .qr", ".dg-node"):
         expect(page.locator(part).last).to_be_in_viewport(ratio=0.99)
-    assert page.locator("#diagram").bounding_box()["height"] > 0.75 * height
+    assert page.locator("#diagram").bounding_box()["height"] > 0.7 * height
 
 
 def a_lost_connection_is_shown(page: Page) -> None:
@@ -168,7 +168,7 @@ def a_lost_connection_is_shown(page: Page) -> None:
 
     page.route_web_socket(re.compile("/ws/room/"), connect)
     page.reload()
-    expect(page.locator(".choice").first).to_be_visible()
+    expect(page.locator(".slide-options li").first).to_be_visible()
     online = False
     sockets[-1].close()
     expect(page.get_by_role("alert")).to_contain_text("No connection")

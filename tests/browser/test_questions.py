@@ -30,6 +30,12 @@ def open_desk(lesson: Class) -> Locator:
     return lesson.host.page.get_by_role("dialog", name="Ask what happens next")
 
 
+def unfold(desk: Locator, title: str) -> None:
+    expect(desk).not_to_contain_text("Looking ahead")
+    for folded in desk.locator("details:not([open]) > summary", has_text=title).all():
+        folded.click()
+
+
 def vote(stage: Stage, option: str) -> None:
     asked(stage).get_by_role("radio", name=option).check()
     expect(asked(stage)).to_contain_text("choice is in")
@@ -74,7 +80,7 @@ def test_a_class_votes_twice_and_is_answered(
         assert REASON not in heard, "neither the answer nor what follows is sent before it is shown"
         assert '"rounds":[[' not in heard, "nor how anybody voted at first"
     answered(lesson, early, late, screen)
-    expect(asked(late)).to_contain_text("You were right: A, attack.")
+    expect(asked(late)).to_contain_text("You were right: A, “attack”.")
     for stage in (host, late, screen):
         accessible(stage.page)
     assert late.page.evaluate("document.documentElement.scrollWidth") <= 390
@@ -89,22 +95,23 @@ def answered(lesson: Class, *some: Stage) -> None:
     expect(lesson.host.page.locator("#future")).to_have_attribute("aria-pressed", "false")
     for stage in some:
         expect(asked(stage)).to_contain_text(REASON)
-        expect(asked(stage).locator(".is-right")).to_contain_text("✓ right")
+        expect(asked(stage).locator(".is-right")).to_contain_text("✓")
         expect(stage.scrubber).not_to_have_value("9")  # the run shows the deciding tick
-        counts = asked(stage).locator("tbody tr").first.locator("td b")
+        counts = asked(stage).locator(".is-right b:not(.letter)")
         assert counts.all_inner_texts() == ["1", "2"]
 
 
 def own_question(lesson: Class, phone: Stage) -> None:
     """In the host's own words, shown as they stand there; and the table of everything."""
     desk = open_desk(lesson)
+    unfold(desk, "Write your own")
     desk.get_by_label("Question").fill(HOSTILE)
     desk.get_by_label("Option A", exact=True).fill("=1+1")
-    desk.get_by_role("button", name="Ask this").last.click()
+    desk.get_by_role("button", name="Ask this").click()
     expect(desk.get_by_role("alert")).to_contain_text("two different options")
     desk.get_by_label("Option B", exact=True).fill("לא!")
     expect(desk.get_by_label("Option B", exact=True)).to_have_css("direction", "rtl")
-    desk.get_by_role("button", name="Ask this").last.click()
+    desk.get_by_role("button", name="Ask this").click()
     expect(asked(phone).get_by_role("heading", name=HOSTILE)).to_be_visible()
     assert asked(phone).locator("img").count() == 0
     expect(asked(phone).get_by_text("לא!")).to_have_css("direction", "rtl")
@@ -125,9 +132,10 @@ def own_question(lesson: Class, phone: Stage) -> None:
 
 def ask_yes_or_no(lesson: Class) -> None:
     desk = open_desk(lesson)
+    unfold(desk, "Write your own")
     for label, text in (("Question", "Do they agree?"), ("Option A", "yes"), ("Option B", "no")):
         desk.get_by_label(label, exact=True).fill(text)
-    desk.get_by_role("button", name="Ask this").last.click()
+    desk.get_by_role("button", name="Ask this").click()
 
 
 def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile: Profile):
@@ -169,34 +177,37 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     expect(host.page.locator(".question-counts")).not_to_have_attribute("open", "")
 
 
-def test_the_answer_shows_a_tick_beyond_the_end_of_free_play(profile: Profile):
+def test_the_reveal_plays_beyond_the_end_of_free_play_and_stops_at_the_answer(profile: Profile):
     lesson = begin(profile, "raft/?n=5&seed=1&live=1&until=5", 0, reduced_motion="reduce")
-    screen = lesson.screen(viewport={"width": 1366, "height": 768}).page
+    size = {"width": 1366, "height": 768}
+    screen = lesson.screen(viewport=size, reduced_motion="no-preference").page
     open_desk(lesson).get_by_role("button", name="leader?").first.click()
-    expect(screen.locator("#projector-explanation")).to_contain_text("Tick 0")
-    outline = screen.locator(".evidence-outlines rect")
-    expect(outline).to_have_count(0)
+    expect(screen.locator("#projector-headline")).to_contain_text("leader?")
     press(lesson, "Reveal")
     confirm(lesson.host.page, "Reveal")
-    expect(outline).to_have_count(1)
-    screen.reload()
-    expect(outline).to_have_count(1)
-    expect(screen.locator(".evidence")).to_contain_text("leader")
-    for part in (".projector .because", ".evidence svg", ".projector-join"):
-        expect(screen.locator(part)).to_be_in_viewport(ratio=0.99)
+    expect(screen.locator("#projector:not(:has(.is-right))")).to_contain_text("Watch what happens")
+    expect(screen.locator(".is-right")).to_be_visible()
     at(lesson.host, int(screen.locator("#scrubber").input_value()))
+    screen.reload()
+    expect(screen.locator("#state-views")).to_contain_text("leader")
+    for part in (".is-right", "#projector-foot p", ".state-view > svg", ".dg-node"):
+        expect(screen.locator(part).last).to_be_in_viewport(ratio=0.99)
+
+    lesson.host.page.get_by_role("button", name="Crash S1").click()
+    expect(screen.locator(".is-right")).to_have_count(0)
 
 
 def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile):
     run = "coffee-shop/?keys=1&live=1&until=9&do=crash:worker@7"
     lesson = begin(profile, run, 0, reduced_motion="reduce")
     screen = lesson.screen(viewport={"width": 1366, "height": 768})
-    open_desk(lesson).get_by_role("button", name="How often").first.click()
+    desk = open_desk(lesson)
+    unfold(desk, "Other questions")
+    desk.get_by_role("button", name="How often").first.click()
     expect(asked(screen)).to_contain_text("The Worker restarts at tick 32.")
     press(lesson, "Reveal")
     confirm(lesson.host.page, "Reveal")
     expect(asked(screen)).to_contain_text("The Worker replays and repeats no step")
 
     press(lesson, "Done")
-    lesson.host.page.locator("#tab-why").click()
     expect(lesson.host.row("recover:worker@32")).to_have_attribute("data-sort", "fault")

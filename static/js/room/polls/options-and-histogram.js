@@ -1,6 +1,5 @@
 // The panel of a question in a room: the text, the options, and at the end the answer and the
 // votes.
-import { inColoursOf } from "./evidence.js";
 import {
   heldVotes, letter, openVote, phaseTitle, premiseAndQuestion, stanceText, votedWords, votesWords,
 } from "./status-texts.js";
@@ -14,6 +13,7 @@ import { byId, el, fill, setText } from "../../ui/dom.js";
  * @property {string} mode viewer, host or screen
  * @property {(number | null)[]} chosen
  * @property {boolean} sending
+ * @property {boolean} revealing the run plays towards the event that answers, and `question` has no answer yet
  * @property {number} voted in the vote that is open
  * @property {number} here viewers
  * @property {HTMLElement | null} clock the countdown
@@ -21,20 +21,22 @@ import { byId, el, fill, setText } from "../../ui/dom.js";
 
 /** Characters of an option that finds room beside another on a phone. */
 const SHORT = 12;
-/** Characters of a question with its premise that fit one line of the projector. */
-const ONE_LINE = 58;
-/** Options whose votes fit one column of the projector, above the reason. */
-const ONE_COLUMN = 4;
-/** Characters of a reason that fit the projector in its largest type. */
-const SHORT_REASON = 110;
+/** The account's other words name a problem. @type {{[verdict: string]: "good" | "bad" | undefined}} */
+const TONES = { Survived: "good", Broken: "bad" };
 
-/** The text of a question. If Parley has written it, its premise is set apart.
- * @param {{text: string, made?: string}} question */
-export function questionWords({ text, made }) {
-  const { premise, asks } = premiseAndQuestion(text);
-  if (made !== "run" || !premise) return [text];
-  return [el("span", { class: "premise", "data-short": text.length <= ONE_LINE }, premise), " ", asks];
+/** The text of a question, with its premise set apart. @param {{text: string, premise?: string}} question */
+export function questionWords(question) {
+  const { premise, asks } = premiseAndQuestion(question);
+  return premise ? [el("span", { class: "premise" }, premise), " ", asks] : [asks];
 }
+
+/** @param {{verdict?: string}} question */
+export const toneOf = ({ verdict }) => (verdict ? TONES[verdict] ?? "warn" : null);
+
+/** @param {{because: string, verdict?: string}} question */
+export const reasonWords = ({ because, verdict }) => [
+  verdict ? el("b", { class: `tone-${toneOf({ verdict })}` }, `${verdict}:`) : el("b", {}, "Why?"), " ", el("bdi", {}, because),
+];
 
 /** @param {Document} page @param {(option: number) => void} choose
  * @param {() => void} reveal brings the panel into sight
@@ -76,8 +78,8 @@ export function createPollPanel(page, choose, reveal, footOf) {
     setText(parts.count, mode !== "viewer" && now ? votedWords(voted, here) : "");
     const key = JSON.stringify([question, asked.chosen]);
     if (key !== drawn) fill(parts.body, ...bodyOf(asked, choose));
+    if (key !== drawn && mode === "host" && question.phase === "reveal") parts.foot.scrollIntoView({ block: "nearest" });
     drawn = key;
-    if (newPhase && mode === "host" && question.phase === "reveal") parts.body.scrollIntoView({ block: "nearest" });
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !root.contains(page.activeElement)) parts.text.focus();
   }
@@ -90,25 +92,13 @@ function bodyOf({ question, mode, chosen }, choose) {
   return mode === "viewer" && now ? [ballot(question, chosen, now, choose)] : optionsOrVotes(question, chosen);
 }
 
-/** For somebody who cannot vote now. @param {Question} question @param {(number | null)[]} chosen
- * @param {import("./evidence.js").StateView} [view] lends its colours to the reason */
-export function optionsOrVotes(question, chosen, view) {
-  if (question.phase === "reveal") return [histogram(question, chosen), ...reason(question.because.trim(), view)];
+/** For somebody who cannot vote now. @param {Question} question @param {(number | null)[]} chosen */
+function optionsOrVotes(question, chosen) {
+  if (question.phase === "reveal") {
+    return [question.because.trim() && el("p", { class: "because" }, ...reasonWords(question)), histogram(question, chosen)];
+  }
   return [el("ol", { class: `choices ${widthOf(question)}` }, ...question.options.map((option, place) =>
     el("li", { class: "choice" }, ...saying(option, place, marks(chosen, place, 0)))))];
-}
-
-/** Nothing without a reason. @param {string} because @param {import("./evidence.js").StateView} [view] */
-function reason(because, view) {
-  if (!because) return [];
-  const words = inColoursOf(because, view).map(({ text, hue }) => {
-    if (!hue) return text;
-    const word = el("strong", {}, text);
-    word.style.setProperty("color", `var(--hue-${hue})`);
-    return word;
-  });
-  return [el("p", { class: "because", "data-short": because.length <= SHORT_REASON },
-    el("b", {}, "Why?"), " ", el("bdi", {}, ...words))];
 }
 
 /** @param {Question} question @param {(number | null)[]} chosen @param {number} now
@@ -151,7 +141,7 @@ function marks([first, second], place, now) {
  * @param {(number | null)[]} chosen one's own choices, which are marked */
 export function histogram({ options, answer, rounds }, chosen) {
   const shown = heldVotes(rounds);
-  return el("table", { class: "histogram", "data-rounds": shown.length, "data-many": options.length > ONE_COLUMN },
+  return el("table", { class: "histogram", "data-rounds": shown.length },
     el("caption", { class: "visually-hidden" }, "How the class voted"),
     el("thead", {}, el("tr", {}, el("th", { scope: "col" }, "Option"),
       ...shown.map(({ title, total }) =>
@@ -163,13 +153,18 @@ export function histogram({ options, answer, rounds }, chosen) {
         ...shown.map((round) => cell(round, place, chosen[round.place] === place))))));
 }
 
+/** @param {number} count @param {number} total */
+export function shareBar(count, total) {
+  const bar = el("span", { class: "bar-of", "aria-hidden": "true" });
+  bar.style.setProperty("--share", String(total ? count / total : 0));
+  return bar;
+}
+
 /** @param {Round} round @param {number} place @param {boolean} mine */
 function cell({ counts, total }, place, mine) {
   const count = counts[place] ?? 0;
   const share = total ? count / total : 0;
-  const bar = el("span", { class: "bar-of", "aria-hidden": "true" });
-  bar.style.setProperty("--share", String(share));
-  return el("td", {}, bar,
+  return el("td", {}, shareBar(count, total),
     el("span", { class: "bar-says" }, el("b", {}, count),
       el("span", { class: "percent" }, ` (${Math.round(share * 100)} %)`),
       mine && el("span", { class: "mine" }, "you")));

@@ -1,72 +1,71 @@
-// A question, its discussion and its answer on the projector.
-import { outlines, viewForAnswer } from "./evidence.js";
-import { createEvidencePicture } from "./evidence-picture.js";
-import { optionsOrVotes, questionWords } from "./options-and-histogram.js";
-import { situationText } from "./situation-text.js";
-import { openVote, scoreParts, stanceText, votedWords } from "./status-texts.js";
+// A question on the projector: the options and their votes beside the diagram, and in the bottom line first the
+// premise and then the reason.
+import { reasonWords, shareBar, toneOf } from "./options-and-histogram.js";
+import { heldVotes, letter, openVote, premiseAndQuestion, stanceText, votedWords } from "./status-texts.js";
 import { drawLabelled, drawParagraphs, hasLayout, plainText } from "../../lesson/spans.js";
-import { nodesFit } from "../../present/scaling.js";
-import { viewsAt } from "../../state-view/views-at.js";
-import { el } from "../../ui/dom.js";
+import { el, icon } from "../../ui/dom.js";
 
-/** @typedef {import("../../store.js").State} State */
-/** @typedef {import("./options-and-histogram.js").Asked} Asked */
+/** @typedef {import("./status-texts.js").Question} Question */
 
-/** Of the screen's width, between the options and a state view; see room-projector.css. */
-const DIAGRAM_SHARE = 0.37;
+/** Characters of a tour's text that fit the bottom line. */
+const CONTEXT_MAX = 200;
+/** Characters of a question with its answer that fit a headline of the usual height. */
+const HEADLINE_MAX = 130;
+const ICONS = { good: "holds", warn: "warning", bad: "broken" };
 
-/** @param {import("../../store.js").Store} store @param {HTMLElement} body */
-export function createQuestionSlide(store, body) {
-  const drawView = createEvidencePicture();
-
-  /** @param {Asked} asked @param {import("../../wire.js").RoomPage} [page] a tour's step, whose question it may be
-   * @returns {import("../projector/slide.js").Slide} */
-  return function slideOf(asked, page) {
-    const { question } = asked;
-    const { trace, count, playing, stepView } = store.get();
-    const { events } = trace;
-    // Once the teacher moves on, the outline would be around other things.
-    const evidence = question.evidence?.count === count ? question.evidence : undefined;
-    const view = viewForAnswer(viewsAt(events, Math.max(count, 1)), events, { evidence, named: stepView });
-    const revealed = question.phase === "reveal";
-    const crowded = !nodesFit(trace.header?.nodes.length ?? 0, DIAGRAM_SHARE, body.clientWidth);
-    const alone = Boolean(evidence) || (crowded && revealed && !playing);
-    const shown = view && (alone || !crowded)
-      ? drawView(view, events[count - 1]?.at ?? 0, evidence ? outlines(view, events, evidence) : []) : null;
-    const step = page?.position.since === question.number ? page : null;
-    // The situation could answer a question that somebody else has written.
-    const situation = question.made === "run" && situationText(trace, revealed ? count : question.count);
-    const side = el("div", { class: "lesson-text" }, ...optionsOrVotes(question, [], view));
-    return {
-      headline: questionWords(question), explanation: situation, side, view: shown,
-      beside: shown ? (alone ? "view" : "both") : "diagram",
-      ...(revealed ? answerParts(asked, step, side) : voteParts(asked, step, side, situation)),
-    };
-  };
-}
-
-/** @param {Asked} asked @param {import("../../wire.js").RoomPage | null} step @param {HTMLElement} side */
-function answerParts({ question }, step, side) {
-  side.append(...drawParagraphs(step?.explanation ?? []));
-  const [score, rest] = scoreParts(question);
-  return { foot: [el("b", {}, score), rest] };
-}
-
-/** @param {Asked} asked @param {import("../../wire.js").RoomPage | null} step @param {HTMLElement} side
- * @param {string | false} situation */
-function voteParts(asked, step, side, situation) {
-  const { question, voted, here, clock } = asked;
-  side.append(...(step?.hints ?? []).map((spans) => drawLabelled("Hint:", spans)));
-  // The line below the headline has room only for running text. Its first paragraph sets its direction.
+/** @param {import("./options-and-histogram.js").Asked} asked
+ * @param {import("../../wire.js").RoomPage} [page] a tour's step, whose question it may be
+ * @returns {import("../projector/slide.js").Slide} */
+export function questionSlide(asked, page) {
+  const { question, voted, here, clock, revealing } = asked;
+  const { options, answer, phase } = question;
+  const { premise, asks } = premiseAndQuestion(question);
+  const step = page?.position.since === question.number ? page : null;
+  const side = el("div", { class: "lesson-text" }, optionList(question));
+  const isLong = options.some((option) => asks.length + option.length > HEADLINE_MAX);
+  const slide = { headline: asks, side, question: { isLong, isAnswered: phase === "reveal" && !revealing } };
+  if (slide.question.isAnswered) {
+    side.append(...drawParagraphs(step?.explanation ?? []));
+    return { ...slide, explanation: answer !== null && options[answer], foot: reasonLine(question) };
+  }
   const paragraphs = step?.text ?? [];
-  const isRunning = !paragraphs.some(hasLayout);
-  if (!isRunning) side.prepend(...drawParagraphs(paragraphs));
-  const context = question.phase === "vote1" && isRunning && paragraphs.length > 0
-    && el("span", {}, ...paragraphs.flatMap((spans, index) => [index > 0 && " ", el(index > 0 ? "bdi" : "span", {}, plainText(spans))]));
-  const stance = el("b", { class: "question-stance" }, stanceText(question, asked));
-  if (situation) side.prepend(stance);
+  const context = paragraphs.map(plainText).join(" ");
+  const fitsFoot = context.length <= CONTEXT_MAX && !paragraphs.some(hasLayout);
+  side.append(
+    ...(fitsFoot ? [] : drawParagraphs(paragraphs)),
+    ...(step?.hints ?? []).map((spans) => drawLabelled("Hint:", spans)),
+  );
+  const caption = premise || (fitsFoot && context);
   return {
-    explanation: context || situation || stance, clock,
-    progress: openVote(question.phase) ? { done: voted, of: Math.max(here, voted), text: votedWords(voted, here) } : null,
+    ...slide,
+    clock,
+    foot: caption && el("p", { dir: "auto" }, caption),
+    request: stanceText(question, asked),
+    progress: { done: voted, of: Math.max(here, voted), text: openVote(phase) ? votedWords(voted, here) : "" },
   };
+}
+
+/** Nothing without a reason. @param {Question} question */
+function reasonLine(question) {
+  if (!question.because.trim()) return null;
+  const tone = toneOf(question);
+  return el("p", { "data-tone": tone ?? "plain" }, tone && icon(ICONS[tone]), el("span", {}, ...reasonWords(question)));
+}
+
+/** The rows keep their places when the votes appear. @param {Question} question */
+function optionList({ options, answer, rounds }) {
+  const held = heldVotes(rounds);
+  const votesFor = (/** @type {number} */ place) =>
+    held.map(({ counts, total }) => el("span", {}, shareBar(counts[place], total), el("b", {}, counts[place])));
+  const rows = options.map((option, place) =>
+    el(
+      "li",
+      { class: place === answer ? "is-right" : null },
+      el("b", { class: "letter" }, letter(place)),
+      el("span", { dir: "auto" }, option, place === answer && el("span", { role: "img", "aria-label": "right" }, " ✓")),
+      el("span", { class: "slide-votes" }, ...votesFor(place)),
+    ),
+  );
+  const titles = held.length > 1 && el("p", { class: "slide-votes" }, ...held.map(({ title }) => el("small", {}, title)));
+  return el("div", { class: "slide-options", "data-rounds": held.length }, el("ol", {}, ...rows), titles);
 }

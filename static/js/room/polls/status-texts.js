@@ -6,6 +6,7 @@
  * @property {string} mode viewer, host or screen
  * @property {(number | null)[]} chosen in both votes
  * @property {boolean} sending a choice is on its way
+ * @property {boolean} [revealing] the run plays towards the event that answers
  */
 
 const VOTES = ["First vote", "Second vote"];
@@ -44,16 +45,17 @@ export const votedWords = (voted, here) =>
   `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`;
 
 /** @param {Question} question @param {Seat} seat */
-export function stanceText(question, { mode, chosen, sending }) {
+export function stanceText(question, { mode, chosen, sending, revealing }) {
+  if (revealing) return "Watch what happens.";
   const now = openVote(question.phase);
   if (mode !== "viewer") return LED[question.phase]?.[mode === "host" ? 0 : 1] ?? "";
   if (question.phase === "reveal") return verdictOn(question, chosen);
   if (!now) return "Talk it over with your neighbour. Then everybody votes once more.";
   if (sending) return "Sending your choice…";
   if (typeof chosen[now - 1] === "number") {
-    return `Your choice is in: ${letter(chosen[now - 1] ?? 0)}. You may change it until the vote closes.`;
+    return `Your choice is in: ${letter(chosen[now - 1] ?? 0)}. You may change it.`;
   }
-  return now === 1 ? "Choose one. You may change it until the vote closes."
+  return now === 1 ? "Choose one. You may change it later."
     : "Vote again: the same, or another one.";
 }
 
@@ -61,7 +63,7 @@ export function stanceText(question, { mode, chosen, sending }) {
 const LED = {
   vote1: ["The class votes. Nobody sees any counts yet.", "Vote on your phone"],
   discuss: ["The class talks it over. Nobody sees any counts yet.",
-    "Talk it over with your neighbour, then vote again"],
+    "Discuss it with your neighbour"],
   vote2: ["The class votes again.", "Vote again on your phone"],
   reveal: ["Everybody sees the answer.", ""],
 };
@@ -71,7 +73,7 @@ function verdictOn({ answer, options, rounds }, chosen) {
   const last = chosen[1] ?? chosen[0];
   const voted = rounds.flat().reduce((sum, votes) => sum + votes, 0);
   if (answer === null) return `The result of ${votesWords(voted)}.`;
-  const right = `${letter(answer)}, ${options[answer]}`;
+  const right = `${letter(answer)}, “${options[answer]}”`;
   if (typeof last !== "number") return `The right answer is ${right}.`;
   return last === answer ? `You were right: ${right}.` : `You said ${letter(last)}. It is ${right}.`;
 }
@@ -83,28 +85,7 @@ export const heldVotes = (rounds) => rounds
     total: counts.reduce((sum, one) => sum + one, 0) }))
   .filter(({ total, place }) => place === 0 || total > 0);
 
-/** The score and the rest of its sentence: “15 of 23”, “ students were right.”
- * @param {Pick<Question, "answer" | "rounds">} question */
-export function scoreParts({ answer, rounds }) {
-  const [first, second] = heldVotes(rounds);
-  const { counts, total } = second ?? first;
-  if (total === 0) return ["", "Nobody voted."];
-  const students = total === 1 ? "student" : "students";
-  if (answer === null) return [String(total), ` ${students} voted.`];
-  const rest = ` ${students} ${counts[answer] === 1 || total === 1 ? "was" : "were"} right`;
-  return [`${counts[answer]} of ${total}`, second ? `${rest} in the second vote, ${first.counts[answer]} in the first.` : `${rest}.`];
-}
-
-/** The sentences before the last one, and the last one, which asks. @param {string} text */
-export function premiseAndQuestion(text) {
-  const [, premise = "", asks = text] = /^(.*\.”?) (\p{Lu}.*\?)$/u.exec(text) ?? [];
-  return { premise, asks };
-}
-
-/** The sentences with which all of these questions begin, and the rest of each. @param {string[]} texts */
-export function sharedPremise(texts) {
-  const [first = [], ...others] = texts.map((text) => premiseAndQuestion(text).premise.split(/(?<=\.”?) /));
-  const differs = first.findIndex((sentence, place) => others.some((other) => other[place] !== sentence));
-  const shared = (differs < 0 ? first : first.slice(0, differs)).join(" ");
-  return { shared, rests: texts.map((text) => text.slice(shared.length).trimStart()) };
-}
+/** The faults that the text of a question begins with, and its rest.
+ * @param {{text: string, premise?: string}} question */
+export const premiseAndQuestion = ({ text, premise = "" }) =>
+  (text.startsWith(premise) ? { premise, asks: text.slice(premise.length).trimStart() } : { premise: "", asks: text });

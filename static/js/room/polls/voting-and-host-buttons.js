@@ -3,10 +3,11 @@
 import { createCountdown } from "./countdown.js";
 import { createLiveCounts } from "./live-counts.js";
 import { createPollPanel } from "./options-and-histogram.js";
-import { createQuestionSlide } from "./question-slide.js";
+import { questionSlide } from "./question-slide.js";
 import { NEXT_PHASES, openVote } from "./status-texts.js";
 import { showOnProjector } from "../projector/slide.js";
 import { isOpen, isPlayed } from "../state.js";
+import { goesOn } from "../../player/live.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, byId, set } from "../../ui/dom.js";
 
@@ -35,11 +36,12 @@ export function createPolls({ stage, place, socket, reins, put }) {
   const page = byId("stage").ownerDocument;
   const panel = createPollPanel(page, choose, bringToFront, footOf);
   const counts = place.mode === "host" ? createLiveCounts({ place, socket }) : null;
-  const slideOf = place.mode === "screen" ? createQuestionSlide(stage.store, page.body) : null;
   const countdown = createCountdown({ place, socket });
   /** @type {{number: number, chosen: (number | null)[], at: number} | null} */
   let sent = null;
   let asked = 0;
+  /** The run of the question that was drawn last. */
+  let about = "";
   let stood = false;
   let plays = false;
 
@@ -83,6 +85,17 @@ export function createPolls({ stage, place, socket, reins, put }) {
     plays = false;
   }
 
+  /** An answer must not stand beside another run, and the next fault needs the account. A tour goes on by itself.
+   * @param {Question | null} question */
+  function putAway(question) {
+    const { state } = place;
+    const before = about;
+    about = (question && state?.scenario) || "";
+    if (place.mode !== "host" || !before || state?.lesson || isPlayed(state)) return;
+    if (!question) stage.openTab("tab-why");
+    else if (question.phase === "reveal" && about !== before) step(question, "done");
+  }
+
   /** Nothing that a student has opened may cover the question. */
   function bringToFront() {
     stage.select(null);
@@ -109,7 +122,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
   /** @param {Question} question @param {string} to */
   function step({ number, count, made }, to) {
     // At the end of the run, playing would start it again. Other questions know where the run shows their answer.
-    plays = to === "reveal" && made === "hand" && count < stage.playback.length;
+    plays = to === "reveal" && made === "hand" && (count < stage.playback.length || goesOn(stage.store.get().trace));
     socket.command({ phase: { question: number, to } });
   }
 
@@ -125,13 +138,16 @@ export function createPolls({ stage, place, socket, reins, put }) {
     heard = place.told.ballot;
     set(page.body, { "data-question": question?.phase ?? null });
     stand();
+    putAway(question);
     if (!question) return present(null);
     remember(question);
     const { poll } = place.told;
     const now = openVote(question.phase);
     counts?.draw(question);
+    const revealing = Boolean(place.revealing) && question.phase === "reveal";
     present({
-      question, mode: place.mode, chosen: chosenFor(question), sending: sent !== null,
+      question: revealing ? { ...question, answer: null, because: "" } : question, revealing,
+      mode: place.mode, chosen: chosenFor(question), sending: sent !== null,
       voted: poll?.question === question.number && poll.round === now ? poll.voted : 0,
       here: place.crowd.here, clock: countdown.clock(),
     });
@@ -139,9 +155,9 @@ export function createPolls({ stage, place, socket, reins, put }) {
 
   /** @param {import("./options-and-histogram.js").Asked | null} shown */
   function present(shown) {
-    if (!slideOf) return panel.draw(shown);
+    if (place.mode !== "screen") return panel.draw(shown);
     const givesWay = shown?.question.phase === "reveal" && place.state?.rules; // to the rules of a game
-    showOnProjector("question", shown && !givesWay ? slideOf(shown, place.told.page) : null);
+    showOnProjector("question", shown && !givesWay ? questionSlide(shown, place.told.page) : null);
   }
 
   async function open() {
@@ -150,10 +166,5 @@ export function createPolls({ stage, place, socket, reins, put }) {
     desk.open();
   }
 
-  if (slideOf) {
-    const redraw = () => place.state?.question && draw();
-    stage.store.watch(["trace", "count", "playing", "stepView"], redraw);
-    page.defaultView?.addEventListener("resize", redraw);
-  }
   return { draw, open };
 }

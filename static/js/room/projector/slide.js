@@ -10,9 +10,9 @@ import { byId } from "../../ui/dom.js";
  * @property {Element | null} [clock] the caller keeps it up to date
  * @property {Element | null} [picture] replaces the diagram
  * @property {Element | null} [side] the right column, above the QR code
- * @property {"diagram" | "view" | "both"} [beside] moves `side` to the left, and says what stands beside it
- * @property {Element | null} [view] a state view
- * @property {Child[]} [foot] replaces the QR code by a line that also has the address
+ * @property {{isLong: boolean, isAnswered: boolean}} [question] moves `side` and the state view to the left
+ * @property {Child} [foot] a question's bottom line; without one, the situation stands there
+ * @property {string} [request] what the class is to do now
  * @property {{done: number, of: number, text: string} | null} [progress]
  */
 

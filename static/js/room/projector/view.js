@@ -2,6 +2,7 @@
 // and how to join.
 import { LAYERS, SLIDE_EVENT } from "./slide.js";
 import { crowdWords } from "../audience-texts.js";
+import { nodesFit } from "../../present/scaling.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 import { fitText } from "../../ui/fit-text.js";
 
@@ -10,6 +11,10 @@ import { fitText } from "../../ui/fit-text.js";
 
 const OFFLINE = "No connection. This picture may be out of date. Reconnecting…";
 const STALLED = "The run has stopped. To continue, go back to the teacher’s page.";
+/** Of the screen's width, between the options and a state view; see room-projector.css. */
+const DIAGRAM_SHARE = 0.42;
+/** The options shrink to this share of their size to make room for the state view below them. */
+const OPTIONS_MIN_FIT = 0.7;
 
 /** @param {Place} place */
 export function createProjector(place) {
@@ -19,12 +24,13 @@ export function createProjector(place) {
 
   function draw() {
     const slide = LAYERS.map((layer) => slides.get(layer)).find(Boolean);
-    for (const part of /** @type {const} */ (["headline", "explanation", "clock", "picture", "side", "view", "foot"])) {
+    for (const part of /** @type {const} */ (["headline", "explanation", "clock", "picture", "side", "foot", "request"])) {
       setContent(byId(`projector-${part}`), slide?.[part]);
     }
     set(body, {
       "data-slide": Boolean(slide), "data-side": Boolean(slide?.side), "data-picture": Boolean(slide?.picture),
-      "data-beside": slide?.beside ?? null, "data-foot": Boolean(slide?.foot),
+      "data-asking": Boolean(slide?.question), "data-answered": Boolean(slide?.question?.isAnswered),
+      "data-long-question": Boolean(slide?.question?.isLong), "data-foot": Boolean(slide?.foot),
     });
     show(byId("projector-found"), !slide && Boolean(place.state?.found));
     drawProgress(slide?.progress);
@@ -43,9 +49,18 @@ export function createProjector(place) {
   }
 
   function resize() {
-    for (const part of ["title", "picture", "side"]) fitText(byId(`projector-${part}`));
+    if (body.hasAttribute("data-asking")) placeStateView(body);
+    else set(body, { "data-view-place": null });
+    for (const part of ["title", "picture", "side", "foot"]) fitText(byId(`projector-${part}`));
+    fitText(byId("narration"));
   }
 
+  // A state view gets its rows after the slide has come, and more of them during a reveal.
+  new MutationObserver((changes) => {
+    const hasGrown = changes.some(({ target, oldValue }) => /** @type {Element} */ (target).getAttribute("viewBox") !== oldValue);
+    if (hasGrown && body.hasAttribute("data-asking")) resize();
+  }).observe(byId("state-views"), { subtree: true, attributeFilter: ["viewBox"], attributeOldValue: true });
+  new MutationObserver(() => fitText(byId("narration"))).observe(byId("narration"), { subtree: true, childList: true });
   body.ownerDocument.addEventListener(SLIDE_EVENT, (event) => {
     const { layer, slide } = /** @type {CustomEvent} */ (event).detail;
     slides.set(layer, slide);
@@ -53,6 +68,20 @@ export function createProjector(place) {
   });
   body.ownerDocument.defaultView?.addEventListener("resize", resize);
   return { draw };
+}
+
+/** Nobody can scroll a projector. So the state view stands below the options if it is whole there, else beyond the
+ * diagram if all nodes still fit, else nowhere. @param {HTMLElement} body */
+function placeStateView(body) {
+  const [side, views] = [byId("projector-side"), byId("state-views")];
+  if (views.hidden || body.hasAttribute("data-sees")) return set(body, { "data-view-place": "none" });
+  set(body, { "data-view-place": "below" });
+  views.style.maxHeight = "0";
+  body.style.setProperty("--view-least", `${views.scrollHeight}px`);
+  views.style.maxHeight = "";
+  if (fitText(side) && Number(side.style.getPropertyValue("--fit")) >= OPTIONS_MIN_FIT) return;
+  const nodes = byId("diagram").getElementsByClassName("dg-node").length;
+  set(body, { "data-view-place": nodesFit(nodes, DIAGRAM_SHARE, body.clientWidth) ? "beyond" : "none" });
 }
 
 /** An element that is already there stays, so that its animations do not start again.

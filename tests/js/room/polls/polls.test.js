@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { isForElement } from "../../../../static/js/panels/shortcuts.js";
 import { readQuestion } from "../../../../static/js/room/polls/own-question-form.js";
 import {
-  heldVotes, letter, openVote, stanceText, votedWords,
+  heldVotes, letter, openVote, premiseAndQuestion, stanceText, votedWords,
 } from "../../../../static/js/room/polls/status-texts.js";
 
 /** @type {any} */
@@ -30,10 +30,10 @@ test("a viewer is told what to do, and that the choice is in", () => {
 
 test("in the end it is said who was right, where anybody can be", () => {
   const end = { ...QUESTION, phase: "reveal", answer: 1, rounds: [[2, 1], [1, 2]] };
-  assert.equal(stanceText(end, seat({ chosen: [0, 1] })), "You were right: B, Node 5.");
-  assert.equal(stanceText(end, seat({ chosen: [1, 0] })), "You said A. It is B, Node 5.");
-  assert.equal(stanceText(end, seat({ chosen: [1, null] })), "You were right: B, Node 5.");
-  assert.equal(stanceText(end, seat()), "The right answer is B, Node 5.");
+  assert.equal(stanceText(end, seat({ chosen: [0, 1] })), "You were right: B, “Node 5”.");
+  assert.equal(stanceText(end, seat({ chosen: [1, 0] })), "You said A. It is B, “Node 5”.");
+  assert.equal(stanceText(end, seat({ chosen: [1, null] })), "You were right: B, “Node 5”.");
+  assert.equal(stanceText(end, seat()), "The right answer is B, “Node 5”.");
   assert.equal(stanceText({ ...end, answer: null }, seat()), "The result of 6 votes.");
 });
 
@@ -41,6 +41,14 @@ test("a vote that nobody took part in is not shown, the first in any case", () =
   assert.deepEqual(heldVotes([[2, 1], [1, 2]]).map(({ total }) => total), [3, 3]);
   assert.deepEqual(heldVotes([[2, 1], [0, 0]]).map(({ title }) => title), ["First vote"]);
   assert.equal(heldVotes([[0, 0], [0, 0]]).length, 1);
+});
+
+test("only a premise that the server names is set apart", () => {
+  const text = "S1 crashes. Who leads?";
+  assert.deepEqual(premiseAndQuestion({ text, premise: "S1 crashes." }), { premise: "S1 crashes.", asks: "Who leads?" });
+  for (const premise of [undefined, "S2 crashes."]) {
+    assert.deepEqual(premiseAndQuestion({ text, premise }), { premise: "", asks: text });
+  }
 });
 
 test("numbers in words", () => {
