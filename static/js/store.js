@@ -43,6 +43,8 @@
  * @property {ReadonlySet<number>} unfolded stretches of the run that are not folded
  * @property {import("./branches/diff/diff.js").Comparison} whatif this run against the one before
  * @property {boolean} hidesSituation a question or a game is open, whose answer it could give away
+ * @property {import("./wire.js").RoomHold | null} [held] a class sees the run only up to the teacher's faults
+ * @property {string} [premise] names those faults, in place of the situation
  * @property {string} sees the page shows only what this node sees; else empty
  * @property {{text: string, label: string} | null} addedRequest what Parley has requested after the last action, and its button
  * @property {boolean} stepping the user steps through the paused run, so each event is explained

@@ -86,6 +86,7 @@ export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
   "rules",
   "future",
   "map",
+  "holds",
   "countdown",
   "lost",
   "questions",
@@ -1580,6 +1581,17 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The run halts after `count` events, at the interventions `changes` of the host.
+ *
+ * The events from the number `since` on are sent without what judges them.
+ *
+ * @typedef {object} RoomHold
+ * @property {number} count
+ * @property {number} since
+ * @property {string[]} changes
+ */
+
+/**
  * An entry of the log: its revision, what was done, the seat that did it, and when (ms).
  *
  * @typedef {object} RoomChange
@@ -1601,6 +1613,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `deadline`: the server's time in ms at which the countdown ends; 0 is none. `found`: a student
  * found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
  * see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
+ * `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
  *
  * @typedef {object} RoomState
  * @property {string} scenario
@@ -1623,6 +1636,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {LessonPosition|null} lesson
  * @property {boolean} map
  * @property {boolean} rules
+ * @property {RoomHold|null} held
+ * @property {boolean} holds
  */
 
 /**
@@ -1816,13 +1831,15 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * Show another scenario to everybody, with the playhead there. `found`: a student found it.
  *
- * `longer`: the host has done nothing, but its live run has grown.
+ * `longer`: the host has done nothing, but its live run has grown. `held`: the class sees it only
+ * up to the host's faults. Without either of them, a hold ends.
  *
  * @typedef {object} RoomShow
  * @property {string} scenario
  * @property {PlayheadSet} [playhead]
  * @property {boolean} [found]
  * @property {boolean} [longer]
+ * @property {RoomHold|null} [held]
  */
 
 /**
@@ -1842,7 +1859,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
  * `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
  * `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
- * this step of it. `page`: ask for the texts of the current step.
+ * this step of it. `page`: ask for the texts of the current step. `holds`: whether the run
+ * halts at the host's faults.
  *
  * `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
  * many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -1870,6 +1888,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} [rules]
  * @property {boolean} [future]
  * @property {boolean} [map]
+ * @property {boolean} [holds]
  * @property {number} [countdown]
  * @property {boolean} [lost]
  * @property {number} [questions]

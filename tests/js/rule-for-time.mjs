@@ -41,7 +41,7 @@ async function aFaultAtTheEndOfARequestGetsAnother() {
 async function onlyFreePlayGetsARequest() {
   for (const options of [
     { hasTask: () => true },
-    { inClass: true },
+    { isStudent: true },
     { text: "paxos/?do=request:p1:propose:value=x@0" },
   ]) {
     const stage = await pausedAt(99, "paxos", options);

@@ -9,6 +9,7 @@ from protocols.frontends.stage.digests import PrefixDigests
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
 from protocols.frontends.stage.stream import (
+    AccountProgress,
     Frame,
     RunStream,
     StartedRun,
@@ -19,6 +20,7 @@ from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
 
 __all__ = [
     "LIVE_EVENTS_MAX",
+    "AccountProgress",
     "Claim",
     "Frame",
     "Held",

@@ -17,6 +17,10 @@ from protocols.story.readers.network_views import ends_step
 FRAME_BYTES: Final = 196_608
 """bytes of events after which a frame is sent. Daphne sends 1 MiB at most, and the last frame also
 has the report"""
+VERDICTS: Final = frozenset(
+    {"situation", "survived", "tries", "guilt", "button", "further_buttons", "ignored"}
+)
+"""the annotations that judge the run, or say what a request would come to"""
 Entry = bytes | list[int]
 """An event as JSON, or a pair [from, count]: so many events of the old list from that place on."""
 _encode = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), check_circular=False).encode
@@ -47,10 +51,14 @@ class RunDiff:
     """The difference of `run` to the list `base`. A list of another protocol, or with other
     parameters, is ignored.
 
-    `common`: so many of the first events are known to be equal.
+    `common`: so many of the first events are known to be equal. The events from `unjudged_from` on
+    are written without VERDICTS.
     """
 
-    def __init__(self, base: Held | None, run: Run, common: int = 0) -> None:
+    def __init__(
+        self, base: Held | None, run: Run, common: int = 0, unjudged_from: int | None = None
+    ) -> None:
+        self.unjudged_from = unjudged_from
         self.run = run
         self.base = base if base and _alike(base.run.scenario, run.scenario) else None
         self.common = min(common, self.base.length) if self.base else 0
@@ -88,13 +96,19 @@ class RunDiff:
                 return entries, seq
             place = seq if seq < self.shared else self._place(seq, line)
             if place is None:
-                entries.append(line[:-1] + _asides(run.beside(seq), run.tell(seq)))
+                entries.append(line[:-1] + _asides(self._beside(seq), run.tell(seq)))
                 size += len(entries[-1])
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1
             else:
                 entries.append([place, 1])
         return entries, upto
+
+    def _beside(self, seq: int) -> dict[str, Any]:
+        beside = self.run.beside(seq)
+        if self.unjudged_from is None or seq < self.unjudged_from:
+            return beside
+        return {key: value for key, value in beside.items() if key not in VERDICTS}
 
     def _place(self, seq: int, line: bytes) -> int | None:
         place = self._places.get(line) if self._places else None

@@ -123,6 +123,13 @@ export function nextTick(count, now) {
   return count === 0 ? now.at : now.at + 1;
 }
 
+/** The run that actions are judged by, and their tick. Both differ from what is shown while a class's run is held.
+ * @param {Trace} shown @param {number} count @param {number} tick at the playhead */
+export const actingIn = (shown, count, tick) => ({
+  trace: shown.whole ?? shown,
+  next: (count === shown.events.length && shown.faultTick) || nextTick(count, { at: tick }),
+});
+
 /** Whether something that began at one event and ended at another is so at the playhead.
  * @param {{fromSeq: number, toSeq: number | null}} span @param {number} count */
 export function isDuring({ fromSeq, toSeq }, count) {

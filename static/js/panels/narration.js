@@ -50,7 +50,7 @@ export function createNarration(store, startNewRun) {
   const drawSituation = createSituationLine(byId("situation"));
   const isProjector = byId("narration").closest(".in-room-screen") !== null;
   followStepping(store);
-  store.watch(["trace", "count", "whatif", "playing", "stepping", "hidesSituation", "sees", "seenSentences"], (state) => {
+  store.watch(["trace", "count", "whatif", "playing", "stepping", "hidesSituation", "premise", "sees", "seenSentences"], (state) => {
     // A student's run opens at its first fault, and the projector has no list of faults.
     const tellsFault = isProjector && !state.playing && state.trace.events[state.count - 1]?.by === "you";
     const [large, small] = sentencesAt(tellsFault ? { ...state, stepping: true } : state);
@@ -133,6 +133,7 @@ export function sentencesAt(state) {
   const { trace, count, playing, stepping, hidesSituation } = state;
   const { events } = trace;
   if (state.sees) return [plain(state.seenSentences[0]), plain(state.seenSentences[1])];
+  if (state.premise) return [plain(state.premise), plain("")];
   if (count === 0) return [plain(events.length === 0 || playing ? "" : START), plain("")];
   const situation = hidesSituation ? undefined : explainedAt(trace, count);
   if (!situation) return [sentenceOf(playing && isLive(trace) ? events[latestNews(state)] : narratedEvent(events, count)), plain("")];

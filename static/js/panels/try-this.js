@@ -12,8 +12,8 @@ import { button, byId, el, fill, icon, show } from "../ui/dom.js";
 /** @typedef {Pick<import("./way-out.js").Hands, "act" | "replay"> & {chosen: () => void}} Hands */
 
 /** @param {import("../store.js").State} state */
-const isFreePlay = ({ trace, offersActions, hidesSituation, aim }) =>
-  isLive(trace) && offersActions && !hidesSituation && !aim;
+const isFreePlay = ({ trace, offersActions, hidesSituation, held, aim }) =>
+  isLive(trace) && offersActions && (!hidesSituation || Boolean(held)) && !aim;
 
 /** @param {import("../store.js").State} state @returns {TryThis[]} */
 function triesAt({ trace: { events }, count }) {
@@ -66,7 +66,7 @@ export function createTryThis(store, { act, replay, chosen }) {
 
   store.watch(["trace", "count", "offersActions", "hidesSituation", "aim"], (state) => {
     const rows = triesAt(state).map(
-      (one) => isPossible(one) && { label: one.label, replays: one.replays, occurred: one.occurred },
+      (one) => isPossible(one) && { label: one.label, replays: one.replays, occurred: one.occurred && !state.held },
     );
     show(byId("try-this"), isFreePlay(state));
     show(byId("partition-hint"), state.description.menu.includes("partition"));

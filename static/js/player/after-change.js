@@ -43,14 +43,14 @@ const VISIBLE = /** @type {const} */ ([
 ]);
 
 /** What happens to the second copy of a twin as a node follows from the event of the first. @param {WireEvent} [event] */
-const continuesStep = (event) =>
+export const continuesStep = (event) =>
   event && (SAME_STEP.test(event.kind) || (isSecondCopy(event.node ?? "") && /^(node|clock)-/.test(event.kind)));
 
 /** @param {string} intervention @returns {number} -1 if it names no tick */
 export const tickOf = (intervention) => Number(/@(\d+)(?![^:+-]*~)/.exec(intervention)?.[1] ?? -1);
 
 /** @param {WireEvent} event @param {string} intervention */
-function shows({ kind, at, node, message, timer }, intervention) {
+export function shows({ kind, at, node, message, timer }, intervention) {
   const [name, subject] = intervention.split(/[:@]/);
   return (
     kind === EFFECTS[name] &&
@@ -71,7 +71,7 @@ export function hasEffectArrived({ tick }, events, added) {
 
 /** How many events of the new run the user has seen, and whether he has seen others after them.
  * @param {Position} position @param {WireEvent[]} events */
-function commonPast({ events: before, count }, events) {
+export function commonPast({ events: before, count }, events) {
   const origin = originOf(events);
   let seen = origin?.events === before ? Math.min(origin.keep, count) : 0;
   while (seen > 0 && skipVerdicts(before, seen - 1) >= seen) seen -= 1;

@@ -1,6 +1,6 @@
 // The run that the stage shows: takes in its frames, keeps the playhead in the right place when the run
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
-import { nextTick } from "../interventions/intervention.js";
+import { actingIn } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { createConsequence } from "./consequence.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
@@ -42,7 +42,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {() => boolean} isHidden whether the page is in a background tab, where a live run is not extended
  * @property {() => boolean} [hasTask] the run is judged, so an action shows its result and keeps `until`
  * @property {import("./long-run.js").Parts["inParts"]} [inParts]
- * @property {boolean} [inClass] the teacher decides when a fault shows its consequence
+ * @property {boolean} [isStudent] in a class, whose copy of the run stays paused after a fault
  * @property {(notice: string) => void} [toast]
  * @property {() => void} [acted] told when a person has asked for a change
  * @property {() => void} changed told once, when the link's digest is not this run's
@@ -63,6 +63,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {ReturnType<typeof createConsequence>} consequence
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {ReturnType<typeof createLongRun>} long
+ * @property {import("../room/hold.js").Hold} [hold] halts a teacher's run at a fault
  * @property {() => void} draw
  */
 /** @typedef {Pick<FrameTrace, "keep">} Beginning of another list of events */
@@ -116,6 +117,12 @@ export function createSession(parts, fragment) {
       idle.acted();
       rerun(session, text);
     },
+    redraw: session.draw,
+    holdWith: (/** @type {Stand["hold"]} */ hold) => (session.hold = hold),
+    showConsequence: (/** @type {string[]} */ added) => {
+      session.consequence.expect(added, true);
+      session.consequence.follow();
+    },
     noted: () => writeAddressSoon(session),
     writeAddress: () => writeAddress(session),
     visibilityChanged: () => {
@@ -157,6 +164,7 @@ function takeFrames(session, frame) {
   });
   // “Start a new run” may bring the run that is here already, which `takeFrame` does not draw.
   if (frame.done && session.wanted !== null && isLive(session.trace)) session.draw();
+  else if (session.hold?.isAwaited()) session.draw();
   session.long.heard();
   session.consequence.follow();
 }
@@ -185,8 +193,10 @@ function stopFollowing(session) {
   session.draw();
 }
 
-/** The run as it is now, everywhere on the page. @param {Session} session @param {Trace} trace */
-function showEverywhere(session, trace) {
+/** The run as it is now, everywhere on the page. @param {Session} session @param {Trace} whole */
+function showEverywhere(session, whole) {
+  const trace = session.hold ? session.hold.visible(whole, session.sent.length === 0) : whole;
+  if (!trace) return;
   const { store, diagram, playback } = session.parts;
   const before = store.get();
   const story = readStory(trace, before.story);
@@ -334,7 +344,7 @@ export const isAtEnd = ({ trace, count }) => trace.done && !goesOn(trace) && cou
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
   const { trace, story, description, count, now, tick, hidesTwins } = store.get();
-  return { trace, story, description, count, now, hidesTwins, next: nextTick(count, { at: tick }) };
+  return { ...actingIn(trace, count, tick), story, description, count, now, hidesTwins };
 }
 
 /** A person moved the playhead.
@@ -355,6 +365,7 @@ function seek(session, count, stepped = false) {
 /** Plays from the playhead. Only a recording or a run that is not live begins again at its end.
  * @param {Session} session */
 function toggle(session) {
+  if (session.hold?.isReached()) return session.hold.release();
   const { playback, store } = session.parts;
   const rewinds = !isLive(session.trace) || limitOf(session.trace) === "recording";
   if (!playback.playing && rewinds && isAtEnd(store.get())) playback.seek(0);
@@ -367,15 +378,18 @@ function toggle(session) {
 }
 
 /** A task and a drawn diagram show their result immediately. @param {Session} session */
-const showsConsequence = ({ parts: { store, hasTask, inClass } }) =>
-  !(inClass || hasTask?.() || store.get().description.drawn);
+const showsConsequence = ({ parts: { store, hasTask, isStudent } }) =>
+  !(isStudent || hasTask?.() || store.get().description.drawn);
 
 /** @param {Session} session @param {Change} change */
 function act(session, { add, remove, also = [], plays = false, notice }) {
-  const added = add === null ? also : [add, ...also];
+  const asked = add === null ? also : [add, ...also];
+  const held = session.hold?.act(asked);
+  const added = held ?? asked;
   session.digest = "";
   session.parts.store.set({ fresh: false });
-  if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
+  if (held) session.consequence.abandon();
+  else if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
   else if (plays && isLive(session.trace)) session.plays = true;
   send(session, { added, removed: remove });
   if (notice) session.parts.toast?.(notice);
@@ -425,6 +439,7 @@ function request(session, text) {
 function open(session, text, atResult) {
   const { store, playback } = session.parts;
   playback.pause();
+  session.hold?.leave();
   if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
   if (atResult) store.set({ fresh: true, selection: null });
   request(session, text);
@@ -434,12 +449,13 @@ function open(session, text, atResult) {
 function replay(session, text, tick) {
   const { store } = session.parts;
   const pausesAgain = !store.get().playing && showsConsequence(session);
+  const isHeld = session.hold?.change(text);
   expect(session, { events: [], count: 0, tick });
-  session.plays = !pausesAgain;
+  session.plays = !(pausesAgain || isHeld);
   store.set({ fresh: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
   request(session, joinUntil({ scenario: text, until }));
-  if (pausesAgain) session.consequence.expect([], true);
+  if (pausesAgain && !isHeld) session.consequence.expect([], true);
 }
 
 /** The protocol's code has changed. A digest does not cover texts, so no event is reused; a new
@@ -488,6 +504,7 @@ function back(session, state, hash) {
   // In a live run only the change is taken back, not the time. A longer run is from before “Start a new run”.
   const keepsTime = isLive(trace) && sameSettings(text, scenario) && !isLonger;
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
+  session.hold?.change(text);
   session.parts.returning?.(target.scenario);
   showRun(session, keepsTime ? joinUntil({ ...target, until }) : text, isLive(trace));
 }
@@ -532,6 +549,7 @@ export function flip(session, text) {
   const { store, history, memory, playback } = session.parts;
   const { trace, count, until } = store.get();
   playback.pause();
+  session.hold?.leave();
   const stand = { events: trace.events, count };
   const past = memory.get(text);
   const wanted = past ? sameMomentIn(stand, past.trace.events) : stand;
@@ -550,6 +568,7 @@ export function acknowledged(session, { id, revision }) {
   if (change) change.revision = revision;
   // A command that changes nothing brings no frame.
   if (change && !change.text && revision === session.trace.revision) takeArrived(session.sent, revision);
+  if (session.hold?.isAwaited()) session.draw();
   session.consequence.follow();
   if (id !== session.ignoresUntil) return;
   session.ignoresUntil = "";
@@ -565,6 +584,7 @@ export function refused(session, refusal, command) {
   session.sent = session.sent.filter(({ id }) => command && id !== command.id);
   session.extendsAfter = performance.now() + AGAIN_MS;
   session.long.askAgain();
+  if (session.hold?.isAwaited()) session.draw();
   if (refusal?.full && isLive(session.trace)) {
     playback.pause();
     store.set({ full: true });

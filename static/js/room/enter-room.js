@@ -4,6 +4,9 @@ import { NOBODY } from "./audience-texts.js";
 import { countAfterStart } from "./class-positions.js";
 import { createRoomHeader, whyClosed } from "./header.js";
 import { createFutureSwitch } from "./hidden-future.js";
+import { createHold, wantsHold } from "./hold.js";
+import { drawHold } from "./hold-panel.js";
+import { sameHold } from "./hold-position.js";
 import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadGameSetupLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
@@ -71,17 +74,24 @@ export function enterRoom(stage, inRoom) {
   const place = outside(code, mode, stage.store.get().scenario);
   let ready = false;
   let yielded = false;
+  /** The events of a hold lack their verdicts, which their digest does not show. */
+  let lacksVerdicts = false;
   const socket = createRoomSocket({
     origin: stage.origin,
     hello: () => {
       // The projector links of earlier releases have the co-host's secret.
       const { cohost = "", secret = "", projector: screenSecret = cohost } = mode === "viewer" ? {} : keys.get();
       const screen = mode === "screen";
-      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: run.claim() };
+      const claim = lacksVerdicts ? undefined : run.claim();
+      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: claim };
     },
     onWelcome: (me, state) => welcomed(me, split(state)),
     onState: (state, changes) => changed(split(state), changes), onRole: becomes,
-    onTrace: (frame) => run.hear(frame), onFault: stage.broke,
+    onTrace: (frame) => {
+      lacksVerdicts = !frame.done && (lacksVerdicts || Boolean(place.state?.held));
+      return run.hear(frame);
+    },
+    onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
     onLink: (link) => put({ link }),
@@ -98,6 +108,7 @@ export function enterRoom(stage, inRoom) {
       game.refused(command);
     },
     onOut: (end, refusal) => {
+      takeHold(null);
       student.free();
       if (mode === "host") forgetHostedRoom(code);
       put({ over: whyClosed(end, refusal, mode) });
@@ -107,9 +118,10 @@ export function enterRoom(stage, inRoom) {
   const follows = () => !leads() && !place.exploring && !place.over;
   const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown));
   const follower = createFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()));
+  const hold = mode === "host" ? createHold(stage, () => !place.over && wantsHold(place)) : null;
   const leader = mode === "host"
     ? createLeader(stage.store, socket.command,
-      () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching(),
+      () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching() && !hold?.isAwaited(),
       () => stage.playback.fraction) : null;
   const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, follower.follow) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
@@ -144,6 +156,12 @@ export function enterRoom(stage, inRoom) {
     game.draw();
   }
 
+  /** @param {RoomState["held"]} held */
+  function takeHold(held) {
+    if (hold) hold.take(held);
+    else stage.store.set({ held });
+  }
+
   /** Asks for the names if somebody new has joined. @param {Place["crowd"]} crowd */
   function counted(crowd) {
     const named = new Set(place.people.map(({ seat }) => seat));
@@ -171,6 +189,7 @@ export function enterRoom(stage, inRoom) {
     const first = place.me === null;
     keys.seated(me.token);
     if (reloadsFor(state)) return;
+    if (!sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ me, state });
     if (becomes(me.role)) return;
     if (mode === "host" && me.creator) rememberHostedRoom(code);
@@ -215,11 +234,15 @@ export function enterRoom(stage, inRoom) {
     const answered = place.state?.question && !state.question && !state.lesson && !place.game;
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
     const gatheredBefore = place.state?.gathered;
+    // The stage may be further already than what it has told the room.
+    const isEcho = hold && !runSwitch?.isSwitching() && changes?.every(({ kind, actor }) =>
+      actor === place.me?.seat && ["show", "playhead", "holds"].includes(kind));
+    if (!isEcho && !sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ state });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
     const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
     if (leader && (stepped || (parted && played) || changedByOthers(actions, place.me?.seat))) {
-      follower.follow(leads() ? { ...state, curtain: null } : state); // a leading host has all events
+      follower.follow(leads() ? { ...state, curtain: state.held?.count ?? null } : state); // a question hides no events from a host
     } else if (leader) keepUp(state);
     runSwitch?.hear(state, gatheredBefore);
     if (!leader) student.hear(state, stepped || parted || changedByOthers(changes));
@@ -263,6 +286,13 @@ export function enterRoom(stage, inRoom) {
   }
 
   ready = true;
+  drawHold(stage, hold && { ask: questions.open, release: hold.release });
+  stage.store.watch(["held"], ({ held }) => {
+    future.draw();
+    // The last answer would pass for the verdict on the new fault.
+    const { question } = place.state ?? {};
+    if (hold && held && question?.phase === "reveal") socket.command({ phase: { question: question.number, to: "done" } });
+  });
   keepPlayheadInSight(stage, follows);
   if (mode === "screen") extendRunForHost({ stage, place, socket });
   if (mode !== "host") watchForStall(stage.store, (stalled) => put({ stalled }));

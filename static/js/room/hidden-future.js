@@ -1,5 +1,5 @@
 // "Hide the future" in a room: the host's choice applies to all who follow, and an open question
-// always hides the future. Questions and games also hide the timeouts and the situation.
+// always hides the future. Questions, holds and games also hide the timeouts and the situation.
 import { isOpen, isPlayed } from "./state.js";
 
 /** @param {Pick<import("./types.js").Place, "state" | "exploring" | "over" | "mode">} place */
@@ -19,12 +19,15 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
     const { state, over, exploring, mode } = place;
     const free = Boolean(over) || (!isOpen(state) && !isPlayed(state));
     // A lesson has a curtain before it asks its question.
-    const countdowns = Boolean(over) || state?.curtain === null;
+    const { held } = store.get(); // a host has it before the room does
+    const curtain = held && free ? held.count : state?.curtain;
+    const countdowns = Boolean(over) || curtain === null;
     const controls = free && (mode === "host" || exploring || (mode === "viewer" && Boolean(over)));
-    diagram.update({ curtain: state?.curtain, countdowns, controls, marksCurrent: free });
+    diagram.update({ curtain, countdowns, controls, marksCurrent: free });
     store.set({ hidesSituation: !(free && countdowns), offersActions: controls && (Boolean(over) || !state?.lesson) });
-    if (showsFuture(place) === applied) return;
-    applied = showsFuture(place);
+    const shown = showsFuture(place) && !held;
+    if (shown === applied) return;
+    applied = shown;
     drawing = true;
     store.set({ spoilers: applied });
     drawing = false;

@@ -68,6 +68,8 @@ export function createHostPanel(parts) {
     give(hostLink("secret"), "For a second device of your own: the person who opens it is the teacher."));
   inputById("room-lock").addEventListener("change", () =>
     socket.command({ lock: inputById("room-lock").checked }));
+  inputById("room-holds").addEventListener("change", () =>
+    socket.command({ holds: inputById("room-holds").checked }));
   inputById("room-together").addEventListener("change", () =>
     socket.command({ mode: inputById("room-together").checked ? "follow" : "explore" }));
   // The tab “Class” has this sentence while there is no question, game or lesson.
@@ -97,6 +99,7 @@ export function createHostPanel(parts) {
     if (!state || !me || !dialog.open) return;
     const host = me.role === "host";
     inputById("room-lock").checked = state.locked;
+    inputById("room-holds").checked = state.holds;
     inputById("room-together").checked = state.mode === "follow";
     for (const id of ["room-delete", "room-cohost"]) show(byId(id), me.creator);
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));

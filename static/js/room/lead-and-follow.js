@@ -1,6 +1,7 @@
 // Keeps the stages of a room together: the host's stage tells the room what it shows, and the others
 // show the same. Between two messages each stage plays by itself.
 import { continues, joinUntil, runOf } from "../text/live-text.js";
+import { sameHold } from "./hold-position.js";
 import { caughtUp } from "./state.js";
 import { tickAt } from "../player/playback.js";
 
@@ -139,14 +140,14 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
 
-/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed">} Told */
+/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held">} Told */
 
 /** No more often: a drag along the axis is many places a second, and each is kept in the room. */
 const LEAST_MS = 140;
 
 /** @param {RoomState} state @returns {Told} */
-export const shownIn = ({ scenario, until, playhead: { count, playing, speed } }) =>
-  ({ scenario, until, count, playing, speed });
+export const shownIn = ({ scenario, until, held, playhead: { count, playing, speed } }) =>
+  ({ scenario, until, count, playing, speed, held });
 
 /** What the room must be told, after it was told something else. While it plays, everybody works
  * out by themselves how far it has come. Pure.
@@ -155,8 +156,10 @@ export function updateFor(told, now, fraction = 0) {
   const { scenario, until, count, playing, speed } = now;
   const playhead = { count, playing, speed, ...(fraction > 0 && until > 0 && { fraction }) };
   const moved = (!playing && count !== told.count) || playing !== told.playing || speed !== told.speed;
-  if (!moved && continues(now, told)) return { show: { scenario: joinUntil(now), playhead, longer: true } };
-  if (scenario !== told.scenario || until !== told.until) return { show: { scenario: joinUntil(now), playhead } };
+  const show = { scenario: joinUntil(now), playhead, ...(now.held && { held: now.held }) };
+  if (!sameHold(now.held, told.held)) return { show };
+  if (!moved && continues(now, told)) return { show: { ...show, longer: true } };
+  if (scenario !== told.scenario || until !== told.until) return { show };
   return moved ? { playhead } : null;
 }
 
@@ -186,7 +189,7 @@ export function createLeader(store, say, may, fraction = () => 0) {
   function tell() {
     timer = undefined;
     const now = store.get();
-    if (now.until > 0 && !now.trace.done) return; // the playhead may still move to an action's effect
+    if (now.until > 0 && !now.trace.done && !now.held) return; // the playhead may still move to an action's effect
     const news = told && may() && updateFor(told, now, fraction());
     if (!news) return;
     told = now;
@@ -194,7 +197,7 @@ export function createLeader(store, say, may, fraction = () => 0) {
     say(news);
   }
 
-  store.watch(["scenario", "trace", "count", "playing", "speed"], look);
+  store.watch(["scenario", "trace", "count", "playing", "speed", "held"], look);
   return {
     /** The room knows this by now. @param {Told} known */
     known: (known) => { told = known; },

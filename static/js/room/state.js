@@ -33,6 +33,7 @@ const STEPS = {
   rules: (_, { body }) => ({ rules: body.shown }),
   future: (_, { body }) => ({ future: body.shown }),
   map: (_, { body }) => ({ map: body.shown }),
+  holds: (_, { body }) => ({ holds: body.on }),
   countdown: (_, { body, at }) => ({ deadline: body.seconds && at + 1000 * body.seconds }),
   unseat: ({ removed }, { body }) => ({
     removed: [...new Set([...removed, body.seat])].sort((a, b) => a - b),
@@ -116,9 +117,18 @@ export const isPlayed = (state) => Boolean(state?.game);
  * @param {RoomState} state @param {RoomChange} change @returns {RoomState} */
 export function foldRoom(state, change) {
   const step = STEPS[change.kind];
-  // A lesson hides what its later questions ask about.
+  // Set by a hold, and by a lesson with later questions.
   const hidden = change.kind in STEPS && "visible" in change.body && { curtain: change.body.visible };
-  return { ...state, ...step?.(state, change), ...hidden, revision: change.revision };
+  const changed = { ...step?.(state, change), ...hidden };
+  return { ...state, ...changed, ...("curtain" in changed && heldAfter(state, change)), revision: change.revision };
+}
+
+/** A hold outlasts a question that is asked or withdrawn, but no other move of the curtain.
+ * @param {RoomState} state @param {RoomChange} change */
+function heldAfter({ held }, { kind, body }) {
+  if (kind === "ask") return null;
+  if (kind === "phase") return held && { curtain: held.count };
+  return { held: body.held ?? null };
 }
 
 /** Where a playhead stands by now that was seen some time ago.

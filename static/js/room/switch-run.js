@@ -4,7 +4,7 @@ import { isOpen, isPlayed } from "./state.js";
 import { request } from "../connection/request.js";
 import { readFragment } from "../player/opening-position.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
-import { byId, set } from "../ui/dom.js";
+import { byId } from "../ui/dom.js";
 import { showAddressesWith } from "../ui/open-address.js";
 
 /** @typedef {import("./types.js").Place} Place */
@@ -82,8 +82,6 @@ export function createRunSwitch({ stage, place, socket }, follow) {
       choose({ scenario: link.pathname.slice(1) + link.search, count: 0 });
     });
   }
-  // A room shows one run, so the host compares two protocols in another tab.
-  for (const link of byId("compare-menu").querySelectorAll("a")) set(link, { target: "_blank", rel: "noopener" });
   showAddressesWith(open);
 
   return {

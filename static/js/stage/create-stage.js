@@ -60,10 +60,10 @@ export function createStage(options = {}) {
   const inRoom = createStageInRoom(window, toast);
   const { fragment = inRoom.fragment, idle = inRoom.led } = options;
   const store = createStore(initialState(description, scenario, readAim(fragment)));
-  // A room decides both once it is entered. In a tour or an exercise, the reader has a task.
+  // A room decides what is hidden once it is entered. In a tour or an exercise, the reader has a task.
   store.set({
     sees: readSees(fragment),
-    hidesSituation: inRoom.code !== "",
+    ...(inRoom.code && { hidesSituation: true, spoilers: false }),
     offersActions: !lacks("python") && !document.querySelector(".in-room, .tour, #exercise"),
   });
   store.watch(["sees"], ({ sees }) => set(document.body, { "data-sees": sees !== "" }));
@@ -106,7 +106,7 @@ export function createStage(options = {}) {
       hasTask,
       inParts: () => !(inRoom.code || hasTask()) && "live",
       returning: (text) => branches.returning(text),
-      inClass: inRoom.code !== "",
+      isStudent: inRoom.led,
       acted: closeSheet,
       changed: () => toast(CHANGED, { hint: "You see the run as it is now.", bad: true }),
     },

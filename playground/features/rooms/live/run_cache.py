@@ -13,7 +13,7 @@ from collections import OrderedDict
 from typing import Final, NamedTuple
 
 from playground.features.rooms.live.live_room import Waker
-from playground.features.rooms.live.run_frames import FrameWriter, Progress, RunFrame
+from playground.features.rooms.live.run_frames import FrameWriter, Progress, RunFrame, is_tick_whole
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.masked_run import masked_run
 from playground.features.rooms.model.live_text import continues, live_until
@@ -27,10 +27,14 @@ DIGESTS_MAX: Final = 1_000
 
 
 class Start(NamedTuple):
-    """What a client has before a run is sent to it: the first `length` events of another run."""
+    """What a client has before a run is sent to it: the first `length` events of another run.
+
+    `held_since`: from this event on, it gets no verdicts.
+    """
 
     base: SharedRun | None
     length: int
+    held_since: int | None = None
 
 
 class Turn(NamedTuple):
@@ -165,7 +169,8 @@ class SharedRun:
     def _extend(self, run: Run, limits: list[int | None], count: int) -> bool:
         """Simulate more if somebody may see more; whether the run is paused then."""
         known = len(run.events)
-        if not any(most is None or most > known for most in limits):
+        # The account of a tick needs all of its events.
+        if all(most is not None and is_tick_whole(run, most) for most in limits):
             return self.paused
         simulate(run, count)
         return not run.done and len(run.events) == known
@@ -185,7 +190,7 @@ class SharedRun:
         if writer is None:
             base = Held(start.base._run, start.length) if start.base and start.base._run else None
             assert self._digests
-            writer = self._writers[start] = FrameWriter(run, base, self._digests)
+            writer = self._writers[start] = FrameWriter(run, base, self._digests, start.held_since)
         return writer
 
     def _known_digests(self, run: Run, counts: set[int], over: bool) -> dict[int, str]:

@@ -1,7 +1,8 @@
 """The frames with which a room's run is sent, the same for all clients that have the same events.
 
 A frame depends only on what a client has and how many events it may see, so for a whole class it is
-written once. Nothing beyond that number is in it: no event, no end and no report.
+written once. Nothing beyond that number is in it: no event, no end and no report. During a hold
+it has no verdict on the latest events either, and of the account only the names of the faults.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
 from protocols.frontends.stage import (
+    AccountProgress,
     Frame,
     Held,
     PrefixDigests,
@@ -19,6 +21,8 @@ from protocols.frontends.stage import (
     account_part,
     final_report,
 )
+from protocols.run import account_of
+from protocols.story.report.account import line_json
 
 
 class Progress(NamedTuple):
@@ -45,12 +49,37 @@ class RunFrame(NamedTuple):
     explaining: bool
 
 
+def is_tick_whole(run: Run, count: int) -> bool:
+    """Whether the run is simulated to the end of the tick that has the last of so many events."""
+    events = run.events
+    return run.done or not count or (count < len(events) and events[count - 1].at < events[-1].at)
+
+
+def _fault_rows(run: Run, explained: int, sent: int, max_events: int) -> AccountProgress:
+    """In place of `account_part`: the faults among the first `sent` events, without results."""
+    if not sent:
+        return AccountProgress(None, explained, explaining=False)
+    tick = run.events[sent - 1].at
+    if max_events and is_tick_whole(run, sent):
+        account = account_of(run, sent)
+        if account.part(tick, tick, max_events)["last"] == tick:
+            rows = [one for one in account.at(tick).lines if one.number and one.seq < sent]
+            lines = [line_json(one._replace(detail="", find_harm=False)) for one in rows]
+            change = {"tick": 0, "title": "", "keep": 0, "lines": lines, "causes": []}
+            part = {"first": 0, "last": tick, "changes": [change]}
+            return AccountProgress(part, tick + 1, explaining=False)
+    return AccountProgress(None, 0, explaining=True)
+
+
 class FrameWriter:
     """Writes the frames that lead from a list of events, or from nothing, to a run."""
 
-    def __init__(self, run: Run, base: Held | None, digests: PrefixDigests) -> None:
+    def __init__(
+        self, run: Run, base: Held | None, digests: PrefixDigests, held_since: int | None
+    ) -> None:
         self.run = run
-        self.diff = RunDiff(base, run)
+        self.diff = RunDiff(base, run, unjudged_from=held_since)
+        self.account = account_part if held_since is None else _fault_rows
         self.digests = digests
 
     def write(self, progress: Progress, count: int, paused: bool = False) -> RunFrame | None:
@@ -65,14 +94,14 @@ class FrameWriter:
         waiting = not known and progress.limit != 0 and not (self.run.done or paused)
         account = None
         if not first and keep >= most:
-            account = account_part(self.run, progress.explained, keep, count)
+            account = self.account(self.run, progress.explained, keep, count)
         if account and (account.explaining or account.explained > progress.explained):
             if account.explaining and not account.part:
                 return None
         elif not whole and (waiting if first else keep >= most):
             return None
         entries, upto = self.diff.entries(keep, most)
-        part, explained, explaining = account or account_part(self.run, progress.explained, upto, 0)
+        part, explained, explaining = account or self.account(self.run, progress.explained, upto, 0)
         done = whole and upto == known
         frame = Frame(
             revision=0,

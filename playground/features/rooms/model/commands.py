@@ -22,7 +22,7 @@ from playground.features.rooms.model.permissions import (
     check_powers,
 )
 from playground.features.rooms.model.refusals import REMOVED, NotAllowed, no_room
-from playground.features.rooms.model.state import RoomState, Seated
+from playground.features.rooms.model.state import RoomHold, RoomState, Seated
 from protocols import errors, parse
 
 
@@ -93,7 +93,22 @@ def _show(state: RoomState, asked: Request) -> Decision:
         body["playhead"] = _plain(asked.wanted.playhead)
     if asked.wanted.found:
         body["found"] = True
-    return _longer(state, body) if asked.wanted.longer else Decision("show", body)
+    if asked.wanted.longer:
+        return _longer(state, body)
+    return Decision("show", body | _hold(state, asked.wanted.held))
+
+
+def _hold(state: RoomState, held: RoomHold | None) -> dict[str, Any]:
+    """What begins, moves or ends a hold. An open question and a lesson keep their own curtain."""
+    if polls.is_open(state) or state.lesson:
+        return {}
+    if held is None:
+        return {"visible": None} if state.held else {}
+    if held.since > held.count:
+        raise errors.Malformed(
+            f"This hold begins at event {held.since}.", f"At most its count, {held.count}."
+        )
+    return {"visible": held.count, "held": msgspec.to_builtins(held)}
 
 
 def _longer(state: RoomState, body: dict[str, Any]) -> Decision:
@@ -147,6 +162,10 @@ def _future(state: RoomState, asked: Request) -> Decision:
 
 def _map(state: RoomState, asked: Request) -> Decision:
     return Decision("map", {"shown": asked.wanted})
+
+
+def _holds(state: RoomState, asked: Request) -> Decision:
+    return Decision("holds", {"on": asked.wanted})
 
 
 def _countdown(state: RoomState, asked: Request) -> Decision:
@@ -228,6 +247,7 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "rules": _rules,
     "future": _future,
     "map": _map,
+    "holds": _holds,
     "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,

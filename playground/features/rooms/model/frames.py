@@ -31,7 +31,7 @@ from playground.features.rooms.model.poll_shapes import (
     RoomVote,
 )
 from playground.features.rooms.model.presence import RoomCrowd
-from playground.features.rooms.model.state import Kind, Mode, RoomChange, RoomState
+from playground.features.rooms.model.state import Kind, Mode, RoomChange, RoomHold, RoomState
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.wire.frames import (
     Ack,
@@ -90,13 +90,15 @@ class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
 class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):
     """Show another scenario to everybody, with the playhead there. `found`: a student found it.
 
-    `longer`: the host has done nothing, but its live run has grown.
+    `longer`: the host has done nothing, but its live run has grown. `held`: the class sees it only
+    up to the host's faults. Without either of them, a hold ends.
     """
 
     scenario: Text
     playhead: PlayheadSet | UnsetType = UNSET
     found: bool = False
     longer: bool = False
+    held: RoomHold | None = None
 
 
 class RoomExtend(Struct, forbid_unknown_fields=True, frozen=True):
@@ -115,7 +117,8 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
     `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
     `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
-    this step of it. `page`: ask for the texts of the current step.
+    this step of it. `page`: ask for the texts of the current step. `holds`: whether the run
+    halts at the host's faults.
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -143,6 +146,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     rules: bool | UnsetType = UNSET
     future: bool | UnsetType = UNSET
     map: bool | UnsetType = UNSET
+    holds: bool | UnsetType = UNSET
     countdown: CountdownSeconds | UnsetType = UNSET
     lost: bool | UnsetType = UNSET
     questions: Count | UnsetType = UNSET

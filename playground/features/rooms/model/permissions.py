@@ -36,6 +36,7 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "rules": HOSTS,
     "future": HOSTS,
     "map": HOSTS,
+    "holds": HOSTS,
     "countdown": HOSTS,
     "lost": VIEWER,
     "unseat": HOSTS,

@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from playground.features.rooms.model.lesson_shapes import LessonPosition
 from playground.features.rooms.model.live_text import reaching
 from playground.features.rooms.model.poll_shapes import RoomEvidence, RoomQuestion
+from playground.infrastructure.wire.frames import Count, Text
 
 Kind = Literal["host", "cohost", "viewer", "screen"]
 Power = Literal["creator", "host", "cohost", "viewer", "screen"]
@@ -35,6 +36,17 @@ class Playhead(Struct, frozen=True):
     speed: float = 1.0
     at: int = 0
     fraction: float | UnsetType = UNSET
+
+
+class RoomHold(Struct, forbid_unknown_fields=True, frozen=True):
+    """The run halts after `count` events, at the interventions `changes` of the host.
+
+    The events from the number `since` on are sent without what judges them.
+    """
+
+    count: Count
+    since: Count
+    changes: list[Text]
 
 
 class RoomChange(Struct, frozen=True):
@@ -69,6 +81,7 @@ class RoomState(Struct, frozen=True):
     `deadline`: the server's time in ms at which the countdown ends; 0 is none. `found`: a student
     found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
     see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
+    `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
     """
 
     scenario: str
@@ -91,6 +104,8 @@ class RoomState(Struct, frozen=True):
     lesson: LessonPosition | None = None
     map: bool = False
     rules: bool = False
+    held: RoomHold | None = None
+    holds: bool = True
 
     def kind_of(self, seat: Seated) -> Kind:
         """What this seat is by now. A host's seat becomes co-host after a hand-over."""
@@ -111,9 +126,20 @@ def fold(state: RoomState, change: RoomChange) -> RoomState:
         raise ValueError(f"revision {change.revision} after {state.revision}")
     step = _steps.get(change.kind)
     changed: dict[str, Any] = step(state, change) if step else {}
-    if step and "visible" in change.body:  # a lesson hides what its later questions ask about
+    if step and "visible" in change.body:  # set by a hold, and by a lesson with later questions
         changed["curtain"] = change.body["visible"]
+    if "curtain" in changed:
+        changed |= _held(state, change)
     return replace(state, revision=change.revision, **changed)
+
+
+def _held(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    """A hold outlasts a question that is asked or withdrawn, but no other move of the curtain."""
+    if change.kind == "ask":
+        return {}
+    if change.kind == "phase":
+        return {"curtain": state.held.count} if state.held else {}
+    return {"held": convert(change.body.get("held"), RoomHold | None)}
 
 
 def _playhead(body: dict[str, Any], at: int) -> Playhead:
@@ -159,6 +185,10 @@ def _future(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 def _map(state: RoomState, change: RoomChange) -> dict[str, Any]:
     return {"map": bool(change.body["shown"])}
+
+
+def _holds(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    return {"holds": bool(change.body["on"])}
 
 
 def _countdown(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -266,6 +296,7 @@ _steps = {
     "rules": _rules,
     "future": _future,
     "map": _map,
+    "holds": _holds,
     "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,

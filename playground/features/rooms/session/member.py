@@ -212,7 +212,8 @@ class Member:
             return None
         if state.curtain is not None:
             self.own = ""
-        return self.run.next(state.scenario, state.curtain, monotonic())
+        held_since = state.held.since if state.held else None
+        return self.run.next(state.scenario, state.curtain, monotonic(), held_since)
 
     def stalled(self, now: float) -> bool:
         """Whether a frame has been unacknowledged for too long."""

@@ -34,18 +34,22 @@ class RunSubscription:
         self.has = 0  # how many of them
         self.start: Start | None = None  # what it had before this run; None: nothing was sent yet
         self.done = False
+        self.held_since: int | None = None  # as in Start
         self.explained, self.explaining = 0, False  # as in RunFrame
         self.told_broken = ""  # the broken run that it was told of
         self.frames = 0
         self.unacknowledged: deque[tuple[int, int, float]] = deque()  # frame, bytes, when
         self.unacknowledged_bytes = 0
 
-    def next(self, text: str, limit: int | None, now: float) -> str | None:
+    def next(
+        self, text: str, limit: int | None, now: float, held_since: int | None = None
+    ) -> str | None:
         """The next frame of this run, of which the client may see `limit` events (None: all).
 
         None if there is nothing new or nothing may be sent now; the waker is called once that
-        changes.
+        changes. `held_since` as in Start.
         """
+        self._hold(held_since)
         full = self.unacknowledged_bytes >= room_limits.run_window_bytes
         if full or self.is_complete(text, limit):
             return None
@@ -57,6 +61,14 @@ class RunSubscription:
         start, progress = self._position(run, limit)
         frame = run.frame(start, progress, self.waker)
         return self._sent(run, start, frame, now) if frame else None
+
+    def _hold(self, since: int | None) -> None:
+        """Events that came without their verdicts are sent again when the hold moves or ends."""
+        if since == self.held_since:
+            return
+        if self.held_since is not None:
+            self.has = min(self.has, self.held_since)
+        self.held_since, self.start = since, None
 
     def is_complete(self, text: str, limit: int | None) -> bool:
         """Whether the client has all that it may see."""
@@ -80,8 +92,8 @@ class RunSubscription:
         beyond = limit is not None and (self.done or self.has > limit)
         if self.start and self.run is run and not beyond:
             return self.start, Progress(self.has, limit, self.explained)
-        start = Start(self.run, self.has) if self.run else NOTHING
-        return start, Progress(None, limit)
+        kept = self.has if self.held_since is None else min(self.has, self.held_since)
+        return Start(self.run, kept, self.held_since), Progress(None, limit)
 
     def _sent(self, run: SharedRun, start: Start, frame: RunFrame, now: float) -> str:
         self.run, self.text, self.has, self.done = run, run.text, frame.upto, frame.done

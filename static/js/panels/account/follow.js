@@ -19,13 +19,20 @@ export async function withAccount(store, state) {
   return trace.header?.text === state.trace.header?.text ? { ...state, trace } : state;
 }
 
+/** During a hold, only the names of the faults. @param {State} state */
+function shownLines(state) {
+  const { trace, notes, held, hidesSituation } = state;
+  const lines = hidesSituation && !held ? [] : linesAt(trace, toldCount(state), notes);
+  return held ? lines.filter(isFault).map((row) => ({ ...row, detail: "", find_harm: false })) : lines;
+}
+
 /** @param {Store} store @param {(view: {faultRows: State["account"]["lines"]}) => void} updateDiagram */
 export function followAccount(store, updateDiagram) {
   store.watch(["account"], ({ account }) => updateDiagram({ faultRows: account.lines.filter(isFault) }));
   /** @type {unknown[]} */
   let basis = [];
-  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation", "offersActions", "aim"], (state) => {
-    const { trace, notes, hidesSituation } = state;
+  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation", "held", "offersActions", "aim"], (state) => {
+    const { trace, notes, hidesSituation, held } = state;
     const count = toldCount(state);
     // A repair happens at the playhead. Where the account tells of later ticks, the fault may not have begun there.
     const offersRepairs = state.offersActions && !state.aim && !state.spoilers;
@@ -33,16 +40,24 @@ export function followAccount(store, updateDiagram) {
     const isOver = offersRepairs && faultTick(viewOf(store)) < viewOf(store).next;
     const canRepair = (/** @type {State["account"]["lines"][number]} */ { repair }) =>
       offersRepairs && !(isOver && repair?.do.some((one) => one.startsWith("traitor:")));
-    const held = accountAt(trace, count);
+    const told = accountAt(trace, count);
     // Most moves of the playhead pass no line. A note may stand at any tick.
-    const reached = notes.size > 0 ? count : held.lines.filter(({ seq }) => seq < count).length;
-    const next = [trace, held, notes, hidesSituation, offersRepairs, isOver, reached, count >= lastCount(trace.events)];
+    const reached = notes.size > 0 ? count : told.lines.filter(({ seq }) => seq < count).length;
+    const next = [
+      trace,
+      told,
+      held,
+      notes,
+      hidesSituation,
+      offersRepairs,
+      isOver,
+      reached,
+      count >= lastCount(trace.events),
+    ];
     if (next.every((one, place) => one === basis[place])) return;
     basis = next;
-    const lines = hidesSituation
-      ? []
-      : linesAt(trace, count, notes).map((line) => (canRepair(line) ? line : { ...line, repair: null }));
-    const account = { title: lines.some(isFault) ? held.title : "", lines };
+    const lines = shownLines(state).map((line) => (canRepair(line) ? line : { ...line, repair: null }));
+    const account = { title: lines.some(isFault) && !held ? told.title : "", lines };
     if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });
   });
 }

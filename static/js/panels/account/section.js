@@ -131,9 +131,10 @@ function harmButton(store, { loadHarmSearch }) {
 /** Requests, and what comes later or has not taken effect; all interventions while a question hides the account.
  * @param {import("../../store.js").Store} store @param {Hands["act"]} act */
 function drawOtherChanges(store, act) {
-  const { trace, account, tick, watchEnd, hidesSituation } = store.get();
+  const { trace, account, tick, watchEnd, hidesSituation, held } = store.get();
+  const listsAll = hidesSituation && !held;
   // A new fault would stand here until its row comes.
-  if (!hidesSituation && (!trace.report || (trace.explaining && trace.accountedTick <= tick))) return;
+  if (!listsAll && (!(trace.report || held) || (trace.explaining && trace.accountedTick <= tick))) return;
   const listed = new Set(account.lines.flatMap(({ changes }) => changes));
   const others = (trace.header?.do ?? []).filter(({ text }) => !listed.has(text));
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
@@ -158,7 +159,7 @@ function drawOtherChanges(store, act) {
   const requests = others.filter(({ text }) => text.startsWith("request:")).length;
   const rest = others.length - requests;
   show(byId("changes-open"), requests > 0);
-  set(byId("other-changes"), { "data-only-requests": rest === 0 && !hidesSituation });
+  set(byId("other-changes"), { "data-only-requests": rest === 0 && !listsAll });
   const counts = [requests && plural(requests, "request"), rest && plural(rest, "other change")].filter(Boolean);
-  setText(byId("other-changes-title"), hidesSituation ? `Faults and requests: ${others.length}` : counts.join(" and "));
+  setText(byId("other-changes-title"), listsAll ? `Faults and requests: ${others.length}` : counts.join(" and "));
 }

@@ -1,0 +1,103 @@
+// Halts the teacher's run at a fault, so that the class can predict what follows. Keeps `held` in the store, from
+// where the room is told. The teacher's screen may be mirrored, so it shows no more of the run than the class gets.
+import { tickOf } from "../player/after-change.js";
+import { sameSettings } from "../player/live.js";
+import { interventionsOf } from "../text/run-names.js";
+import { causesFault, heldPart, holdAfter } from "./hold-position.js";
+
+/** @typedef {import("../types.js").Trace} Trace */
+/** @typedef {import("../wire.js").RoomHold} RoomHold */
+/**
+ * @typedef {object} Hold
+ * @property {(added: string[]) => string[] | null} act the interventions to send, if the run halts after them
+ * @property {(text: string) => boolean} change whether the run halts when it is changed to this one
+ * @property {() => void} leave the hold ends as soon as another run has come
+ * @property {(whole: Trace, isLatest: boolean) => Trace | null} visible null: the stage stays as it is for now
+ * @property {() => boolean} isAwaited the changed run has yet to come, so the room must not be told of it
+ * @property {() => boolean} isReached by the playhead
+ * @property {() => void} release plays on to the consequence
+ * @property {(held: RoomHold | null) => void} take that of the room
+ */
+
+const REPAIR = /^(recover|wipe|heal)\b/;
+
+/** A lesson has its own questions. @param {Pick<import("./types.js").Place, "state" | "crowd">} place */
+export const wantsHold = ({ state, crowd }) => Boolean(state?.holds && !state.lesson && crowd.here > 0);
+
+/** @param {Pick<import("./types.js").Stage, "store" | "session" | "playback">} stage
+ * @param {() => boolean} isWanted whether a fault begins a hold now @returns {Hold} */
+export function createHold({ store, session, playback }, isWanted) {
+  /** The stage before the changes that are on their way. @type {import("../store.js").State | null} */
+  let before = null;
+  let leaves = false;
+  const isReached = () => store.get().count >= (store.get().held?.count ?? Infinity);
+
+  /** @param {string[]} added */
+  function halts(added) {
+    const { held, description } = store.get();
+    if (!(held || before || (isWanted() && !description.drawn && added.some(causesFault)))) return false;
+    before ??= store.get();
+    playback.pause();
+    return true;
+  }
+
+  /** @param {import("../store.js").State} old @param {Trace} whole the changed run */
+  function settle({ scenario, trace, count, tick, held: earlier }, { header, events }) {
+    const text = header?.text ?? "";
+    const kept = earlier?.changes.filter((one) => interventionsOf(text).includes(one)) ?? [];
+    const position = { events: trace.events, count, tick };
+    const moved = text === scenario ? earlier : holdAfter(position, events, kept, addedTo(scenario, text));
+    const held = leaves ? null : moved;
+    [before, leaves] = [null, false];
+    if (held) session.expect(held.count);
+    store.set({ held });
+  }
+
+  /** @type {Hold} */
+  const hold = {
+    act(added) {
+      if (!halts(added)) return null;
+      // Further faults share the tick of the first, but a repair must come after its fault.
+      const { faultTick: tick = NaN } = store.get().trace;
+      return added.map((one) => (REPAIR.test(one) && tickOf(one) === tick ? one.replace(/\d+$/, `${tick + 1}`) : one));
+    },
+    change(text) {
+      const { scenario } = store.get();
+      if (sameSettings(text, scenario)) return halts(addedTo(scenario, text));
+      hold.leave();
+      return false;
+    },
+    leave() {
+      leaves = halts([]);
+    },
+    visible(whole, isLatest) {
+      if (before && !(isLatest && whole.done)) return null;
+      if (before) settle(before, whole);
+      const { held } = store.get();
+      return held ? heldPart(whole, held) : whole;
+    },
+    isAwaited: () => before !== null,
+    isReached,
+    release() {
+      const { held } = store.get();
+      if (!held || before) return;
+      session.seek(held.count);
+      hold.take(null);
+      session.showConsequence(held.changes);
+    },
+    take(held) {
+      store.set({ held });
+      session.redraw();
+    },
+  };
+  session.holdWith(hold);
+  // The playback must finish its move before it is paused.
+  store.watch(["count"], () => isReached() && queueMicrotask(() => isReached() && playback.pause()));
+  return hold;
+}
+
+/** @param {string} scenario @param {string} changed */
+function addedTo(scenario, changed) {
+  const known = new Set(interventionsOf(scenario));
+  return interventionsOf(changed).filter((one) => !known.has(one));
+}
