@@ -26,6 +26,8 @@ def test_a_teacher_draws_a_diagram_and_sets_it_as_a_question(person, accessible)
     drawing = Drawing(page).open(
         page.get_by_role("link", name="Your own diagram").get_attribute("href")
     )
+    expect(drawing.event("m")).to_be_visible()
+    drawing.after(page.get_by_role("button", name="Start again").click)
     for start, end in ["A1", "B2"], ["A2", "C3"], ["B3", "C4"], ["C5", "A6"], ["A7", "B8"]:
         drawing.drag((start[0], int(start[1])), (end[0], int(end[1])))
     expect(drawing.event("j")).to_have_attribute(*labelled("clock 8, vector clock (4, 3, 3)"))

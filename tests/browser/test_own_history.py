@@ -44,6 +44,15 @@ def test_a_history_is_drawn_typed_and_shared(person, accessible):
     text, sentence = page.locator("#history-text"), page.locator("#situation")
     page.goto("/history/")
     checked(page)
+    expect(sentence).to_contain_text("Not linearizable: ")
+    text.focus()
+    text.dispatch_event("paste")
+    page.keyboard.insert_text("A: W(y)1")
+    expect(text).to_have_value("A: W(y)1")
+    page.get_by_role("button", name="Start again").click()
+    checked(page)
+    page.reload()
+    checked(page)
     draw_stale_read(page)
     expect(text).to_have_value(STALE_READ)
     expect(sentence).to_contain_text("Not linearizable: P3’s R(x)1 reads the value 1, but")
@@ -121,7 +130,7 @@ def test_the_page_judges_what_the_text_means(person):
 
 def test_a_second_finger_cancels_a_drag(person):
     phone = person(**PHONE)
-    phone.goto("/history/")
+    phone.goto("/history/#text=")
     checked(phone)
     touch = phone.context.new_cdp_session(phone)
 

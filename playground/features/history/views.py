@@ -18,7 +18,7 @@ from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused, own_slugs
 from protocols.tools.history import limits
-from protocols.tools.history.examples import EXAMPLES
+from protocols.tools.history.examples import EXAMPLES, FIRST_EXAMPLE
 
 _BODY_MAX_BYTES: Final = 4 * (limits.TEXT_MAX_CHARACTERS + 1)
 """enough of a longer text, in UTF-8, for the parser to refuse it"""
@@ -29,7 +29,8 @@ def history_page(request: HttpRequest) -> HttpResponse:
     """The history is in the link's fragment, so the page is the same for everybody."""
     if "history" in own_slugs():  # `parley history.py` had this address first
         return stage(request, "history")
-    return cached_page(request, "history.html", lambda: {"examples": EXAMPLES, "limits": limits})
+    context = {"examples": EXAMPLES, "example": EXAMPLES[FIRST_EXAMPLE], "limits": limits}
+    return cached_page(request, "history.html", lambda: context)
 
 
 @csrf_exempt  # a token would need a cookie; the Origin header is checked instead

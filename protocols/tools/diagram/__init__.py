@@ -63,12 +63,13 @@ from protocols.tools.diagram.shapes import Figure
 FIGURES_KEPT: Final = 32
 """A page, its socket and each student of a class ask for the same figure."""
 SUMMARY: Final = "A diagram of sends, receipts and local events."
-EXAMPLE: Final = (
-    "n=3&cut=2-3-3&select=c2&do=request:a:send:to=b@1&do=deliver:a~b.Note@2&do=request:c:local@1"
+EVENTS: Final = (
+    "n=3&do=request:a:send:to=b@1&do=deliver:a~b.Note@2&do=request:c:local@1"
     "&do=request:b:send:to=c@3&do=deliver:b~c.Note@4&do=request:a:local@3"
     "&do=request:a:send:to=b@5&do=deliver:a~b.Note.2@6&do=request:c:send:to=b@5"
     "&do=deliver:c~b.Note@8&do=request:b:send:to=a@9&do=deliver:b~a.Note@10"
 )
+EXAMPLE: Final = f"{EVENTS}&cut=2-3-3&select=c2"
 
 
 @lru_cache(FIGURES_KEPT)
@@ -93,6 +94,7 @@ class OwnDiagram(Protocol):
     messages = (Note,)
     drawn = Drawn(figure_of)
     presets = (
+        Preset("clocks", "Example with clocks", EVENTS, "Three processes exchange five messages."),
         Preset("empty", "Empty diagram", "n=3", "Three processes have no events yet."),
         Preset("example", "Example", EXAMPLE, "The cut includes a receipt, but not its send."),
     )

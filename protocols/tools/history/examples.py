@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from typing import Final
 
+FIRST_EXAMPLE: Final = "A stale read"
+"""the page opens with it, unless its link has a history"""
 EXAMPLES: Final = {
     "Reads during a write": "P1: W(x)1 [1,9]\nP2: R(x)0 [2,4]  R(x)1 [6,8]\nP3: R(x)0 [3,7]",
-    "A stale read": "P1: W(x)1 [0,2]  W(x)2 [3,10]\nP2: R(x)2 [4,6]\nP3: R(x)1 [7,9]",
+    FIRST_EXAMPLE: "P1: W(x)1 [0,2]  W(x)2 [3,10]\nP2: R(x)2 [4,6]\nP3: R(x)1 [7,9]",
     "Two compare-and-sets succeed": (
         "P1: W(x)1 [0,2]\nP2: CAS(x,1,2)→true [3,7]\nP3: CAS(x,1,3)→true [5,9]"
     ),

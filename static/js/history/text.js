@@ -25,10 +25,10 @@ export function textOf({ clients, operations, otherLines }) {
 }
 
 /** Brackets are escaped too, so that chats and Markdown keep the link whole. @param {string} text */
-export const fragmentOf = (text) => (text ? `#${new URLSearchParams({ text })}` : "");
+export const fragmentOf = (text) => `#${new URLSearchParams({ text })}`;
 
-/** @param {string} fragment */
-export const textInFragment = (fragment) => new URLSearchParams(fragment.slice(1)).get("text") ?? "";
+/** Null if the link has no history, not even an empty one. @param {string} fragment */
+export const textInFragment = (fragment) => new URLSearchParams(fragment.slice(1)).get("text");
 
 /** Where a line begins and ends. @param {string} text @param {number} line from 1 @returns {[number, number]} */
 export function rangeOfLine(text, line) {

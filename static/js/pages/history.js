@@ -17,6 +17,10 @@ import { createToasts } from "../ui/toast.js";
 const TYPING_PAUSE_MS = 300;
 
 const textField = inputById("history-text");
+const example = textField.dataset.example ?? "";
+const textOfAddress = () => textInFragment(location.hash) ?? example;
+/** Until the first change, which writes the address. */
+const showsExample = () => textInFragment(location.hash) === null && textField.value === example;
 const toast = createToasts(byId("toasts"));
 const drawing = createDrawing(byId("drawing"));
 const drawVerdicts = createVerdicts(byId("verdicts"), choose);
@@ -25,7 +29,7 @@ const form = createOperationForm(/** @type {HTMLFormElement} */ (byId("operation
   leave: focusSelected,
 });
 const check = createChecker(Number(textField.dataset.charactersMax));
-const session = createSession(textInFragment(location.hash), check, {
+const session = createSession(textOfAddress(), check, {
   changed: draw,
   refused: (sentence) => toast(sentence),
 });
@@ -46,6 +50,7 @@ function draw() {
     checked?.history.operations === history.operations ? shownVerdict(checked.verdicts, choice) : undefined;
   if (selected !== null) lastSelected = history.operations[selected];
   if (textField.value !== text) textField.value = text;
+  setText(byId("history-label"), showsExample() ? "An example: change it, or paste your own" : "The history as text");
   set(textField, { "aria-invalid": String(Boolean(answer && "mistake" in answer)) });
   set(byId("main"), { "aria-busy": String(waiting) });
   set(drawing.root, { inert: !drawable, "data-outdated": !drawable && !checked });
@@ -64,7 +69,7 @@ function draw() {
   fill(byId("doubts"), ...doubts);
   setText(byId("initial-values"), initial.length ? `${initial.join(", ")}.` : "");
   if (answer) drawSituation(situationOf(answer, choice, text === withInventedTimes));
-  if (text !== textInFragment(location.hash)) writeAddress(text);
+  if (text !== textOfAddress()) writeAddress(text);
 }
 
 /** @param {string} text */
@@ -128,6 +133,10 @@ const actions = {
 listenToPointer(drawing, actions);
 listenToKeys(drawing, actions);
 
+// A pasted history replaces the example instead of landing inside it.
+textField.addEventListener("paste", () => {
+  if (showsExample() && textField.selectionStart === textField.selectionEnd) textField.select();
+});
 textField.addEventListener("input", () =>
   session.write(textField.value, { group: `typing ${checks}`, delayMs: TYPING_PAUSE_MS }),
 );
@@ -165,6 +174,6 @@ document.addEventListener("keydown", (event) => {
   event.preventDefault();
   session.move(key === "y" || event.shiftKey ? 1 : -1);
 });
-window.addEventListener("hashchange", () => open(textInFragment(location.hash)));
+window.addEventListener("hashchange", () => open(textOfAddress()));
 window.addEventListener("resize", draw);
-open(textInFragment(location.hash));
+open(textOfAddress());
