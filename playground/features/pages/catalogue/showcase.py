@@ -1,4 +1,4 @@
-"""The front page's six protocols, and the runs that it shows as thumbnails.
+"""The front page's six protocols and three real failures, and the runs that it shows as thumbnails.
 
 The runs are short, because the first request waits for them.
 """
@@ -11,6 +11,7 @@ from django.utils.safestring import SafeString
 
 from playground.features.pages.protocol_list import FAMILIES, cards, families
 from playground.features.pages.thumbnails import thumbnail, view_thumbnail
+from playground.features.pages.tour_list import FIRST_FAILURES, TourCard, tour_cards
 from protocols import own_slugs, preset
 
 
@@ -72,6 +73,11 @@ def featured() -> list[dict[str, Any]]:
         for picture, sentence in FEATURED.items()
         if is_in_library(picture.slug)
     ]
+
+
+def featured_failures() -> list[TourCard]:
+    """The tours of the best-known systems. They have no thumbnails, so nothing is simulated."""
+    return [card for name, card in tour_cards().items() if name in FIRST_FAILURES]
 
 
 def family_rows() -> list[dict[str, Any]]:

@@ -15,7 +15,12 @@ from django.views.decorators.http import require_safe
 from django.views.decorators.vary import vary_on_headers
 
 from playground.features.pages.catalogue.search import Index, build_index, nearest_searches, search
-from playground.features.pages.catalogue.showcase import family_rows, featured, is_in_library
+from playground.features.pages.catalogue.showcase import (
+    family_rows,
+    featured,
+    featured_failures,
+    is_in_library,
+)
 from playground.features.pages.catalogue.stemming import stems
 from playground.features.pages.catalogue.synonyms import EXAMPLES
 from playground.features.pages.catalogue.tools import TOOLS, matching_tools
@@ -90,6 +95,7 @@ def _results_context(query: str, family: str, page_number: str | None) -> dict[s
         "family": family,
         "purpose": FAMILIES.get(family, ""),
         "featured": featured,
+        "failures": featured_failures,
         "families": family_rows,
         "protocol_count": len(cards()),
         "tools": matching_tools(query) if query or family else TOOLS,

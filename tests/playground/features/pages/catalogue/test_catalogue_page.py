@@ -109,6 +109,11 @@ def test_an_own_protocol_gets_no_thumbnail_of_the_one_it_replaces(
     assert family_rows()[0]["thumbnail"] == ""
 
 
+def test_the_front_page_offers_three_real_failures_above_all_protocols(web: Client) -> None:
+    above = web.get("/", headers={"hx-request": "true"}).text.partition('id="all"')[0]
+    assert above.count('href="/learn/failure-') == 3
+
+
 def test_real_failures_stand_above_the_scenarios(web: Client) -> None:
     text = web.get("/?q=ZooKeeper", headers={"hx-request": "true"}).text
     assert text.index('href="/learn/failure-zookeeper-epoch/1"') < text.index('id="scenarios"')
