@@ -1667,7 +1667,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Let these seats play the run, with so many random traitors, or with those in `who`.
  *
  * `timeout`: seconds after which a node acts by the protocol's rule; 0 is never. `blind`: the host
- * does not see the traitors either.
+ * does not see the traitors either. `scenario`: a run to play instead of the room's.
  *
  * @typedef {object} RoomPlay
  * @property {number[]} seats
@@ -1675,6 +1675,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} [traitors]
  * @property {string[]} [who]
  * @property {boolean} [blind]
+ * @property {string} [scenario]
  */
 
 /**
@@ -1761,7 +1762,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A node that may be a traitor, whether somebody plays it or not.
  *
  * `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
- * `traitor` is false until the game is revealed.
+ * `traitor` and `lied` (it has changed or withheld a message) are false until
+ * the game is revealed.
  *
  * @typedef {object} RoomSuspect
  * @property {string} node
@@ -1769,6 +1771,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} report
  * @property {string} accuses
  * @property {boolean} traitor
+ * @property {boolean} lied
  */
 
 /**
@@ -1780,7 +1783,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
  * accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
  * the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
- * since the reveal, the host has shown something else than the result.
+ * since the reveal, the host has shown something else than the result. `scored`: the rules that
+ * the players were shown say who wins.
  *
  * @typedef {object} RoomGame
  * @property {number} number
@@ -1797,6 +1801,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} question
  * @property {number[]} votes
  * @property {boolean} moved_on
+ * @property {boolean} scored
  */
 
 /**

@@ -126,6 +126,19 @@ def accuse_and_vote(host: Stage, screen: Stage, players: dict[str, Stage]) -> No
     expect(screen.page.locator(".projector [data-traitor], .game-count")).to_have_count(0)
 
 
+def test_a_class_on_raft_plays_the_generals_and_comes_back(profile: Profile):
+    lesson = begin(profile, "raft/?n=3&seed=1", reduced_motion="reduce")
+    host, phone = lesson.host, lesson.phone()
+    host.page.locator("#room").get_by_role("button", name="Traitor game").click()
+    host.page.get_by_role("button", name="Start the game").click()
+    expect(game(phone)).to_contain_text("You are Commander")
+    press(host, "End without telling")
+    confirm(host.page, "End the game")
+    for stage in (host, phone):
+        expect(stage.page.locator("h1")).to_contain_text("Raft")
+        expect(stage.scrubber).to_have_value("9")
+
+
 def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     profile: Profile, accessible: Callable[[Page], None]
 ):
@@ -176,12 +189,13 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     confirm(host.page, "Reveal the game")
     for result in (game(host), screen.page.locator(".projector"), game(commander)):
         expect(result).to_contain_text("The traitor was Lieutenant 1")
-        expect(result).to_contain_text("The class was right: 2 of 3 chose Lieutenant 1.")
+        expect(result).to_contain_text("Lieutenant 1 got the most votes: 2 of 3.")
+        expect(result).to_contain_text("The class wins")
         expect(result.locator(".choice[data-traitor]")).to_contain_text("2 votes")
         expect(result).to_contain_text("Lieutenant 2: “The commander told me: retreat”")
         expect(result).to_contain_text("sends nothing")
     accessible(screen.page)
-    projected(screen, "The traitor was Lieutenant 1")
+    projected(screen, "The class wins")
     expect(host.rows().first).to_contain_text("Lieutenant 1 is a traitor")
     press(host, "Replay the game")
     expect(screen.page.locator("#diagram")).to_be_visible()

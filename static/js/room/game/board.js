@@ -1,9 +1,10 @@
 // The game for those who watch: whom it waits for, and at the end who the traitors were. The host
 // also gets the buttons that lead it.
+import { endingOf } from "./ending.js";
 import { lieList } from "./slide.js";
 import { headlineText, nodesForLatecomers, outcomeText, phaseOf, slipsWords, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
-import { accusationText, voteResultText } from "./vote-text.js";
+import { accusationText } from "./vote-text.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, el, fill, set, setText } from "../../ui/dom.js";
 
@@ -37,7 +38,7 @@ export function createBoard(lead) {
   /** @param {Game} game @param {import("../../types.js").Trace} trace
    * @param {string} progress how many have accused or voted */
   function draw(game, trace, progress) {
-    setText(stand, headlineText(game));
+    setText(stand, game.unmasked ? endingOf(game).headline : headlineText(game));
     fill(body, ...(game.unmasked ? result(game, trace) : [
       el("p", {}, lead || game.over ? progress : LATE),
       (Boolean(lead) || game.players.length <= 8) && cast(game),
@@ -112,7 +113,7 @@ const REVEALING = {
 /** @type {import("../../ui/confirm-dialog.js").Asking} */
 const REVEALING_EARLY = {
   title: "Reveal the game now?",
-  text: "The game is not over. It ends for everybody, and the class sees every message and who lied.",
+  text: "The game is not over. It ends without a winner, and the class sees every message and who lied.",
   act: "Reveal the game", stay: "Go on playing",
 };
 
@@ -136,9 +137,13 @@ function nudging(players) {
 }
 
 /** @param {Game} game @param {import("../../types.js").Trace} trace */
-const result = (game, trace) => [
-  el("p", {}, el("strong", {}, voteResultText(game)), " ", outcomeText(trace)),
-  game.lies && suspectList(game),
-  lieList(trace),
-  el("p", { class: "muted" }, slipsWords(game.players)),
-];
+function result(game, trace) {
+  const { roles, reason } = endingOf(game);
+  return [
+    el("p", {}, el("strong", {}, roles), ` ${reason}`),
+    el("p", {}, outcomeText(trace)),
+    game.lies && suspectList(game),
+    lieList(trace),
+    el("p", { class: "muted" }, slipsWords(game.players)),
+  ];
+}

@@ -77,9 +77,9 @@ export function createGame({ stage, place, socket, reins }) {
 
   /** @param {Game | null} game */
   function drawSlide(game) {
-    const shown = stage.store.get();
-    const slide = game && !game.moved_on ? { ...gameSlide(game, shown), clock, progress: progressOf(game) } : null;
-    showOnProjector("game", place.state?.rules && !place.over ? rulesSlide(shown.description) : slide);
+    const { trace } = stage.store.get();
+    const slide = game && !game.moved_on ? { ...gameSlide(game, trace), clock, progress: progressOf(game) } : null;
+    showOnProjector("game", place.state?.rules && !place.over ? rulesSlide() : slide);
     page.querySelectorAll(".game-suspect").forEach((box) => fitText(/** @type {HTMLElement} */ (box)));
   }
 

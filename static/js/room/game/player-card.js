@@ -1,4 +1,5 @@
 // The card of a player in the game: which node, what it knows, what it is asked, and the answer.
+import { WINNING } from "./rules.js";
 import { createSecretCard } from "./secret-card.js";
 import {
   emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, phaseOf, withChoice,
@@ -19,7 +20,8 @@ export function createCard(send, accuse) {
   const told = el("div", { class: "game-told", role: "alert" });
   const heard = el("div", {});
   const form = el("div", { class: "game-asks" });
-  const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard);
+  const winning = el("p", { class: "small muted" }, WINNING);
+  const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard, winning);
   /** @type {Words} */
   let words = [];
   let drawn = "";
@@ -32,6 +34,7 @@ export function createCard(send, accuse) {
     setText(name, `You are ${part.title}`);
     secret.setTraitor(part.traitor);
     show(secret.root, game.lies);
+    show(winning, game.lies && game.scored);
     const key = JSON.stringify([game.number, part.at, part.tries, part.mine]);
     if (key !== asked) name.scrollIntoView({ block: "nearest" });
     if (key !== asked) [words, asked, sent] = [emptyAnswer(part), key, ""];

@@ -1,25 +1,18 @@
 // The rules of the traitor game, which the class reads before it starts.
-import { whyNoSuchFault } from "../../interventions/intervention.js";
 import { el } from "../../ui/dom.js";
 
-const WITH_TRAITORS = [
-  ["You play one node.", "Your phone shows only the messages that your node receives."],
+export const WINNING =
+  "The class wins if a traitor gets more votes than any wrong answer. Otherwise the traitors win, if one has lied.";
+
+const RULES = [
+  ["You play one node.", "Only you see the messages that your node receives."],
   ["Loyal players follow the rule.", "Traitors may lie. Keep your role secret."],
-  ["The messages stay sealed.", "The projector shows only who writes to whom."],
-  ["Find the traitor.", "At the end, each player accuses another, and the class votes."],
-];
-const WITHOUT_TRAITORS = [
-  ["You play one node.", "Your phone shows only the messages that your node receives."],
-  ["Follow the rule.", "On your turn, choose what your node sends or decides."],
-  ["Mistakes are corrected.", "After two wrong answers, the computer makes the move."],
+  ["At the end, accuse and vote.", WINNING],
 ];
 
-/** @param {import("../../store.js").State["description"]} description */
-export function gameRules(description) {
-  const rules = whyNoSuchFault(description, "traitor") ? WITHOUT_TRAITORS : WITH_TRAITORS;
-  return el(
+export const gameRules = () =>
+  el(
     "ol",
     { class: "game-rules", "aria-label": "Rules" },
-    ...rules.map(([rule, detail]) => el("li", {}, el("strong", {}, rule), " ", detail)),
+    ...RULES.map(([rule, detail]) => el("li", {}, el("strong", {}, rule), " ", detail)),
   );
-}

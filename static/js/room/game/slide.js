@@ -1,9 +1,9 @@
 // What the projector shows in each phase of a game.
 import { accusationPicture } from "./accusation-picture.js";
+import { endingOf } from "./ending.js";
 import { gameRules } from "./rules.js";
 import { castOf, headlineText, lieTexts, outcomeText, phaseOf, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
-import { voteResultText } from "./vote-text.js";
 import { el } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
@@ -14,10 +14,10 @@ import { el } from "../../ui/dom.js";
 const LIES_MAX = 2;
 const SUSPECTS_MAX = 4;
 
-/** Before a game. @param {State["description"]} description @returns {Slide} */
-export const rulesSlide = (description) => ({
-  headline: "Traitor game", explanation: `${description.title}: you play the nodes. Join on your phone.`,
-  picture: gameRules(description),
+/** Before a game. @returns {Slide} */
+export const rulesSlide = () => ({
+  headline: "Traitor game", explanation: "You play the nodes. Join on your phone.",
+  picture: gameRules(),
 });
 
 /** Who plays which node, and whom the game waits for. @param {Game} game @param {State["trace"]} trace */
@@ -25,30 +25,37 @@ const playerList = (game, { header }) => el("ul", { class: "game-players", "aria
   ...castOf(game, header?.nodes ?? []).map(({ title, who, thinking }) =>
     el("li", { "data-thinking": thinking }, el("strong", {}, title), " ", who)));
 
-/** @param {Game} game @param {Pick<State, "trace" | "description">} stage @returns {Slide} */
-export function gameSlide(game, { trace, description }) {
+/** @param {Game} game @param {State["trace"]} trace @returns {Slide} */
+export function gameSlide(game, trace) {
   const headline = headlineText(game);
-  const suspects = () => ({ picture: accusationPicture(game.suspects), side: suspectList(game) });
   switch (phaseOf(game)) {
     case "play":
       return {
         headline, explanation: game.players.filter(({ thinking }) => thinking).map(whoPlays).join(" · "),
         // The diagram is empty until the first move.
-        picture: trace.events.some(({ kind }) => kind === "message-sent") ? null : gameRules(description),
+        picture: !game.lies || trace.events.some(({ kind }) => kind === "message-sent") ? null : gameRules(),
         side: playerList(game, trace),
       };
     case "accuse":
       return { headline, explanation: [el("b", {}, "Choose on your phone."), " All accusations appear at the same time."] };
     case "vote":
-      return { headline, explanation: [el("b", {}, "Vote now."), " The arrows show who accuses whom."], ...suspects() };
-    default: {
-      const explanation = [el("b", {}, voteResultText(game)), " ", outcomeText(trace)];
-      if (!game.lies) return { headline, explanation };
-      const { picture, side } = suspects();
-      const lies = game.suspects.length <= SUSPECTS_MAX && lieList(trace, LIES_MAX);
-      return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lies) };
-    }
+      return { headline, explanation: [el("b", {}, "Vote now."), " The arrows show who accuses whom."], ...suspects(game) };
+    default:
+      return resultSlide(game, trace);
   }
+}
+
+/** @param {Game} game */
+const suspects = (game) => ({ picture: accusationPicture(game.suspects), side: suspectList(game) });
+
+/** @param {Game} game @param {State["trace"]} trace @returns {Slide} */
+function resultSlide(game, trace) {
+  const { headline, roles, reason } = endingOf(game);
+  const explanation = [el("b", {}, roles), ` ${reason} `, outcomeText(trace)];
+  if (!game.lies) return { headline, explanation };
+  const { picture, side } = suspects(game);
+  const lies = game.suspects.length <= SUSPECTS_MAX && lieList(trace, LIES_MAX);
+  return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lies) };
 }
 
 /** @param {import("../../types.js").Trace} trace @param {number} [most] lies that are listed */

@@ -1,4 +1,4 @@
-// The dialog in which the host starts a game: the number of traitors, the time for a move, and
+// The dialog in which the host starts a game: the run, the number of traitors, the time for a move, and
 // whether the host sees who they are.
 import { whyNoSuchFault } from "../../interventions/intervention.js";
 import { realNodes } from "../../run/twins.js";
@@ -14,6 +14,8 @@ const RECOUNT_MS = 500;
 const SECONDS = [0, 20, 40, 60, 120];
 /** So many traitors by chance; any other choice is the node that is one. */
 const BY_CHANCE = "#";
+/** The game that every class can play, whatever its own run is. */
+const GENERALS = { slug: "byzantine-generals", nodes: 4, query: "n=4&m=1&order=attack&seed=1" };
 
 /** @param {Pick<Parts, "stage" | "place" | "socket">} parts */
 export function createGameSetup({ stage, place, socket }) {
@@ -27,6 +29,12 @@ export function createGameSetup({ stage, place, socket }) {
       button({ class: "button button-icon button-quiet", "aria-label": "Close" },
         () => root.close(), icon("close"))),
     note, form));
+  const { description } = stage.store.get();
+  const playersCanLie = !whyNoSuchFault(description, "traitor");
+  // An own protocol may have replaced the library, and the generals with it.
+  const offersGenerals = description.slug !== GENERALS.slug && byId("protocol-menu").querySelector("[data-game]") !== null;
+  const runSettings = el("div", {});
+  let playsGenerals = false;
   byId("stage").ownerDocument.body.append(root);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
@@ -37,8 +45,10 @@ export function createGameSetup({ stage, place, socket }) {
   setInterval(() => root.open && recount(), RECOUNT_MS);
 
   function recount() {
-    setText(note, wordsOf(place.crowd.here, realNodes(stage.store.get().trace.header).length));
-    start.toggleAttribute("disabled", place.crowd.here === 0);
+    const { here } = place.crowd;
+    const nodes = playsGenerals ? GENERALS.nodes : realNodes(stage.store.get().trace.header).length;
+    setText(note, here === 0 ? "Nobody has joined yet. The game needs at least one student." : castText(here, nodes));
+    start.toggleAttribute("disabled", here === 0 || !(playsGenerals || playersCanLie));
   }
 
   /** @param {FormData} data */
@@ -48,13 +58,14 @@ export function createGameSetup({ stage, place, socket }) {
     socket.command({ play: {
       seats: place.crowd.seats, timeout: Number(data.get("timeout")), blind: data.has("blind"),
       traitors: chance ? Number(who.slice(BY_CHANCE.length)) : 0, who: chance ? [] : [who],
+      ...(playsGenerals && { scenario: `${GENERALS.slug}/?${GENERALS.query}` }),
     } });
     root.close();
   }
 
   /** A run with other parameters may leave the players nothing to do, such as generals who relay nothing. */
   function changedParameters() {
-    const { description, trace } = stage.store.get();
+    const { trace } = stage.store.get();
     const values = trace.header?.parameters ?? {};
     const changed = description.parameters.filter(({ name, default: usual }) => name in values && values[name] !== usual);
     if (changed.length === 0) return null;
@@ -63,20 +74,43 @@ export function createGameSetup({ stage, place, socket }) {
       button({ class: "button button-small" }, () => stage.open(`${description.slug}/?seed=1`), "Use the defaults"));
   }
 
-  function draw() {
-    const { description, trace } = stage.store.get();
-    const nodes = realNodes(trace.header);
-    const loyal = whyNoSuchFault(description, "traitor");
+  function runChoice() {
+    if (!playersCanLie) {
+      return el("p", {}, offersGenerals && el("strong", {}, "The class plays the Byzantine generals. "),
+        `In “${description.title}”, a player cannot choose what a traitor sends.`);
+    }
+    const runs = [[GENERALS.slug, "Byzantine generals: a short game"], ["", `${description.title}: your run`]];
+    const choice = pick("Protocol", "protocol", runs, playsGenerals ? GENERALS.slug : "");
+    choice.addEventListener("change", () => {
+      playsGenerals = new FormData(form).get("protocol") === GENERALS.slug;
+      drawRunSettings();
+    });
+    return offersGenerals && choice;
+  }
+
+  function drawRunSettings() {
     recount();
+    if (playsGenerals) return fill(runSettings, traitors(GENERALS.nodes, []));
+    if (!playersCanLie) return fill(runSettings);
+    const nodes = realNodes(stage.store.get().trace.header);
+    return fill(runSettings, traitors(nodes.length, nodes),
+      remark(`With its default settings, the protocol tolerates ${description.tolerates}. `
+        + "The game is a copy of your run, with its dropped messages and crashes."),
+      changedParameters());
+  }
+
+  function draw() {
+    drawRunSettings();
     fill(form,
-      gameRules(description),
-      changedParameters(),
-      loyal ? withoutTraitors(() => root.close()) : traitors(nodes, description.tolerates),
+      gameRules(),
+      runChoice(),
+      runSettings,
       pick("Time for a move", "timeout", SECONDS.map((one) =>
         [String(one), one ? `${one} seconds, then the computer plays` : "as long as it takes"]), "40"),
       el("label", { class: "box" }, el("input", { type: "checkbox", name: "blind" }),
         "Keep the traitors secret from me too"),
-      el("p", { class: "pick-note" }, "The projector shows the rules now. Let the class read them before you start."),
+      remark("The projector shows the rules now. Let the class read them before you start. "
+        + "After the game, you return to your run."),
       start);
   }
 
@@ -93,38 +127,22 @@ export function createGameSetup({ stage, place, socket }) {
   return {
     open: () => {
       socket.command({ rules: true });
+      // Free play can have hundreds of moves, or too many to be played.
+      playsGenerals = offersGenerals && (!playersCanLie || Boolean(stage.store.get().trace.header?.live));
       draw();
       root.showModal();
     },
   };
 }
 
-/** @param {number} here @param {number} nodes */
-function wordsOf(here, nodes) {
-  if (here === 0) return "Nobody has joined yet. The game needs at least one student.";
-  return castText(here, nodes)
-    + " The game is a copy of your run, with its dropped messages and crashes."
-    + " The messages stay sealed until you reveal them.";
-}
+/** @param {string} text */
+const remark = (text) => el("p", { class: "pick-note" }, text);
 
-/** An own protocol may have replaced the library, and the generals with it. @param {() => void} close */
-function withoutTraitors(close) {
-  const generals = /** @type {HTMLElement | null} */ (byId("protocol-menu").querySelector("[data-game]"));
-  const change = () => {
-    close();
-    generals?.click();
-  };
-  return el("p", {}, "This protocol has no traitors, so all players follow the rule. ",
-    generals && button({ class: "button button-small" }, change, "Switch to the Byzantine generals"));
-}
-
-/** @param {{id: string, title: string}[]} nodes @param {string} tolerates */
-function traitors(nodes, tolerates) {
-  const some = [0, 1, 2, 3].filter((one) => one < nodes.length).map((one) =>
-    /** @type {[string, string]} */ ([`${BY_CHANCE}${one}`, one ? `${one}, by chance` : "none"]));
-  const named = nodes.map(({ id, title }) => /** @type {[string, string]} */ ([id, title]));
-  return el("div", {}, pick("Traitors", "who", [...some, ...named], `${BY_CHANCE}1`),
-    el("p", { class: "pick-note" }, `With its default settings, the protocol tolerates ${tolerates}.`));
+/** @param {number} nodeCount @param {{id: string, title: string}[]} named nodes that the host may choose */
+function traitors(nodeCount, named) {
+  const some = [0, 1, 2, 3].filter((one) => one < nodeCount).map((one) =>
+    [`${BY_CHANCE}${one}`, one ? `${one}, by chance` : "none"]);
+  return pick("Traitors", "who", [...some, ...named.map(({ id, title }) => [id, title])], `${BY_CHANCE}1`);
 }
 
 /** @param {string} label @param {string} name @param {string[][]} options @param {string} value */

@@ -47,22 +47,14 @@ export function phaseOf({ over, lies, question, unmasked }) {
 /** The headline names at most this many nodes that the game waits for. */
 const NAMED_MAX = 3;
 
-/** What the game waits for, or how it ended. @param {Game} game */
+/** What the game waits for. @param {Game} game */
 export function headlineText(game) {
   const phase = phaseOf(game);
-  if (phase === "result") return traitorsText(game);
   if (phase === "vote") return "Who is the traitor?";
   if (phase === "accuse") return "Each player accuses another";
   if (game.over) return "All moves have been made";
   const titles = game.players.filter((one) => one.thinking).map((one) => one.title);
   return `Waiting for ${titles.length > NAMED_MAX ? `${titles.length} players` : listed(titles)}`;
-}
-
-/** @param {Game} game */
-function traitorsText({ suspects, lies }) {
-  const titles = suspects.filter((one) => one.traitor).map((one) => one.title);
-  if (titles.length === 0) return lies ? "Nobody was a traitor" : "The game is over";
-  return `${titles.length === 1 ? "The traitor was" : "The traitors were"} ${listed(titles)}`;
 }
 
 /** Such as “Agreement is broken.”, without a title's abbreviation in brackets. If nothing is broken, the
@@ -97,7 +89,7 @@ export function nodesForLatecomers({ players }, seats) {
 
 /** A player's role and task. @param {boolean} traitor */
 export const secretText = (traitor) => (traitor
-  ? ["You are a traitor.", "Mislead the others. Do not get caught."]
+  ? ["You are a traitor.", "To win, lie and do not get caught."]
   : ["You are loyal.", "Follow the rule. Find out who is lying."]);
 
 /** What has become of the last answer. @param {Part} part */

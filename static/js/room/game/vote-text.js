@@ -1,5 +1,5 @@
-// The texts of the accusations, of the vote on the traitor, and of its result.
-import { listed, whoPlays } from "./text.js";
+// The texts of the accusations and of the vote on the traitor.
+import { whoPlays } from "./text.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("../../wire.js").RoomSuspect} Suspect */
@@ -27,16 +27,4 @@ export function voteOptions({ suspects, players, votes, unmasked }) {
 export function accusationProgress({ accusations, players }) {
   const of = Math.max(accusations, players.filter(({ seats }) => seats.length > 0).length);
   return { done: accusations, of, text: `${accusations} of ${of} have chosen` };
-}
-
-/** Whether the option with the most votes was right; empty if there was no vote. @param {Game} game */
-export function voteResultText(game) {
-  if (game.votes.length === 0) return "";
-  const most = Math.max(...game.votes);
-  if (most === 0) return "No votes were cast.";
-  const leaders = voteOptions(game).filter(({ votes }) => votes === most);
-  if (leaders.length > 1) return `The vote was a tie between ${listed(leaders.map(({ title }) => title))}.`;
-  const [{ title, right }] = leaders;
-  const total = game.votes.reduce((sum, votes) => sum + votes);
-  return `The class was ${right ? "right" : "wrong"}: ${most} of ${total} chose ${title}.`;
 }

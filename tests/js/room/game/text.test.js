@@ -5,7 +5,7 @@ import {
   emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
   castOf, castText, outcomeText, secretText, slipsWords, whoPlays, withChoice, withSameForAll,
 } from "../../../../static/js/room/game/text.js";
-import { voteResultText } from "../../../../static/js/room/game/vote-text.js";
+import { endingOf } from "../../../../static/js/room/game/ending.js";
 
 const player = (/** @type {any} */ about) =>
   ({ node: "2", title: "Lieutenant 2", seats: [3], names: ["Brave Otter"], thinking: false,
@@ -27,18 +27,39 @@ test("it is said whom the game waits for, and when it waits for nobody", () => {
   assert.equal(whoPlays(player({ names: [] })), "nobody plays it");
 });
 
-/** @param {string} traitors @param {number[]} votes for A, B, C and Nobody */
-const revealed = (traitors, votes = []) => game({ unmasked: true, votes,
-  suspects: [..."ABC"].map((node) => ({ node, title: node, traitor: traitors.includes(node) })) });
+/** @param {string} traitors @param {string} liars @param {number[]} votes for A, B, C and Nobody */
+function ending(traitors, liars, votes, more = {}) {
+  const suspects = [..."ABC"].map((node) =>
+    ({ node, title: node, traitor: traitors.includes(node), lied: liars.includes(node) }));
+  return Object.values(endingOf(game({ unmasked: true, scored: true, votes, suspects, ...more }))).join(" | ");
+}
 
-test("the vote is right, wrong, tied or empty, with any number of traitors", () => {
-  assert.equal(voteResultText(revealed("B", [1, 3, 0, 0])), "The class was right: 3 of 4 chose B.");
-  assert.equal(voteResultText(revealed("BC", [0, 1, 2, 0])), "The class was right: 2 of 3 chose C.");
-  assert.equal(voteResultText(revealed("", [0, 0, 0, 1])), "The class was right: 1 of 1 chose Nobody.");
-  assert.equal(voteResultText(revealed("B", [0, 0, 0, 1])), "The class was wrong: 1 of 1 chose Nobody.");
-  assert.equal(voteResultText(revealed("B", [2, 2, 1, 0])), "The vote was a tie between A and B.");
-  assert.equal(voteResultText(revealed("B", [0, 0, 0, 0])), "No votes were cast.");
-  assert.equal(voteResultText(revealed("B")), "");
+test("the class wins if a traitor gets the most votes, and otherwise a traitor who has lied", () => {
+  assert.equal(ending("B", "B", [1, 3, 0, 0]), "The class wins | The traitor was B. | B got the most votes: 3 of 4.");
+  assert.equal(ending("B", "B", [0, 0, 0, 1]),
+    "The traitor wins | The traitor was B. | The answer “Nobody” got the most votes: 1 of 1.");
+  assert.equal(ending("B", "B", [2, 2, 1, 0]),
+    "The traitor wins | The traitor was B. | A and B tied in the vote, so no traitor was caught.");
+  assert.match(ending("B", "", [0, 1, 0, 0]), /^The class wins . The traitor was B, who never lied/);
+  assert.match(ending("B", "", [1, 0, 0, 0]), /^Nobody wins .* never lied.* A traitor must lie to win/);
+});
+
+test("several traitors win or lose together", () => {
+  assert.match(ending("BC", "B", [1, 0, 0, 0]), /^The traitors win . The traitors were B and C. C never lied/);
+  assert.match(ending("BC", "BC", [1, 2, 2, 0]), /^The class wins .* B and C got the most votes: 2 each/);
+});
+
+test("without a traitor only the class can win", () => {
+  assert.match(ending("", "", [0, 0, 0, 1]), /^The class wins . Nobody was a traitor/);
+  assert.equal(ending("", "", [1, 0, 0, 1]),
+    "Nobody wins | Nobody was a traitor. | A and the answer “Nobody” tied in the vote.");
+});
+
+test("a game has no winner without votes, or if its players were told no rule for winning", () => {
+  assert.equal(ending("B", "B", [0, 0, 0, 0]), "Nobody wins | The traitor was B. | No votes were cast.");
+  assert.equal(ending("B", "B", []), "Nobody wins | The traitor was B. | The game ended before the vote.");
+  assert.match(ending("B", "B", [0, 1, 0, 0], { scored: false }), /^The game is over . The traitor was B/);
+  assert.equal(ending("", "", [], { lies: false }), "The game is over |  | ");
 });
 
 test("each person plays one node, and the computer the rest", () => {
@@ -56,12 +77,8 @@ test("the outcome names the broken properties, or else says how the run has ende
   assert.equal(outcome({ ...agreement, status: "violated" }, validity), "Agreement is broken.");
 });
 
-test("in the end it is said who it was", () => {
+test("the result lists refused moves and lies", () => {
   const open = game({ players: [player({ traitor: true, slips: 0 }), player({ slips: 2 })] });
-  assert.equal(headlineText(revealed("B")), "The traitor was B");
-  assert.equal(headlineText(revealed("AC")), "The traitors were A and C");
-  assert.equal(headlineText(revealed("")), "Nobody was a traitor");
-  assert.equal(headlineText({ ...revealed(""), lies: false }), "The game is over");
   assert.match(slipsWords(open.players), / tried 2 moves that the protocol does not allow/);
   assert.equal(slipsWords(game({}).players), "");
   const events = [{ text: "a" }, { text: "2 lies", honest: {} }];

@@ -45,6 +45,7 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         question=play.question,
         votes=play.votes,
         moved_on=play.moved_on,
+        scored=play.scored,
     )
 
 
@@ -53,8 +54,16 @@ def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
     reports = playing.first_reports(frontier_of(game)) if public else {}
     accusations = play.accusations if public else {}
     traitors = game.traitors if play.unmasked else ()
+    liars = {event.node for event in frontier_of(game).run.events if event.honest is not None}
     return [
-        RoomSuspect(node, title, reports.get(node, ""), accusations.get(node, ""), node in traitors)
+        RoomSuspect(
+            node,
+            title,
+            reports.get(node, ""),
+            accusations.get(node, ""),
+            traitor=node in traitors,
+            lied=node in traitors and node in liars,
+        )
         for node, title in game.titles.items()
     ]
 

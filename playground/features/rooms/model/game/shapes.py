@@ -7,6 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from playground.features.rooms.model import room_limits
+from playground.infrastructure.wire.frames import Text
 
 Node = Annotated[str, Meta(max_length=20)]
 Seat = Annotated[int, Meta(ge=1, le=room_limits.seats_max)]
@@ -18,7 +19,7 @@ class RoomPlay(Struct, forbid_unknown_fields=True, frozen=True):
     """Let these seats play the run, with so many random traitors, or with those in `who`.
 
     `timeout`: seconds after which a node acts by the protocol's rule; 0 is never. `blind`: the host
-    does not see the traitors either.
+    does not see the traitors either. `scenario`: a run to play instead of the room's.
     """
 
     seats: Annotated[list[Seat], Meta(max_length=room_limits.players_max)]
@@ -26,6 +27,7 @@ class RoomPlay(Struct, forbid_unknown_fields=True, frozen=True):
     traitors: Annotated[int, Meta(ge=0, le=64)] = 0
     who: Annotated[list[Node], Meta(max_length=64)] = []
     blind: bool = False
+    scenario: Text = ""
 
 
 class RoomAct(Struct, forbid_unknown_fields=True, frozen=True):
@@ -108,7 +110,8 @@ class RoomSuspect(Struct, frozen=True):
     """A node that may be a traitor, whether somebody plays it or not.
 
     `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
-    `traitor` is false until the game is revealed.
+    `traitor` and `lied` (it has changed or withheld a message) are false until
+    the game is revealed.
     """
 
     node: str
@@ -116,6 +119,7 @@ class RoomSuspect(Struct, frozen=True):
     report: str
     accuses: str
     traitor: bool
+    lied: bool
 
 
 class RoomGame(Struct, frozen=True):
@@ -127,7 +131,8 @@ class RoomGame(Struct, frozen=True):
     `suspects`: all nodes, once a game with `lies` is over. `accusations`: how many of them have
     accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
     the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
-    since the reveal, the host has shown something else than the result.
+    since the reveal, the host has shown something else than the result. `scored`: the rules that
+    the players were shown say who wins.
     """
 
     number: int
@@ -144,3 +149,4 @@ class RoomGame(Struct, frozen=True):
     question: int
     votes: list[int]
     moved_on: bool
+    scored: bool

@@ -47,14 +47,14 @@ def begin_game(
     }
     if play and play.before and play.scenario == state.scenario:
         before = play.before  # the room still shows the result of the previous game
-    base = parse(before["scenario"]).with_ending()
+    base = parse(wanted.scenario or before["scenario"]).with_ending()
     _playable(base)
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(base, wanted, luck)
     game = playing.begin(base, cast, liars)
     about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast, "before": before}
     known = playing.begin(base, cast, ()).scenario.text
-    return {**about, "scenario": known, **progress_of(game)}
+    return {**about, "scenario": known, "scored": True, **progress_of(game)}
 
 
 def _playable(scenario: Scenario) -> None:

@@ -34,7 +34,7 @@ class GameState(Struct, frozen=True):
     releases. `accusations`: whom each node accuses. `question`: the number of the vote on the
     traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
     `events`: the length of the revealed run. `moved_on`: since the reveal, the host has shown
-    something else than the result.
+    something else than the result. `scored`: false in logs of releases whose rules had no winner.
     """
 
     number: int
@@ -55,6 +55,7 @@ class GameState(Struct, frozen=True):
     votes: list[int] = []
     events: int = 0
     moved_on: bool = False
+    scored: bool = False
 
     @property
     def game(self) -> Game:
@@ -94,7 +95,8 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     body = change.body
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
-        return GameState(*about, change.at, body["at"], before=body.get("before", {}))
+        before, scored = body.get("before", {}), body.get("scored", False)
+        return GameState(*about, change.at, body["at"], before=before, scored=scored)
     if play is None or change.kind in ("endgame", "step"):
         return None
     if play.unmasked and change.kind in ("show", "playhead", "ask"):

@@ -64,7 +64,7 @@ def _before_the_vote(play: GameState | None) -> GameState:
     if play is None or play.unmasked:
         raise NO_GAME
     if not playing.knows_traitors(play.game.scenario.protocol):
-        raise errors.NotEnabled("This protocol has no traitors.", "The teacher can reveal the run.")
+        raise errors.NotEnabled("This game has no traitors.", "The teacher can reveal the run.")
     if play.at is not None:
         raise errors.NotEnabled("The players have not finished.", "Wait for the last move.")
     if play.question:

@@ -293,6 +293,29 @@ def test_the_host_gets_back_the_run_from_before_the_game(commands: list[str]):
     assert (table.state.question, table.state.curtain) == (None, None)
 
 
+def test_a_game_in_another_protocol_returns_to_the_run_of_the_host():
+    own = parse("raft/?n=3&do=crash:s1@4").text
+    table = Table(own).begin(scenario=GENERALS, traitors=1)
+    assert table.state.scenario == parse(GENERALS).text
+    table.do(HOST, "endgame", True)
+    assert table.state.scenario == own
+    with pytest.raises(errors.Refused):
+        table.begin(scenario="nothing/?")
+
+
+@pytest.mark.parametrize(
+    ("word", "lied"), [("value=attack", False), ("value=retreat", True), ("nothing", True)]
+)
+def test_only_the_reveal_tells_whether_a_traitor_has_lied(word: str, lied: bool):
+    table = Table().begin(who=["0", "1"])
+    table.act("0", [[word] * 3])
+    table.finish().do(HOST, "suspects", True)
+    assert not any(one["lied"] for one in view(table)["suspects"])
+    table.do(HOST, "unmask", True)
+    assert [one["lied"] for one in view(table)["suspects"]] == [lied, False, False, False]
+    assert view(table)["scored"]
+
+
 def test_a_future_that_was_hidden_before_the_game_is_hidden_after_it():
     table = Table()
     table.state = RoomState(GENERALS, curtain=3)
@@ -318,10 +341,10 @@ def test_a_sealed_proposal_of_hotstuff_has_a_sentence():
 
 def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
     body = Table().do(HOST, "play", RoomPlay(FOUR, who=["2"])).body
-    del body["before"]
+    del body["before"], body["scored"]
     table = Table()
     table.write(Decision("play", body))
-    table.finish()
+    assert not view(table.finish())["scored"]
     for name in ("suspects", "unmask", "endgame"):
         table.do(HOST, name, True)
     assert (table.play, table.state.scenario) == (None, body["game"])
