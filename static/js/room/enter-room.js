@@ -10,11 +10,12 @@ import { sameHold } from "./hold-position.js";
 import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadGameSetupLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
-import { createFollower, createLeader, hasReached, playsAlong, shownIn } from "./lead-and-follow.js";
+import { createLeader, hasReached, playsAlong, shownIn } from "./lead-and-follow.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
 import { createMapSwitch } from "./map-switch.js";
 import { keepPlayheadInSight } from "./playhead-in-sight.js";
+import { createRevealingFollower } from "./polls/played-reveal.js";
 import { extendRunForHost } from "./projector/extend-run.js";
 import { createProjector } from "./projector/view.js";
 import { createRoomRun } from "./run.js";
@@ -117,7 +118,8 @@ export function enterRoom(stage, inRoom) {
   const leads = () => mode === "host" && !isPlayed(place.state);
   const follows = () => !leads() && !place.exploring && !place.over;
   const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown));
-  const follower = createFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()));
+  const follower = createRevealingFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()),
+    (revealing) => put({ revealing }));
   const hold = mode === "host" ? createHold(stage, () => !place.over && wantsHold(place)) : null;
   const leader = mode === "host"
     ? createLeader(stage.store, socket.command,

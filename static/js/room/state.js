@@ -54,12 +54,12 @@ const STEPS = {
     return { question: question && { ...question, phase: body.to }, deadline: 0 };
   },
   reveal: (state, change) => {
-    const { question: number, answer, because, rounds, position, evidence } = change.body;
+    const { question: number, answer, because, rounds, position, evidence, verdict } = change.body;
     if (!state.question || state.question.number !== number) return {};
     return {
       ...(position && STEPS.disclose(state, change)), curtain: null, deadline: 0,
       ...(evidence && atEvidence(state, evidence, change.at)),
-      question: { ...state.question, answer, because, rounds, phase: "reveal", ...(evidence && { evidence }) },
+      question: { ...state.question, answer, because, rounds, phase: "reveal", ...(evidence && { evidence }), ...(verdict && { verdict }) },
     };
   },
   disclose: (state, change) => ({
@@ -93,8 +93,8 @@ function atEvidence({ scenario, playhead: { speed } }, { count, tick }, at) {
 }
 
 /** @param {any} body @param {number} number @returns {import("../wire.js").RoomQuestion} */
-const asked = ({ count, text, options, made }, number) => ({
-  number, count, text, options, made, phase: "vote1", answer: null, because: "", rounds: [],
+const asked = ({ count, text, options, made, premise }, number) => ({
+  number, count, text, options, made, phase: "vote1", answer: null, because: "", rounds: [], ...(premise && { premise }),
 });
 
 /** @param {{[seat: string]: Role}} kinds @returns {{[seat: string]: Role}} */

@@ -49,6 +49,8 @@ def _room_task(task: LessonTask) -> RoomTask:
     """Lessons that an earlier release has stored lack the button."""
     start, parameters = task["start"]["scenario"], task["parameters"]
     button = task.get("button") or button_label(parse(start), parameters)
+    if button and not parameters:  # the button makes a request
+        parameters = {"do": task["interventions"][0]}
     return RoomTask(task["label"], start, task["allowed"], parameters, button)
 
 

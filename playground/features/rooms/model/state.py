@@ -241,7 +241,7 @@ def _ask(state: RoomState, change: RoomChange) -> dict[str, Any]:
     """The playhead moves to the event that is asked about, and nobody may see later ones."""
     body = change.body
     about = (int(body["count"]), str(body["text"]), list(body["options"]), body["made"])
-    question = RoomQuestion(change.revision, *about)
+    question = RoomQuestion(change.revision, *about, premise=body.get("premise", UNSET))
     playhead = Playhead(question.count, False, state.playhead.speed, change.at)
     scenario = body.get("scenario", state.scenario)
     shown = {"question": question, "curtain": question.count, "scenario": scenario}
@@ -260,6 +260,7 @@ def _reveal(state: RoomState, change: RoomChange) -> dict[str, Any]:
     if state.question is None or state.question.number != change.body["question"]:
         return {}
     told = {key: change.body[key] for key in ("answer", "because", "rounds")}
+    told["verdict"] = change.body.get("verdict", UNSET)
     question = replace(state.question, phase="reveal", **told)
     outcome = _disclose(state, change) if "position" in change.body else {}
     if "evidence" in change.body:  # it may lie beyond the `until` of a live run

@@ -20,7 +20,7 @@ from playground.features.rooms.model.poll_shapes import ROUNDS, RoomVote
 from playground.models import Poll, Vote
 from protocols import errors
 
-SECRETS = ("answer", "because", "evidence")
+SECRETS = ("answer", "because", "evidence", "verdict")
 
 
 class Result(NamedTuple):
