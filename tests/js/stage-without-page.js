@@ -1,5 +1,5 @@
 // The stage's session and playback without a page, on a clock that the test moves. Its server is
-// tests/playground/test_consequences.py, which answers each line of the output with a line of frames.
+// tests/support/stage_in_node.py, which answers each line of the output with a line of frames.
 import { createInterface } from "node:readline";
 
 import { createPlayback } from "../../static/js/player/playback.js";
@@ -79,6 +79,7 @@ export async function openStage(slug, { text, ...options } = {}) {
   await wait();
   return {
     ...session,
+    parts: { store, session, playback },
     wait,
     undo: history.undo,
     redo: history.redo,

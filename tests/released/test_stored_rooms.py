@@ -118,6 +118,7 @@ async def test_everybody_returns_to_the_room_as_it_was(url: str, rooms: Entries)
             now = await welcomed(url, room, token=one["token"])
             assert {key: now[key] for key in one} == one, name
             assert not lost(room["state"], now["state"]), name
+            assert (now["state"]["held"], now["state"]["holds"]) == (None, True), name
 
 
 def test_the_pages_of_each_room_open(url: str, rooms: Entries):

@@ -47,7 +47,8 @@ export function createHold({ store, session, playback }, isWanted) {
     const kept = earlier?.changes.filter((one) => interventionsOf(text).includes(one)) ?? [];
     const position = { events: trace.events, count, tick };
     const moved = text === scenario ? earlier : holdAfter(position, events, kept, addedTo(scenario, text));
-    const held = leaves ? null : moved;
+    // A fault without an event of its own, such as a slow link, is not found again in the changed run.
+    const held = moved && !leaves ? { ...moved, since: Math.min(moved.since, earlier?.since ?? Infinity) } : null;
     [before, leaves] = [null, false];
     if (held) session.expect(held.count);
     store.set({ held });

@@ -6,21 +6,30 @@ import urllib.request
 from collections.abc import Iterator
 from typing import Any
 
-from tests.support.reference_client import whole, wire_events
+from tests.support.reference_client import BESIDE, TraceClient, whole, wire_events
 from tests.support.rooms.room_client import Person, ask, gathered, new_room, people
 from tests.support.serving import Site
+from tests.support.stage_in_node import serve
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 EDIT = "drop:0~2.Order"
 QUESTION = {"text": "What now?", "options": ["this", "that"], "made": "hand"}
+OBSERVED = {"text", "status", "waits", "recalls", "why", "rule", "reason", "withheld", "arrow"}
+OBSERVED |= {"views", "marks", "countdown", "instance", "note", "moment", "quiet", "loud"}
+"""the annotations that only describe their event"""
 
 
 class Witness(Person):
-    """Keeps every frame of the run as it came."""
+    """Keeps every frame as it came."""
 
     def __init__(self, *args: Any, **join: Any) -> None:
         super().__init__(*args, **join)
         self.heard: list[dict[str, Any]] = []
+        self.others: list[dict[str, Any]] = []
+
+    async def hear(self, wire: Any, frame: dict[str, Any]) -> None:
+        self.others.append(frame)
+        await super().hear(wire, frame)
 
     async def follow(self, wire: Any, trace: dict[str, Any], size: int) -> None:
         self.heard.append(trace)
@@ -92,6 +101,71 @@ async def test_nothing_behind_the_curtain_is_sent_to_the_class(two_workers: list
                 await host.until(lambda: EDIT in host.state.scenario)
                 await all_of_it([*pupils, late], host.state.scenario)
     assert not host.run.header, "who leads has a socket for that"
+
+
+async def no_verdict_told(one: Witness, show: dict[str, Any]) -> None:
+    """Reads every frame since the last call, once the faults' rows have come."""
+    text, count, since = show["scenario"], show["held"]["count"], show["held"]["since"]
+    await one.has(text, count)
+    await one.until(lambda: bool(one.heard) and "account" in one.heard[-1])
+    for trace in one.heard:
+        assert not (trace["done"] or {"report", "views"} & {*trace}), text
+        for seq, event in enumerate(trace["events"], trace["keep"]):
+            assert seq < count, text
+            assert seq < since or {*event} & BESIDE <= OBSERVED, text
+        for change in trace.get("account", {}).get("changes", ()):
+            assert not (change["title"] or change["causes"]), text
+            for row in change["lines"]:
+                assert (row["sort"], row["word"], row["detail"]) == ("fault", "", ""), text
+    for frame in one.others:
+        assert {*frame} <= {"welcome", "changes", "crowd", "poll", "refusal"}
+        assert "The reason" not in json.dumps(frame)
+    one.heard.clear()
+
+
+async def test_no_frame_of_a_hold_has_a_verdict_a_title_or_a_later_event(own_site: Site):
+    """The teacher's page, in Node, says where each run halts."""
+    urls = [own_site.url]
+    for number, (start, *holds, end) in enumerate(serve("held-faults.mjs")):
+        room = await new_room(own_site.url, start["scenario"])
+        code, held = room["code"], holds[-1]
+        host = Person(urls, code, secret=room["host"])
+        phone, late = Witness(urls, code), Witness(urls, code)
+        screen = Witness(urls, code, secret=room["cohost"], screen=True)
+        async with people(host, phone, screen):
+            for one in (phone, screen):
+                await one.until(
+                    lambda one=one: one.run.done and not one.heard[-1].get("explaining")
+                )
+                one.heard.clear()
+            for show in holds:
+                await host.do(show=show)
+                await gathered(no_verdict_told(one, show) for one in (phone, screen))
+            if number == 0:
+                own_site.kill()
+                phone.run = TraceClient()  # a reload
+                own_site.start()
+                await gathered(no_verdict_told(one, held) for one in (phone, screen))
+            await host.do(playhead={"count": 10_000, "playing": True})
+            assert "refusal" in await phone.do(explore=held["scenario"])
+            longer = held["scenario"].replace("until=", "until=1")
+            assert "refusal" in await screen.do(extend={"scenario": longer, "count": 10_000})
+            about = {"scenario": held["scenario"], "count": held["held"]["count"], **QUESTION}
+            asked = await host.do(ask=about | {"answer": 0, "because": "The reason"})
+            question = asked["ack"]["revision"]
+            await host.do(show={"scenario": held["scenario"]})
+            is_withdrawn = number % 2
+            if is_withdrawn:
+                await host.do(phase={"question": question, "to": "done"})
+            async with people(late):
+                await no_verdict_told(late, held)
+                assert not phone.heard + screen.heard
+                if is_withdrawn:
+                    await host.do(show=end)
+                else:
+                    await host.do(phase={"question": question, "to": "reveal"})
+                pupils, text = [phone, screen, late], (end if is_withdrawn else held)["scenario"]
+                await all_of_it(pupils, text)
 
 
 async def test_who_was_away_is_sent_only_what_it_lacks(own_site: Site):
