@@ -189,7 +189,6 @@ def test_a_teacher_embeds_a_lesson_and_a_student_works_through_it(
     assert "SECRET" not in read.value.post_data
     entries = page.evaluate("history.length")
     frame.get_by_role("button", name="Only A").click()
-    frame.locator("#tour-answer").click()
     expect(frame.locator("#tour-reply")).to_contain_text("That is right.")
     frame.locator("#tour-next").click()
     expect(frame.locator("#tour-heading")).to_have_text("A task")
@@ -199,7 +198,8 @@ def test_a_teacher_embeds_a_lesson_and_a_student_works_through_it(
     expect(frame.locator("#tour-reply")).to_contain_text("Solved.")
     frame.locator("#tour-back").click()
     expect(frame.locator("#tour-reply")).to_contain_text("That is right.")
-    frame.get_by_title("Step 3:").click()
+    frame.locator("#tour-title").click()
+    frame.get_by_role("button", name="3. Another protocol").click()
     expect(frame.locator(".dg-node")).to_have_count(3)
     expect(frame.locator("#tour-next")).to_be_disabled()
     assert page.evaluate("history.length") == entries

@@ -92,11 +92,12 @@ ON_LINE = """line => {
 def test_a_presented_tour_keeps_its_step_and_its_buttons(page: Page):
     page.goto("/learn/atomic-commit/")
     expect(page.locator("#tour-heading")).not_to_be_empty()
-    present(page)
+    choose(page, "#present-item")
+    expect(page.locator("#present-leave")).to_be_visible()
     for part in ("#tour-heading", "#tour-next", "#situation"):
         expect(page.locator(part)).to_be_in_viewport()
     page.locator("#present-leave").click()
-    expect(page.get_by_role("button", name="Present")).to_be_focused()
+    expect(page.locator("#diagram")).to_be_focused()
 
 
 IN_AND_OUT = """() => new Promise((done) => {

@@ -35,7 +35,7 @@ def test_one_run_and_then_a_pair(page: Page, accessible: Callable[[Page], None])
     expect(situation).to_have_text("Validator 1 sees the first difference at tick 21.")
     page.get_by_role("switch", name="Only what Validator 1 sees").click()
     expect(page.locator(".sees-pane").first).to_contain_text("traitor")
-    page.get_by_title("Step 10").click()
+    choose(page, "#tour-steps li:last-child button")
     expect(page.locator("#sees")).to_be_hidden()
 
 

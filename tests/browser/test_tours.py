@@ -18,7 +18,7 @@ from tests.support.browser.stage import Stage, choose, promised
 from tests.support.browser.wire import Wire
 from tests.support.variants import in_soak
 
-# With the tour of the two generals, their tasks use every branch of `intervene`.
+# With the tour of the two generals, their tasks use every kind of control.
 EACH_CONTROL = (
     "atomic-commit",
     "byzantine-generals",
@@ -30,6 +30,8 @@ EACH_CONTROL = (
     "failure-nats-fsync",
     "raft-election",
 )
+CONTROLS = ":is(button, input, select, summary, .bar a):not(.tour-option, .dg-part):visible"
+CONTROLS_MAX = 15
 LESSON = """# Généraux
 
 ## Two losses
@@ -72,11 +74,9 @@ def predict(page: Page, question: LessonQuestion, *, wrong_first: bool) -> None:
     expect(page.locator("#diagram :is(.dg-arrow, .dg-mark)[data-stage=future]")).to_have_count(0)
     wrong = (right + 1) % len(options)
     choices = [wrong, right] if wrong_first else [right, wrong]
+    expect(reply).to_be_empty()
     for choice in choices:
         page.locator(".tour-option").nth(choice).click()
-        if choice == choices[0]:
-            expect(reply).to_be_empty()
-            page.locator("#tour-answer").click()
         expect(reply).to_contain_text("That is right." if choice == right else "is not correct")
         expect(reply).to_contain_text(plain_text(options[choice]["reply"]))
         if outcome := options[choice]["moment"] or question["outcome"]:
@@ -121,11 +121,9 @@ def choose_for_node(stage: Stage, node: str, action: str, option: str) -> None:
 
 
 def cut(stage: Stage, sides: str) -> None:
-    """One link, or a partition whose first side is on the left of the diagram."""
+    """One link, or a partition whose button the step offers."""
     if "," in sides:
-        handle = stage.page.locator(".dg-part").nth(sides.partition("/")[0].count(","))
-        handle.focus()  # it shows only on pointing or focus
-        click_in_sight(handle)
+        click_in_sight(stage.page.locator(".dg-part[data-offered]"))
     else:
         arrows = stage.page.locator(f'.dg-arrow[data-name^="{sides.replace("/", "~")}."]')
         arrows.first.press("Enter")
@@ -141,7 +139,8 @@ def solve(page: Page, task: LessonTask) -> None:
     if task["button"]:
         click_in_sight(page.locator("#tour-activity").get_by_role("button", name=task["button"]))
     solution = solution_steps(task["link"])[-1]["moment"]["scenario"]
-    for key, value in parse_qsl(solution):
+    is_request = task["button"] and not task["parameters"]
+    for key, value in [] if is_request else parse_qsl(solution):
         if key == "do" and (key, value) not in parse_qsl(task["start"]["scenario"]):
             intervene(Stage(page), value)
     expect(page.locator("#tour-reply").get_by_text("Solved.")).to_be_visible()
@@ -163,6 +162,7 @@ def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
         expect(page).to_have_url(f"/learn/{name}/{number}")
         expect(page.locator("#tour-heading")).to_have_text(step["title"])
         expect_moment(page, step["moment"])
+        assert page.locator(CONTROLS).count() <= CONTROLS_MAX
         for hint in step["hints"]:
             page.get_by_role("button", name="hint").click()
             expect(page.locator("#tour-activity")).to_contain_text(plain_text(hint))
@@ -208,6 +208,12 @@ def test_a_step_has_one_panel_and_a_button_for_its_fix(
     expect(stage.ghosts()).to_have_count(0)
     press(page, "Start the task again")
     expect(page.locator("#tour-apply")).to_be_visible()
+    stage.head("b1").click()
+    expect(page.locator("#tour-text")).to_be_in_viewport()
+    expect(stage.action("crash")).to_have_count(0)
+    choose(page, "#all-controls")
+    expect(stage.action("crash")).to_be_visible()
+    expect(page.locator("#parameters-open")).to_be_visible()
 
 
 def test_a_step_chooses_its_view_and_its_arrows(page: Page) -> None:
@@ -334,7 +340,7 @@ def test_a_teacher_corrects_a_file_and_tries_it(page: Page, watch: Watch) -> Non
     press(page, "Try the tour")
     expect(page.locator("#tour-heading")).to_have_text("Two losses")
     for change in (1, 2):
-        press(page, "Next")
+        press(page, "Show solution" if change == 1 else "Next")
         expect(page.locator("#tour-reply")).to_contain_text(f"change {change} of 2")
         expect(page.locator(".dg-arrow[data-fate=dropped]")).to_have_count(change)
     press(page, "Next")

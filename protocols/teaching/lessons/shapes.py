@@ -69,7 +69,8 @@ class LessonTask(TypedDict):
     empty, the task is to give the parameters these values and to add the `interventions`. An empty
     value stands for a default that the canonical query leaves out, such as `mutation=none`.
 
-    `button` is the label of the button that sets the `parameters`; empty if there are none.
+    `button` is the label of the button that sets the `parameters`, or else makes the request that
+    is the whole solution; empty if there is neither.
     """
 
     label: str

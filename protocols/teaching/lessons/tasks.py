@@ -39,7 +39,7 @@ def read_task(label: str, link: RunLink, fragment: str, runs: Runs) -> LessonTas
     parameters = {key: after.get(key, "") for key in differing}
     task: LessonTask = {
         "label": label,
-        "button": button_label(start, parameters),
+        "button": button_label(start, parameters) or _request_button(link),
         "link": f"/{start}#{fragment}",
         "start": runs.before(link),
         "goal": link.goal,
@@ -52,6 +52,14 @@ def read_task(label: str, link: RunLink, fragment: str, runs: Runs) -> LessonTas
     if link.is_action and not solves(task, changed, runs.of(changed).report()):
         raise Malformed(f"The change in this link does not reach {link.goal} within its faults.")
     return task
+
+
+def _request_button(link: RunLink) -> str:
+    """The label for a task that asks for one request and nothing else; otherwise empty."""
+    match _missing(link.changed, link.scenario):
+        case [Request() as request] if not link.faults:
+            return intervention_sentence(request, link.scenario.protocol)
+    return ""
 
 
 def allowed_faults(text: str, scenario: Scenario) -> Counter[str]:
@@ -131,14 +139,20 @@ def solution_steps(task_link: str, seconds: float = SEARCH_SECONDS) -> list[Solu
 
 
 def _goal_count(goal: str, run: Run) -> int | None:
-    """A live run has no end to show, so it is shown up to the event that reached the goal.
+    """The events up to the end of the tick that reached the goal; None where the stage decides.
 
-    None for any other run, and for a goal that only describes the run's last state.
+    The stage would stop at the first violation, which may be that of another property. A run that
+    has an end stops early only for a violation that the goal names.
     """
     named = {condition.removesuffix("=violated") for condition in goal.split(",")}
-    rows = (row for row in run.report()["properties"] if row["name"] in named)
-    counts = [row["seq"] + 1 for row in rows if row["seq"] is not None]
-    return max(counts, default=None) if run.scenario.live else None
+    live = run.scenario.live
+    rows = (row for row in run.report()["properties"] if row["seq"] is not None)
+    reached = [row for row in rows if live or row["status"] == "violated"]
+    ticks = [run.events[row["seq"]].at for row in reached if row["name"] in named]
+    if not ticks and (live or not goal or not reached):
+        return None
+    last = max(ticks, default=run.events[-1].at)
+    return sum(one.at <= last and one.kind != "run-ended" for one in run.events)
 
 
 def _search(task: LessonTask, scenario: Scenario, seconds: float) -> Scenario:

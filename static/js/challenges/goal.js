@@ -18,12 +18,15 @@ export const reachesGoal = (goal, { nodes, properties }) => conditionsOf(goal).e
   return status === (value || "violated") || (status === "witnessed" && value !== "violated");
 });
 
-/** How many events lead to the last violation or situation that the goal names; null if it names none.
- * @param {string} goal @param {Report} report */
-export function goalCount(goal, { properties }) {
+/** How many events show that the goal is reached, as `_goal_count` in protocols/teaching/lessons/tasks.py says.
+ * @param {string} goal @param {Report} report @param {{at: number, kind: string}[]} events @param {boolean} live */
+export function goalCount(goal, { properties }, events, live) {
   const named = conditionsOf(goal).filter(({ node, value }) => !node && value !== "holds").map(({ name }) => name);
-  const counts = properties.flatMap(({ name, seq }) => (named.includes(name) && typeof seq === "number" ? [seq + 1] : []));
-  return counts.length > 0 ? Math.max(...counts) : null;
+  const reached = properties.filter(({ seq, status }) => typeof seq === "number" && (live || status === "violated"));
+  const ticks = reached.filter(({ name }) => named.includes(name)).map(({ seq }) => events[seq ?? 0].at);
+  if (ticks.length === 0 && (live || !goal || reached.length === 0)) return null;
+  const last = ticks.length > 0 ? Math.max(...ticks) : Infinity;
+  return events.filter(({ at, kind }) => at <= last && kind !== "run-ended").length;
 }
 
 /** @param {unknown} value */

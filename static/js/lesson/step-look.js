@@ -5,7 +5,7 @@ import { namesIn, plainText } from "./spans.js";
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
 /** Everything that a reader may get to see of the step. @param {Step} step */
-const paragraphsOf = ({ text, question, hints, explanation }) => [
+export const paragraphsOf = ({ text, question, hints, explanation }) => [
   ...text,
   ...(question ? [question.text, ...question.options.flatMap((option) => [option.text, option.reply])] : []),
   ...hints,
@@ -58,13 +58,15 @@ export function hidesQuiet(step, events, messages) {
  * @param {import("../wire.js").LessonTask} task */
 const mayNeedAnyArrow = (task) => hasNoSolution(task) || task.interventions.some(isCut);
 
-/** Whether the reader needs the handles between the nodes. One link is cut at an arrow.
- * @param {import("../wire.js").LessonTask} task */
-export const asksForPartition = (task) =>
-  hasNoSolution(task) ? "partition" in task.allowed : task.interventions.some((one) => isCut(one) && one.includes(","));
+/** Whether an arrow would start from nowhere without the quiet messages. @param {import("../types.js").Story} story */
+export const answersQuiet = ({ messages, events, causes, byName }) =>
+  messages.some(({ look, sent }) => {
+    const cause = events[causes.get(events[sent].cause ?? "") ?? -1];
+    return look?.weight !== "quiet" && byName.get(cause?.message ?? "")?.look?.weight === "quiet";
+  });
 
 /** @param {import("../wire.js").LessonTask} task */
-const hasNoSolution = ({ button, interventions }) => !button && interventions.length === 0;
+export const hasNoSolution = ({ button, interventions }) => !button && interventions.length === 0;
 
 /** @param {string} intervention */
 const isCut = (intervention) => /^(cut|hold):/.test(intervention);

@@ -22,14 +22,15 @@ export function createSidePanel({ drawn, closed }) {
   let explaining = false;
 
   function draw() {
-    const front = explaining ? WHY : chosen;
+    // A tour's step stays above the selection.
+    const front = explaining && chosen !== "tab-tour" ? WHY : chosen;
     const shown = tabs.filter((id) => id === chosen || !TOOLS.includes(id));
     show(byId("tabs"), shown.length > 1);
     for (const id of tabs) {
       const tab = byId(id);
       set(tab, { "aria-selected": String(id === front), tabindex: id === front ? null : -1 });
       show(tab, shown.includes(id));
-      show(byId(tab.getAttribute("aria-controls") ?? ""), id === front);
+      show(byId(tab.getAttribute("aria-controls") ?? ""), id === front || (explaining && id === WHY));
     }
     set(body, { "data-sheet": opened || explaining, "data-selection": explaining });
     set(root, { "data-front": front });

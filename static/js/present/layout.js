@@ -35,7 +35,7 @@ export function createLayout({ store, diagram }, leave) {
     resize();
     // Space must play and pause, and not press “Present” again.
     if (on) byId(byId("map").hidden ? "diagram" : "map").focus({ preventScroll: true });
-    else if (hadFocus) byId("present-open").focus();
+    else if (hadFocus) byId(byId("present-open").offsetParent ? "present-open" : "diagram").focus();
   }
 
   new ResizeObserver(resize).observe(byId("diagram"));

@@ -14,40 +14,31 @@ import { isOpen } from "./attempt.js";
  * @property {Step} step
  * @property {Attempt} attempt
  * @property {boolean} away the stage shows another run than the step's
- * @property {boolean} offersButton the stage's run lacks the parameters that the task asks for
+ * @property {boolean} offersButton the stage's run lacks what the task's button applies
+ * @property {boolean} solving Next skips the task, because its solution has not come
  * @property {string} notice about the task
  * @typedef {object} Actions
  * @property {(number: number) => void} go
  * @property {(choice: number) => void} choose
- * @property {() => void} next
  * @property {() => void} hint
- * @property {() => void} setParameters
+ * @property {(task: import("../wire.js").LessonTask) => void} apply
  * @property {() => void} returnToStep
  * @property {() => void} showOwn
  * @property {import("../lesson/spans.js").ShowMoment} detour
  */
-
-/** A selection replaces the tour in the side panel, so a task's text is repeated above it. */
-const reminder = el("section", { id: "tour-reminder", class: "small wide-only" });
 
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
 export function drawStep(steps, number, { go, detour }) {
   const { title, text, task } = steps[number - 1];
   const paragraphs = text.map((spans) => spans.map((span) => (span.text === task?.label ? { ...span, strong: true } : span)));
-  const fromTaskOn = (/** @type {typeof text[0]} */ spans) => {
-    const start = spans.findIndex((span) => span.text === task?.label);
-    return start < 0 ? [] : spans.slice(start);
-  };
+  byId("tour-bar").style.setProperty("--done", String(number / steps.length));
   setText(byId("tour-place"), `${number} of ${steps.length}`);
   fill(byId("tour-steps"), ...steps.map((step, index) => el("li", {}, button(
-    { title: `Step ${index + 1}: ${step.title}`, "data-key": index, "aria-current": index + 1 === number && "step" },
-    () => go(index + 1)))));
+    { class: "drop-item", dir: "auto", "data-key": index, "aria-current": index + 1 === number && "step" },
+    () => go(index + 1), `${index + 1}. ${step.title}`))));
   setText(byId("tour-heading"), title);
   fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour));
-  fill(reminder, ...drawParagraphs(paragraphs.map(fromTaskOn).filter((spans) => spans.length > 0)));
-  if (task) byId("selected").prepend(reminder);
-  else reminder.remove();
   set(byId("tour-back"), { "aria-disabled": String(number === 1) });
   for (const id of ["tour-scroll", "side-panel"]) byId(id).scrollTop = 0;
 }
@@ -62,7 +53,8 @@ export function drawAttempt(view, actions) {
   show(byId("tour-end"), isLast && !open);
   const following = isLast && !open && followingLink();
   const onward = following ? following.firstElementChild?.textContent ?? "" : "All tours";
-  setText(byId("tour-next"), isLast && !open && !embedded ? onward : "Next");
+  const reveal = open && !view.solving && attempt.solutionShown === 0 && (step.task ? "Show solution" : "Show answer");
+  setText(byId("tour-next"), reveal || (isLast && !open && !embedded ? onward : "Next"));
   const atDeadEnd = isLast && !open && embedded;
   set(byId("tour-next"), { "aria-disabled": atDeadEnd && "true" });
   byId("tour-next").classList.toggle("button-main", !atDeadEnd && !following && (!open || attempt.solutionShown > 0));
@@ -98,33 +90,27 @@ function runButtons({ number, step: { task, moment }, attempt, away }, { returnT
 }
 
 /** @param {Question} question @param {Attempt} attempt @param {Actions} actions */
-function questionParts({ text, options, right, action, outcome }, { choice, done }, { choose, next, detour }) {
+function questionParts({ text, options, right, outcome }, { choice, done }, { choose, detour }) {
   const runAnswers = outcome || options.some(({ moment }) => moment);
-  const label = action.replace(/\.$/, "").replace(/^./, (letter) => letter.toUpperCase())
-    || (runAnswers ? "Show what happens" : "Check my answer");
   return [
     el("p", { id: "tour-question", dir: "auto" }, ...drawSpans(text, detour)),
     el("div", { class: "tour-options", role: "group", "aria-labelledby": "tour-question" }, ...options.map((option, index) =>
       button({ class: "button tour-option", dir: "auto", "data-key": index, "aria-pressed": String(index === choice) }, () => choose(index),
         plainText(option.text), done && index === right && el("small", {}, "✓ Answer")))),
-    !done && (choice === null ? el("p", { class: "small muted" }, "Choose an answer, or press Next to see it.")
-      : button({ class: "button button-main", id: "tour-answer" }, () => {
-        byId("tour-next").focus(); // this button disappears
-        next();
-      }, label)),
+    !done && runAnswers && el("p", { class: "small muted" }, "After your answer, the run shows what happens."),
   ];
 }
 
 /** @param {StepView} view @param {Actions} actions */
-function helpParts({ step: { task, exercise, hints }, attempt, offersButton }, { hint, setParameters, detour }) {
+function helpParts({ step: { task, exercise, hints }, attempt, offersButton }, { hint, apply, detour }) {
   if (attempt.done || attempt.solutionShown > 0) return [];
   return [
     exercise && el("a", { class: "button", href: `/exercises/${exercise.name}/`, target: "_blank" }, "Open the coding exercise in a new tab"),
     task && offersButton && button({ class: "button button-main", id: "tour-apply", dir: "auto" }, () => {
       byId("tour-next").focus(); // this button disappears
-      setParameters();
+      apply(task);
     }, task.button),
-    task && !offersButton && el("p", { class: "small muted" }, "Next shows the solution."),
+    task && !offersButton && el("p", { class: "small muted" }, "Select a node or an arrow to change the run."),
     ...hints.slice(0, attempt.hints).map((spans, index) =>
       el("div", { "data-key": `hint ${index}`, tabindex: -1 }, drawLabelled("Hint:", spans, detour))),
     attempt.hints < hints.length

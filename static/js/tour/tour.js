@@ -1,12 +1,11 @@
 // Leads one reader through a lesson: the step in the address, Next and Back, questions and tasks.
 import { extraInterventions, taskResult } from "../challenges/check-task.js";
 import { goalCount } from "../challenges/goal.js";
+import { isRequest } from "../challenges/link.js";
 import { isSolved } from "../exercises/progress.js";
 import { OWN, protocolOf, readPath, stepAddress } from "../lesson/link.js";
 import { createMarks } from "../lesson/marks.js";
-import { hasSettings, withSettings } from "../lesson/settings.js";
-import { asksForPartition, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
-import { ALL_FOLDS } from "../run/folds.js";
+import { buttonSettings, hasSettings, withSettings } from "../lesson/settings.js";
 import { countAfterAction } from "../player/after-change.js";
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
@@ -15,6 +14,7 @@ import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
 import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
+import { createLook } from "./look.js";
 import { createMoments } from "./moments.js";
 import { drawAttempt, drawStep, followingLink, namesShown, scrollToLatest } from "./panel.js";
 import { rememberStep } from "./progress.js";
@@ -32,6 +32,7 @@ export function createTour(stage, tour, tab) {
   const { spoilers: usualSpoilers, description: { slug } } = store.get();
   const storageKey = `parley.attempts.${tour.name}${tour.fragment}`;
   const moments = createMoments(stage, () => tab.matchMedia("(prefers-reduced-motion: reduce)").matches, arrived);
+  const look = createLook(stage, steps, draw);
   const mark = createMarks(byId("diagram"), byId("map"));
   /** @type {{[number: number]: Attempt}} */
   let attempts = {};
@@ -48,10 +49,10 @@ export function createTour(stage, tour, tab) {
   const attempt = () => attempts[number] ?? UNTRIED;
   /** @type {import("./panel.js").Actions} */
   const actions = {
-    go, next,
-    choose: (choice) => (attempt().done ? advance({ choice }) : respond({ choice })),
+    go,
+    choose: (choice) => advance({ choice, done: true }),
     hint: () => respond({ hints: attempt().hints + 1 }),
-    setParameters: () => stage.openChanged(withSettings(joinUntil(store.get()), step().task?.parameters ?? {}), false),
+    apply: (task) => stage.openChanged(withSettings(joinUntil(store.get()), buttonSettings(task)), false),
     returnToStep() {
       save({ onOwn: false, solutionShown: 0, done: attempt().done && !step().task });
       showAttempt();
@@ -72,36 +73,25 @@ export function createTour(stage, tour, tab) {
   function draw() {
     const away = !moments.isLoading() && !sameRun(store.get().scenario, momentOf(step(), attempt()).scenario);
     const { task } = step();
-    const offersButton = task !== null && !hasSettings(joinUntil(store.get()), task.parameters);
+    const offersButton = task !== null && !hasSettings(joinUntil(store.get()), buttonSettings(task));
     const isLast = number === steps.length;
-    const view = { number, isLast, embedded: tour.embedded, step: step(), attempt: attempt(), away, offersButton, notice };
+    const view = { number, isLast, embedded: tour.embedded, step: step(), attempt: attempt(), away, offersButton, notice, solving: solving !== null };
     drawAttempt(view, actions);
     mark(namesShown(view));
-    const predicting = step().question !== null && !attempt().done;
-    set(tab.document.body, { "data-predicting": predicting, "data-partitioning": task !== null && asksForPartition(task) });
-    const needsTwins = task?.allowed.twin || task?.interventions.some((one) => one.startsWith("twin:"));
-    store.set({ hidesSituation: predicting, hidesTwins: task !== null && !needsTwins });
-    stage.diagram.update({ countdowns: !predicting && !task?.button, controls: !predicting });
+    look.draw(number, attempt());
     set(byId("diagram"), { "aria-busy": String(moments.isLoading()) });
   }
 
-  /** The step's first run decides its look, which then stays while the reader changes the run. */
   function arrived() {
-    if (!hasLook) {
-      hasLook = true;
-      const { description, trace: { events }, story } = store.get();
-      const clocks = /** @type {import("../store.js").State["clocks"]} */ (step().clocks || "none");
-      store.set({ stepView: viewOfStep(step(), description.views, events), clocks, textbookClocks: !step().clocks });
-      // The text of a step may point at any tick, so the step decides what is left out.
-      store.set({ unfolded: new Set([ALL_FOLDS]) });
-      stage.diagram.update({ hideQuiet: hidesQuiet(step(), events, story.messages) });
-    }
+    if (!hasLook) look.begin(number);
+    hasLook = true;
     draw();
   }
 
   /** @param {Partial<Attempt>} changes */
   function respond(changes) {
     save(changes);
+    store.set({ selection: null });
     stage.openTab("tab-tour");
     draw();
     scrollToLatest();
@@ -122,7 +112,7 @@ export function createTour(stage, tour, tab) {
   function showAttempt() {
     // The future may also answer a later step's question. Only a task without a button needs its arrows.
     const { task } = step();
-    store.set({ spoilers: task !== null && (!task.button || task.interventions.length > 0) });
+    store.set({ spoilers: task !== null && (!task.button || task.interventions.some((one) => !isRequest(one))) });
     show((attempt().onOwn ? ownMoment : momentOf)(step(), attempt()));
   }
 
@@ -207,7 +197,7 @@ export function createTour(stage, tour, tab) {
     if (!onOwn) notice = "";
     if (solved) {
       stage.closeDrawer();
-      moments.playTo(isLive(trace) ? goalCount(task.goal, report) : null, count);
+      moments.playTo(goalCount(task.goal, report, trace.events, isLive(trace)), count);
     } else if (onOwn && !playing) {
       // The next action may depend on this one: only a node that is down offers “Restart”.
       const effect = countAfterAction({ events: trace.events, count, tick }, trace.events, added);
@@ -233,7 +223,6 @@ export function createTour(stage, tour, tab) {
   store.watch(["trace", "count"], () => queueMicrotask(observe));
   store.watch(["branches", "sees"], writeTitle); // the stage writes the run's name, which may be an answer
   store.watch(["selection"], ({ selection }) => selection || stage.openTab("tab-tour"));
-  byId("sheet-close").addEventListener("click", () => stage.openTab("tab-tour"));
   byId("tour-next").addEventListener("click", next);
   byId("tour-back").addEventListener("click", () => go(number - 1));
   byId("tour-restart").addEventListener("click", () => {

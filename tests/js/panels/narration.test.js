@@ -54,6 +54,8 @@ test("the situation is the large sentence, unless a question hides it", () => {
   assert.deepEqual(texts(2, false), ["1 retreats.", ""]);
   events[0] = { ...events[0], situation: { word: "Waiting", text: "Node 3 is down." } };
   assert.deepEqual(texts(1, true), ["Node 3 crashes.", ""]);
+  events[1] = { at: events[0].at, kind: "property-satisfied", text: "Satisfied: Progress." };
+  assert.deepEqual(texts(2, true), ["Node 3 crashes.", ""]);
 });
 
 test("a problem has its causes once they have come", () => {

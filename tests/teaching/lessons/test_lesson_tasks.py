@@ -96,9 +96,23 @@ def test_the_solution_in_a_live_run_stops_where_the_goal_is_reached():
     roles = ((one.at, dict(one.state).get("role")) for one in run.events if one.node == "s1")
     stepped_down = next(at for at, role in roles if role == "follower" and at > 10)
     assert run.events[moment["count"] - 1].at == stepped_down
-    cases = [(task["goal"], run.report())]
-    counts = on_the_page("challenges/goal.js", "(one) => page.goalCount(...one)", cases)
-    assert counts == [moment["count"]]
+    assert count_on_the_page(task, run) == moment["count"]
+
+
+def count_on_the_page(task, run):
+    events = [{"at": one.at, "kind": one.kind} for one in run.events]
+    cases = [(task["goal"], run.report(), events, run.scenario.live)]
+    return on_the_page("challenges/goal.js", "(one) => page.goalCount(...one)", cases)[0]
+
+
+@pytest.mark.parametrize("goal", ["agreement", "p2.decision=y"])
+def test_a_solution_plays_past_the_violation_of_another_property(goal):
+    start = "paxos/?mutation=skips-phase-1&do=request:p1:propose:value=x@0"
+    task = task_of(f"{start}#goal={goal}&do=request:p2:propose:value=y@5")
+    moment = solution_steps(task["link"])[-1]["moment"]
+    run = finished(moment["scenario"])
+    assert "a3~p2.Accepted" in [one.message for one in run.events[: moment["count"] or 0]]
+    assert count_on_the_page(task, run) == moment["count"]
 
 
 @pytest.mark.parametrize("link", ATTEMPTS)

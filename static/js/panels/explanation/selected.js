@@ -57,7 +57,8 @@ export function createSelectedPanel(store, hands) {
 
   /** @param {string} [opened] the action whose fields are shown */
   function listActions(opened) {
-    const all = actions();
+    const { taskActions } = store.get();
+    const all = actions().filter(({ id }) => !taskActions || id === opened || taskActions.includes(id.replace(/^undo-/, "").split("-")[0]));
     show(byId("actions"), all.length > 0);
     if (opened) set(root, { "data-short": false });
     drawActions(list, all, { choose }, opened);
@@ -97,8 +98,8 @@ export function createSelectedPanel(store, hands) {
     if (!subject || !selection) return;
     if (another) root.scrollTop = 0;
     root.dataset.type = selection.type;
-    if (another) set(root, { "data-short": selection.type === "node" && actions().length > 0 });
-    fill(byId("node-buttons"), ...selection.type === "node" ? nodeButtons(selection.id) : []);
+    if (another) set(root, { "data-short": selection.type === "node" && !state.taskActions && actions().length > 0 });
+    fill(byId("node-buttons"), ...selection.type === "node" && !state.taskActions ? nodeButtons(selection.id) : []);
     setText(byId("selected-kind"), subject.kind);
     setText(byId("selected-title"), subject.title);
     // Below a state view, only a few lines fit above the actions. The rest follows after them.
@@ -134,7 +135,7 @@ export function createSelectedPanel(store, hands) {
     else if (!keyInActions(list, event)) return;
     event.stopPropagation();
   });
-  store.watch(["trace", "count", "tick", "selection", "clocks", "textbookClocks"], draw);
+  store.watch(["trace", "count", "tick", "selection", "clocks", "textbookClocks", "taskActions"], draw);
   return { close, open: listActions, focus: () => byId("selected-title").focus() };
 }
 

@@ -1,0 +1,75 @@
+// Leaves on the stage only what a step needs. “All controls” brings back the rest.
+import { createFlags } from "../lesson/marks.js";
+import { answersQuiet, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
+import { ALL_FOLDS } from "../run/folds.js";
+import { realNodes } from "../run/twins.js";
+import { byId, set } from "../ui/dom.js";
+import { actionsOfTask, gapsOfTask, unintroduced } from "./needs.js";
+
+/** The faults whose buttons appear in the diagram on pointing, by their actions. All others need a selection. */
+const POINTED = new Map([
+  ["drop", "drop"],
+  ["cut", "partition"],
+]);
+
+/** @param {import("../stage/create-stage.js").Stage} stage @param {import("../wire.js").LessonStep[]} steps
+ * @param {() => void} redraw */
+export function createLook({ store, diagram }, steps, redraw) {
+  const { body } = byId("diagram").ownerDocument;
+  const offerGaps = createFlags("data-offered", ["data-left"], [byId("diagram")]);
+  const hideViolations = createFlags("data-unintroduced", ["data-violation"], [byId("diagram")]);
+  const actions = steps.map(({ task }) => task && actionsOfTask(task));
+  let mayHideQuiet = false;
+
+  /** The step's first run decides this, which then stays while the reader changes the run. @param {number} number */
+  function begin(number) {
+    const step = steps[number - 1];
+    const {
+      description,
+      trace: { events },
+      story,
+    } = store.get();
+    const clocks = /** @type {import("../store.js").State["clocks"]} */ (step.clocks || "none");
+    store.set({ stepView: viewOfStep(step, description.views, events), clocks, textbookClocks: !step.clocks });
+    // The text of a step may point at any tick, so the step decides what is left out.
+    store.set({ unfolded: new Set([ALL_FOLDS]) });
+    mayHideQuiet = hidesQuiet(step, events, story.messages);
+  }
+
+  /** @param {number} number @param {import("./attempt.js").Attempt} attempt */
+  function draw(number, { done }) {
+    const { question, task, quiet } = steps[number - 1];
+    const { description, trace, story } = store.get();
+    const [needed, showsAll] = [actions[number - 1], body.hasAttribute("data-all-controls")];
+    const predicting = question !== null && !done;
+    const hidden = unintroduced(story.violations, description.properties, steps.slice(0, number));
+    const first = story.violations.findIndex((one) => !hidden.includes(one));
+    set(body, { "data-predicting": predicting, "data-task": task !== null });
+    store.set({
+      hidesSituation: predicting,
+      hidesTwins: needed !== null && !needed.includes("twin"),
+      stepViolation: first > 0 ? story.violations[first].seq : undefined,
+      taskActions: showsAll ? null : needed,
+    });
+    diagram.update({
+      controls: !predicting,
+      faults: showsAll ? null : (needed ?? []).flatMap((kind) => POINTED.get(kind) ?? []),
+      hideQuiet: mayHideQuiet && (quiet === "hide" || !answersQuiet(story)),
+    });
+    offerGaps(
+      task && !done
+        ? gapsOfTask(
+            task,
+            realNodes(trace.header).map(({ id }) => id),
+          )
+        : [],
+    );
+    hideViolations(hidden.map(({ seq }) => String(seq)));
+  }
+
+  byId("all-controls").addEventListener("click", () => {
+    set(byId("all-controls"), { "aria-pressed": String(body.toggleAttribute("data-all-controls")) });
+    redraw();
+  });
+  return { begin, draw };
+}

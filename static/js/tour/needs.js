@@ -1,0 +1,55 @@
+// What a step needs of the stage: the actions of its task, and the properties that the tour has introduced.
+import { plainText } from "../lesson/spans.js";
+import { hasNoSolution, paragraphsOf } from "../lesson/step-look.js";
+
+/** @typedef {import("../wire.js").LessonTask} Task */
+
+/** The kinds of actions for a fault or an intervention, where they are not just its name.
+ * @type {Readonly<Record<string, string[]>>} */
+const ACTIONS = {
+  partition: ["cut", "heal"],
+  hold: ["cut", "heal"],
+  duplicate: ["copy"],
+  lag: ["delay", "lag"],
+  deliver: ["delay", "deliver"],
+  overtake: ["delay", "deliver"],
+  timer: ["fire"],
+  traitor: ["traitor", "desk", "say", "stop"],
+  say: ["traitor", "desk", "say"],
+};
+/** These need not be faults, so a search may use them in any task. */
+const SCHEDULING = ["deliver", "fire", "choose"];
+
+/** The kinds of actions that the task allows or its solution uses. An action's kind is the first word of its id.
+ * @param {Task} task */
+export function actionsOfTask(task) {
+  // `allowed` also has the faults that the run starts with.
+  const named = new URLSearchParams(task.link.split("#")[1]).get("with")?.split(",") ?? [];
+  const changes = hasNoSolution(task) ? [...Object.keys(task.allowed), ...SCHEDULING] : task.interventions;
+  const kinds = [...named, ...changes].map((one) => one.split(/[.:@]/)[0]);
+  return [...new Set(kinds.flatMap((kind) => ACTIONS[kind] ?? kind))];
+}
+
+/** The nodes that have a partition's button on their right. One link is cut at an arrow instead.
+ * @param {Task} task @param {string[]} nodes from left to right */
+export function gapsOfTask(task, nodes) {
+  if (hasNoSolution(task)) return "partition" in task.allowed ? nodes : [];
+  const partitions = task.interventions.filter((one) => /^(cut|hold):.*,/.test(one));
+  const sides = partitions.map((one) => one.split(/[:/>]/)[1].split(","));
+  return nodes
+    .slice(0, -1)
+    .filter((node, at) => sides.some((side) => side.includes(node) !== side.includes(nodes[at + 1])));
+}
+
+/** The violations of properties that no text and no task of these steps names. If that is true of all, the first is
+ * the run's result, and stays.
+ * @template {{property: string}} Violation
+ * @param {Violation[]} violations @param {{name: string, title: string}[]} properties
+ * @param {import("../wire.js").LessonStep[]} steps up to the current one */
+export function unintroduced(violations, properties, steps) {
+  const text = steps.flatMap(paragraphsOf).map(plainText).join(" ").toLowerCase();
+  const goals = steps.flatMap(({ task }) => task?.goal.split(/[,=]/) ?? []);
+  const known = properties.filter(({ name, title }) => goals.includes(name) || text.includes(title.toLowerCase()));
+  const others = violations.filter(({ property }) => !known.some(({ name }) => name === property));
+  return others.length === violations.length ? others.slice(1) : others;
+}

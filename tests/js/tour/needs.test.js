@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { buttonSettings, hasSettings, withSettings } from "../../../static/js/lesson/settings.js";
+import { actionsOfTask, gapsOfTask, unintroduced } from "../../../static/js/tour/needs.js";
+
+const TASK = {
+  link: "/raft/?n=3#goal=agreement",
+  goal: "agreement",
+  button: "",
+  allowed: {},
+  parameters: {},
+  interventions: [],
+};
+
+test("a task offers its solution and its further faults, but not the faults of its start", () => {
+  const task = {
+    ...TASK,
+    link: `${TASK.link}&with=duplicate.2`,
+    allowed: { crash: 1, duplicate: 2 },
+    interventions: ["heal@9"],
+  };
+  assert.deepEqual(actionsOfTask(task), ["copy", "heal"]);
+});
+
+test("only the gap of a given partition has a button", () => {
+  const gaps = (changes) => gapsOfTask({ ...TASK, ...changes }, ["a", "b", "c"]);
+  assert.deepEqual(gaps({ interventions: ["cut:c/a,b@3"] }), ["b"]);
+  assert.deepEqual(gaps({ interventions: ["cut:a/c@3"] }), []);
+  assert.deepEqual(gaps({ allowed: { partition: 1 } }), ["a", "b", "c"]);
+});
+
+test("a text or a goal introduces a property, and a run keeps one violation", () => {
+  const properties = [
+    { name: "stable", title: "Stability" },
+    { name: "agreement", title: "Agreement" },
+  ];
+  const violations = properties.map(({ name }) => ({ property: name }));
+  const hidden = (text, task) =>
+    unintroduced(violations, properties, [{ text: [[{ text }]], hints: [], explanation: [], task }]);
+  assert.deepEqual(hidden("", TASK), [{ property: "stable" }]);
+  assert.deepEqual(hidden("This is stability.", TASK), []);
+  assert.deepEqual(hidden("", null), [{ property: "agreement" }]);
+});
+
+test("the button of a request keeps the run's other changes", () => {
+  const settings = buttonSettings({ ...TASK, button: "Read", interventions: ["request:c:read@5"] });
+  const start = "abd/?n=3&do=crash:s1@2";
+  assert.equal(withSettings(start, settings), `${start}&do=request:c:read@5`);
+  assert.deepEqual(
+    [start, withSettings(start, settings)].map((run) => hasSettings(run, settings)),
+    [false, true],
+  );
+});
