@@ -11,6 +11,7 @@ import { fitText } from "../../ui/fit-text.js";
 
 const OFFLINE = "No connection. This picture may be out of date. Reconnecting…";
 const STALLED = "The run has stopped. To continue, go back to the teacher’s page.";
+const FITTED = ["projector-title", "projector-picture", "projector-side", "projector-foot", "narration"];
 /** Of the screen's width, between the options and a state view; see room-projector.css. */
 const DIAGRAM_SHARE = 0.42;
 /** The options shrink to this share of their size to make room for the state view below them. */
@@ -21,6 +22,7 @@ export function createProjector(place) {
   const { body } = byId("stage").ownerDocument;
   /** @type {Map<string, Slide | null>} */
   const slides = new Map();
+  let fitted = "";
 
   function draw() {
     const slide = LAYERS.map((layer) => slides.get(layer)).find(Boolean);
@@ -37,7 +39,10 @@ export function createProjector(place) {
     const warning = place.over || (place.me && place.link !== "open" ? OFFLINE : place.stalled ? STALLED : "");
     setText(byId("projector-warning"), warning);
     show(byId("room-card"), !warning);
-    resize();
+    // Fitting takes many layouts, and a vote changes none of the fitted texts.
+    const texts = [body.dataset.sees, Boolean(slide?.clock), ...FITTED.map((id) => byId(id).textContent)].join();
+    if (!slide?.question || texts !== fitted) resize();
+    fitted = texts;
   }
 
   /** @param {Slide["progress"]} progress */
@@ -51,15 +56,12 @@ export function createProjector(place) {
   function resize() {
     if (body.hasAttribute("data-asking")) placeStateView(body);
     else set(body, { "data-view-place": null });
-    for (const part of ["title", "picture", "side", "foot"]) fitText(byId(`projector-${part}`));
-    fitText(byId("narration"));
+    for (const id of FITTED) fitText(byId(id));
   }
 
   // A state view gets its rows after the slide has come, and more of them during a reveal.
-  new MutationObserver((changes) => {
-    const hasGrown = changes.some(({ target, oldValue }) => /** @type {Element} */ (target).getAttribute("viewBox") !== oldValue);
-    if (hasGrown && body.hasAttribute("data-asking")) resize();
-  }).observe(byId("state-views"), { subtree: true, attributeFilter: ["viewBox"], attributeOldValue: true });
+  new MutationObserver(() => body.hasAttribute("data-asking") && resize())
+    .observe(byId("state-views"), { subtree: true, attributeFilter: ["viewBox", "hidden"] });
   new MutationObserver(() => fitText(byId("narration"))).observe(byId("narration"), { subtree: true, childList: true });
   body.ownerDocument.addEventListener(SLIDE_EVENT, (event) => {
     const { layer, slide } = /** @type {CustomEvent} */ (event).detail;
