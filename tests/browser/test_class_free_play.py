@@ -56,6 +56,12 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     site.start()
     for one in (host, screen, phone):
         expect(one.rows()).to_have_count(2, timeout=RECONNECT_MS)
+    host.page.reload()
+    for one in (host, screen, phone):
+        expect(one.page.locator("#situation")).to_contain_text("S1 is down since")
+    host.page.get_by_role("button", name="Show what happens").click()
+    expect(phone.page.locator("#account-lines [data-sort=verdict]").first).to_be_attached()
+    host.page.locator("#play").click()
     play_on(phone)
     pause(host, screen, phone)
     expect(screen.page.locator(RINGS)).to_have_text(host.page.locator(RINGS).all_text_contents())

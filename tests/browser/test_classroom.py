@@ -35,6 +35,9 @@ def test_a_class_follows_what_its_host_shows_and_does(lesson: Class):
     card = screen.page.locator("#room-card")
     expect(card).to_contain_text(f"{lesson.code[:4]} {lesson.code[4:]}")
     expect(card.get_by_role("img")).to_be_visible()
+    lesson.desk().get_by_label("Stop at my faults").click()
+    phone.until(lambda: '"kind":"holds"' in "".join(lesson.frames[phone.page]))
+    host.page.keyboard.press("Escape")
     host.seek(21)
     for other in (screen, phone):
         at(other, 21)
@@ -43,6 +46,7 @@ def test_a_class_follows_what_its_host_shows_and_does(lesson: Class):
     expect(host.rows()).to_have_count(1)
     for other in (screen, phone):
         expect(other.rows()).to_have_count(1)
+    expect(host.page.locator("#hold")).to_be_hidden()
     host.page.keyboard.press("Home")
     at(phone, 0)
     host.page.keyboard.press("k")

@@ -203,7 +203,10 @@ def test_only_the_host_has_the_buttons_and_a_question_hides_the_situation(profil
     host = Stage(profile(viewport=LAPTOP).new_page())
     lesson = Class(profile, host, start_free_play(host.page, "Two-phase commit"))
     phone = lesson.phone().page
+    expect(host.page.locator("#room-say")).to_have_text("1 student here")
     host.page.locator("#try-this button").first.click()
+    expect(phone.locator("#situation")).to_contain_text("is down since")
+    host.page.get_by_role("button", name="Show what happens").click()
     expect(phone.locator("#situation")).to_contain_text("Waiting: ")
     expect(phone.locator("#way-out, #try-this").filter(visible=True)).to_have_count(0)
     host.page.locator("#way-out").click()

@@ -439,7 +439,7 @@ function request(session, text) {
 function open(session, text, atResult) {
   const { store, playback } = session.parts;
   playback.pause();
-  session.hold?.leave();
+  session.hold?.open(text);
   if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
   if (atResult) store.set({ fresh: true, selection: null });
   request(session, text);
@@ -549,7 +549,7 @@ export function flip(session, text) {
   const { store, history, memory, playback } = session.parts;
   const { trace, count, until } = store.get();
   playback.pause();
-  session.hold?.leave();
+  session.hold?.open(text);
   const stand = { events: trace.events, count };
   const past = memory.get(text);
   const wanted = past ? sameMomentIn(stand, past.trace.events) : stand;

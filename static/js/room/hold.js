@@ -1,5 +1,6 @@
 // Halts the teacher's run at a fault, so that the class can predict what follows. Keeps `held` in the store, from
 // where the room is told. The teacher's screen may be mirrored, so it shows no more of the run than the class gets.
+import { suggestionOf } from "../panels/suggested-change.js";
 import { tickOf } from "../player/after-change.js";
 import { sameSettings } from "../player/live.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -11,7 +12,7 @@ import { causesFault, heldPart, holdAfter } from "./hold-position.js";
  * @typedef {object} Hold
  * @property {(added: string[]) => string[] | null} act the interventions to send, if the run halts after them
  * @property {(text: string) => boolean} change whether the run halts when it is changed to this one
- * @property {() => void} leave the hold ends as soon as another run has come
+ * @property {(text: string) => void} open another run; the hold stays only if that has a held fault and no new change
  * @property {(whole: Trace, isLatest: boolean) => Trace | null} visible null: the stage stays as it is for now
  * @property {() => boolean} isAwaited the changed run has yet to come, so the room must not be told of it
  * @property {() => boolean} isReached by the playhead
@@ -65,11 +66,13 @@ export function createHold({ store, session, playback }, isWanted) {
     change(text) {
       const { scenario } = store.get();
       if (sameSettings(text, scenario)) return halts(addedTo(scenario, text));
-      hold.leave();
-      return false;
+      hold.open(text);
+      return before !== null;
     },
-    leave() {
-      leaves = halts([]);
+    open(text) {
+      const added = addedTo(store.get().scenario, text);
+      if (text === suggestionOf(store.get())?.query) halts(added);
+      else leaves = halts([]) && added.length > 0;
     },
     visible(whole, isLatest) {
       if (before && !(isLatest && whole.done)) return null;

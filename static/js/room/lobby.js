@@ -11,10 +11,10 @@ const NAMES_SHOWN = 6;
 const MOVE_SECONDS = 40;
 
 /** @param {Omit<import("./types.js").Parts, "reins">} parts @param {() => string} projectorLink */
-export function createLobby({ stage, place, socket }, projectorLink) {
+export function createLobby({ place, socket }, projectorLink) {
   const dialog = dialogById("lobby");
   const host = place.mode === "host";
-  fill(byId("lobby-rules"), gameRules(stage.store.get().description));
+  fill(byId("lobby-rules"), gameRules());
 
   function leave() {
     if (place.state?.rules) socket.command({ rules: false });
