@@ -22,6 +22,7 @@ from protocols.pictures.legend import draw_legend, unexplained
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import (
+    caption,
     headline,
     is_violation,
     selected_events,
@@ -64,21 +65,31 @@ class Drawing:
 def draw(run: Run, options: PictureOptions) -> Drawing:
     """Draws the selected events, or as many of the first ones as the limits allow.
 
-    The headline and the remarks are about the end of the selection. If that is far away, they are
-    about the end of what is drawn.
+    The headline and the list are about what is drawn. A remark tells how the rest ends, unless
+    that end is far away.
     """
     part = first_part(run, options)
-    if part is options:
-        return _draw(run, options, selected_ticks(run, options)[1])
-    last = wanted_ticks(run, options)[1]
-    fitting = _draw(run, part, last).shown  # only the layout shows how much fits
-    return _draw(run, replace(options, events=fitting.stop), last, is_cut=True)
+    last = (selected_ticks if part is options else wanted_ticks)(run, options)[1]
+    drawing = _draw(run, part, last)  # only the layout shows how much fits
+    if part is options and drawing.shown.stop >= selected_events(run, options).stop:
+        return drawing
+    ending = _ending(run, options, drawing.shown.stop, last) if part is options else ""
+    return _draw(run, replace(options, events=drawing.shown.stop), last, ending, is_cut=True)
 
 
-def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False) -> Drawing:
+def _ending(run: Run, options: PictureOptions, drawn: int, last: int) -> str:
+    """The story after the first `drawn` events, and the situation at the tick `last`."""
+    later = [one.words for one in read_story(run, options).moments if one.seq >= drawn]
+    end = f"At tick {last}: {headline(run, options).text}"
+    return " ".join(["The run goes on.", *later, end])
+
+
+def _draw(
+    run: Run, options: PictureOptions, last: int, ending: str = "", *, is_cut: bool = False
+) -> Drawing:
     """`last` is the last tick that was asked for. `is_cut`: the options select less than that."""
     theme, protocol = THEMES[options.theme], run.scenario.protocol
-    situation = headline(run, options)
+    situation = caption(run, options)
     story = read_story(run, options)
     timeline = read_timeline(run, _within_limits(run, selected_events(run, options), story), story)
     lanes = place_lanes(timeline)
@@ -118,6 +129,7 @@ def _draw(run: Run, options: PictureOptions, last: int, *, is_cut: bool = False)
         *_violations(run, options, situation.sentence),
         *guilt.sentences,
         *_omissions(timeline, last, is_cut=is_cut or timeline.shown.stop < stop),
+        *filter(None, [ending]),
     ]
     if mutation := protocol.mutations.get(protocol.mutation):
         remarks.insert(0, f"{mutation.plate()}.")

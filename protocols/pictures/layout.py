@@ -178,9 +178,14 @@ def lanes_with_gap(timeline: Timeline, gap: int, titles_width: float) -> Lanes:
     return Lanes(xs, gap, ceil(max(xs.values()) + gap / 2) + MARGIN_PX, left)
 
 
-def place_events(timeline: Timeline, lanes: Lanes, top: float, stretch: float = 0) -> Layout:
-    """Places the events from the height `top` downwards, with `stretch` more between two ticks."""
-    rows = _Rows(timeline, Layout(lanes, top), stretch)
+def place_events(
+    timeline: Timeline, lanes: Lanes, top: float, stretch: float = 0, *, is_compact: bool = False
+) -> Layout:
+    """Places the events from the height `top` downwards, with `stretch` more between two ticks.
+
+    A compact layout has flat arrows, which arrive close together.
+    """
+    rows = _Rows(timeline, Layout(lanes, top), stretch, is_compact=is_compact)
     rows.add_sides([number for number in timeline.sides if number not in timeline.shown])
     for node, notes in timeline.initial.items():
         rows.add_notes(node, notes)
@@ -203,10 +208,14 @@ def place_events(timeline: Timeline, lanes: Lanes, top: float, stretch: float = 
 class _Rows:
     """Fills a layout from the top."""
 
-    def __init__(self, timeline: Timeline, layout: Layout, stretch: float) -> None:
+    def __init__(
+        self, timeline: Timeline, layout: Layout, stretch: float, *, is_compact: bool
+    ) -> None:
         self.layout = layout
         self.margin_bottom = layout.top  # of the last title beside the lifelines
         self._stretch = stretch
+        self._descent_max = DESCENT_PX[0] if is_compact else DESCENT_PX[1]
+        self._arrival_step = QUIET_STEP_PX if is_compact else EVENT_STEP_PX
         self._bands = deque(timeline.bands)  # those that have not begun yet
         self._taken: list[Box] = []  # by the notes of the current tick
         self._timeline = timeline
@@ -227,7 +236,7 @@ class _Rows:
         return max(self._free.values())
 
     def earliest_end(self, sent: int) -> float:
-        descent = min(DESCENT_PX[0] + self._descents[self._events[sent].at], DESCENT_PX[1])
+        descent = min(DESCENT_PX[0] + self._descents[self._events[sent].at], self._descent_max)
         return self.layout.y.get(sent, self.layout.top) + descent
 
     def add_tick(self, tick: int, numbers: list[int]) -> None:
@@ -367,7 +376,7 @@ class _Rows:
     def _add_event(self, number: int, node: str) -> None:
         last = self._last.get(node, "")
         if arrow := self._arrivals.get(number):
-            step = (EVENT_STEP_PX if arrow.label else QUIET_STEP_PX) if last else 0
+            step = (self._arrival_step if arrow.label else QUIET_STEP_PX) if last else 0
             self._free[node] = max(self._free[node] + step, self.earliest_end(arrow.sent))
             self._last[node] = "arrival"
             if arrow.fate == "partition":  # or the arrows of a broadcast would coincide at the wall

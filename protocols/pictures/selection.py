@@ -17,6 +17,7 @@ from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import DecisiveOptions, PictureOptions
 from protocols.pictures.themes import Theme
+from protocols.pictures.twins import lifelines_until
 from protocols.run import Run, account_of
 from protocols.story.facts.violations import is_only_pending
 
@@ -95,6 +96,34 @@ def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> 
     if with_causes and found["word"] and not isinstance(options, DecisiveOptions):
         causes = account_of(run, count).causes(count - 1, run.events[count - 1].at)["text"]
     return Headline(found["text"], found["word"], causes)
+
+
+def caption(run: Run, options: PictureOptions) -> Headline:
+    """The headline of a picture. A picture of a moment may end with a step that the situation does
+    not tell yet. That step then follows the situation.
+    """
+    situation, count = headline(run, options), selected_events(run, options).stop
+    since = next((n for n in reversed(range(count)) if "situation" in run.beside(n)), None)
+    if options.events is None or situation.word or since is None:
+        return situation
+    then, now = run.events[since].at, run.events[count - 1].at
+    latest = (n for n in reversed(range(since, count)) if then < run.events[n].at == now)
+    step = next(filter(None, (_marked_step(run, number) for number in latest)), "")
+    return Headline(f"{situation.sentence} Then, at tick {now}: {step}") if step else situation
+
+
+def _marked_step(run: Run, number: int) -> str:
+    """The sentence for an event's label in the diagram, or ""."""
+    beside, node = run.beside(number), run.events[number].node
+    if (moment := beside.get("moment")) and moment["sort"] == "outcome":
+        return str(moment["text"])
+    # Only a label that begins with a verb has a plural.
+    labels = [
+        one["label"] for one in beside.get("marks", ()) if one["plural"] and one["seq"] == number
+    ]
+    if not (node and labels):
+        return ""
+    return f"{lifelines_until(run, number + 1)[node].seat.title} {labels[0]}."
 
 
 def is_violation(run: Run, event: Event) -> bool:

@@ -12,7 +12,7 @@ from protocols.graphics.text_width import text_width, wrap
 from protocols.pictures.drawn_exports import drawn_figure, drawn_slide
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.proofs import read_guilt
-from protocols.pictures.selection import Headline, headline, selected_events
+from protocols.pictures.selection import Headline, caption, selected_events
 from protocols.pictures.slide_diagram import draw_latest
 from protocols.pictures.story import Moment, read_story
 from protocols.pictures.story_shapes import draw_list, missing_notes
@@ -51,7 +51,7 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     if figure := drawn_figure(run):
         return drawn_slide(run.finish(), figure, options)
     theme, protocol = THEMES[options.theme], run.scenario.protocol
-    selected, situation = selected_events(run, options), headline(run, options)
+    selected, situation = selected_events(run, options), caption(run, options)
     number = max(selected.stop - 1, 0)
     state = shown_view(run, number, options.view)
     lifelines = lifelines_until(run, selected.stop)
@@ -70,10 +70,12 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     like = Text(WIDTH - MARGIN, bottom + 10, "", theme.muted, False, "end", SOURCE_SIZE)
     top = TITLE_HEIGHT if story.title else 0
     size = left, (SITUATION_TOP if left < WIDTH else bottom) - top
+    diagram, shown = draw_latest(run, selected, story, size, theme)
+    listed = [_placed(one, run.events[min(shown.start, number)].at) for one in story.moments]
     shapes = [
         *_title(story.title, theme),
-        *moved(draw_latest(run, selected, story, size, theme), 0, top, 1),
-        *(_column(state, story.moments, left, (top, bottom - 8), theme) if left < WIDTH else ()),
+        *moved(diagram, 0, top, 1),
+        *(_column(state, listed, left, (top, bottom - 8), theme) if left < WIDTH else ()),
         *stacked(guilt, like._replace(fill=theme.traitor, bold=True), pitch),
         *stacked(lines, like._replace(y=like.y + len(guilt) * pitch), pitch),
         *_situation(situation, theme),
@@ -83,6 +85,13 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     description = " ".join([description, *(one.words for one in story.moments)])
     title = story.title or situation.text
     return svg_document(run, options, (WIDTH, HEIGHT), title, description, shapes)
+
+
+def _placed(moment: Moment, first_tick: int) -> Moment:
+    """A reader looks for the tick of a note in the diagram, so an earlier one says so."""
+    if moment.tick >= first_tick or moment.sort != "added":
+        return moment
+    return moment._replace(text=f"{moment.text} (Before the ticks shown.)")
 
 
 def _title(title: str, theme: Theme) -> Iterator[Shape]:

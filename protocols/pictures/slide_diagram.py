@@ -33,6 +33,7 @@ from protocols.run import Run
 
 SCALE_MAX: Final = 1.5
 SCALE_PREFERRED_MIN: Final = 1.25  # only very many nodes get less
+SCALE_COMPACT: Final = 1.1  # the smallest texts then have 12 px
 GAP_ENOUGH: Final = 112  # between lifelines, before scaling
 GAP_MIN: Final = 46
 BAND_TITLES: Final = 88
@@ -50,16 +51,26 @@ class Part(NamedTuple):
     layout: Layout
     scale: float
     spare: float
+    is_compact: bool
 
 
 def draw_latest(
     run: Run, selected: range, story: Story, size: tuple[int, int], theme: Theme
-) -> list[Shape]:
-    """As many of the last selected ticks as fit a box of that size at the origin."""
-    timeline, layout, scale, spare = _fitting(run, selected, story, size, theme)
+) -> tuple[list[Shape], range]:
+    """As many of the last selected ticks as fit a box of that size at the origin, and their events.
+
+    The diagram is compact if only then it reaches back to what the sender writes about.
+    """
+    part = _fitting(run, selected, story, size, theme)
+    told = _told_by_sender(run, selected, story)
+    if told and told.start < part.timeline.shown.start:
+        compact = _fitting(run, told, story, size, theme, is_compact=True)
+        part = compact if compact.timeline.shown == told else part
+    timeline, layout, scale, spare, is_compact = part
     lanes, height = layout.lanes, size[1] / scale
     steps = max(len(layout.ticks) - 1 + len(layout.folds) / 2, 1)
-    layout = place_events(timeline, lanes, layout.top, min(max(spare, 0) / steps, STRETCH_MAX))
+    stretch = min(max(spare, 0) / steps, STRETCH_MAX)
+    layout = place_events(timeline, lanes, layout.top, stretch, is_compact=is_compact)
     styles = arrow_styles(timeline, theme)
     indent, y = _indent(timeline), height - LEGEND_HEIGHT + 12
     diagram = draw_diagram(timeline, layout, styles, theme)
@@ -71,10 +82,28 @@ def draw_latest(
         *diagram,
         *draw_margin(layout, indent + NUMBER_PX / 2 + 4, theme),
     ]
-    return [*moved(shapes, -indent * scale, 0, scale), *moved(legend, 0, 0, scale)]
+    return [*moved(shapes, -indent * scale, 0, scale), *moved(legend, 0, 0, scale)], timeline.shown
 
 
-def _fitting(run: Run, selected: range, story: Story, size: tuple[int, int], theme: Theme) -> Part:
+def _told_by_sender(run: Run, selected: range, story: Story) -> range:
+    """The events from the tick of the first note. A title alone is about the whole story."""
+    noted = [one for one in story.moments if one.note]
+    if not (noted or story.title):
+        return range(0)
+    tick = min((one.tick for one in noted or story.moments), default=0)
+    start = bisect_left(run.events, tick, key=lambda event: event.at)
+    return range(max(start, selected.start), selected.stop)
+
+
+def _fitting(
+    run: Run,
+    selected: range,
+    story: Story,
+    size: tuple[int, int],
+    theme: Theme,
+    *,
+    is_compact: bool = False,
+) -> Part:
     """The longest end of these events that fits. It begins with a tick, unless none fits whole."""
     drawn = story.unfolded(selected)
     sends = [number for number in drawn[-EVENTS_MAX:] if run.events[number].kind in SENDS]
@@ -84,7 +113,7 @@ def _fitting(run: Run, selected: range, story: Story, size: tuple[int, int], the
     while True:
         timeline = read_timeline(run, range(start, selected.stop), story)
         timeline.initial.clear()  # the heads and the legend name the bars
-        part = _laid_out(timeline, size, theme)
+        part = _laid_out(timeline, size, theme, is_compact=is_compact)
         shown, layout = part.timeline.shown, part.layout
         if part.spare >= 0 or len(shown) <= 1:
             return part
@@ -99,7 +128,9 @@ def _tick_from(run: Run, number: int, selected: range) -> int:
     return after if after < selected.stop else number
 
 
-def _laid_out(timeline: Timeline, size: tuple[int, int], theme: Theme) -> Part:
+def _laid_out(
+    timeline: Timeline, size: tuple[int, int], theme: Theme, *, is_compact: bool = False
+) -> Part:
     count = len(timeline.lifelines)
     titles, indent = band_titles_width(timeline, BAND_TITLES), _indent(timeline)
 
@@ -107,13 +138,16 @@ def _laid_out(timeline: Timeline, size: tuple[int, int], theme: Theme) -> Part:
         return size[0] / (lanes_with_gap(timeline, gap, titles).width - indent)
 
     scale = min(max(scale_for(GAP_ENOUGH), SCALE_PREFERRED_MIN), SCALE_MAX)
+    scale = SCALE_COMPACT if is_compact else scale
     gaps = range(size[0] // count, GAP_MIN, -1)
     gap = next((one for one in gaps if scale_for(one) >= scale), GAP_MIN)
     scale = min(scale, scale_for(gap))
     lanes = lanes_with_gap(timeline, gap, titles)
     top = max(one.y for one in _heads(timeline, lanes, theme)) + 12
-    layout = place_events(timeline, lanes, top)
-    return Part(timeline, layout, scale, size[1] / scale - LEGEND_HEIGHT - layout.bottom)
+    layout = place_events(timeline, lanes, top, is_compact=is_compact)
+    return Part(
+        timeline, layout, scale, size[1] / scale - LEGEND_HEIGHT - layout.bottom, is_compact
+    )
 
 
 def _indent(timeline: Timeline) -> float:

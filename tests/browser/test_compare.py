@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from protocols import describe
+from tests.support.browser.comparison import shared_comparison
 from tests.support.browser.stage import promised
 from tests.support.variants import in_soak
 
@@ -67,8 +68,9 @@ def test_the_same_accident_on_both_and_the_link_to_it(
     # The shorter run stays in sight at its end.
     expect(page.locator("#left-picture").get_by_text("The run ends")).to_be_in_viewport()
     expect(page.locator("#right-picture").get_by_text("The run ends")).to_be_in_viewport()
-    page.locator("#share").click()
-    link = page.evaluate("navigator.clipboard.readText()")
+    words, link = shared_comparison(page)
+    assert link == page.evaluate("navigator.clipboard.readText()")
+    assert "Tick 30 of 30" in words and "Messages dropped" in words
     assert urlsplit(link).fragment == "t=30"
     other = person()
     opened(other, link)

@@ -5,6 +5,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import Page, expect
 
+from tests.support.browser.comparison import shared_comparison
+
 
 def expect_arrows(page: Page, left: int, right: int) -> None:
     expect(page.locator("#left .pair-arrow")).to_have_count(left)
@@ -22,6 +24,12 @@ def test_both_runs_follow_the_switches_the_slider_and_the_menu(
     page.get_by_role("slider").press("ArrowLeft")
     expect(page.get_by_text("All 4 replicas commit.")).to_be_visible()
     expect(page.get_by_text("Replica 0 commits first.")).to_be_hidden()
+    words, link = shared_comparison(page)
+    assert "All 4 replicas commit." in words and "Replica 0 commits first." not in words
+    assert "a third of these messages" in words and "Open this run" not in words
+    page.get_by_role("slider").press("Home")
+    page.goto(link)
+    expect(page.locator("#delay-words")).to_have_text("Message delay 5 of 6")
     page.get_by_role("button", name="Play both").click()
     expect(page.get_by_text("Replica 0 commits first.")).to_be_visible()
     page.get_by_role("radio", name="2").check()
@@ -33,6 +41,12 @@ def test_both_runs_follow_the_switches_the_slider_and_the_menu(
     expect_arrows(page, 42, 0)
     page.get_by_role("button", name="Share").click()
     assert page.evaluate("navigator.clipboard.readText()") == page.url
+    page.get_by_role("button", name="Copy picture and link").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Picture and link copied.")
+    types = page.evaluate("navigator.clipboard.read().then(([item]) => item.types)")
+    assert sorted(types) == ["image/png", "text/html", "text/plain"]
+    accessible(page, ".share-comparison")
+    page.keyboard.press("Escape")
     page.get_by_role("link", name="Open this run").click()
     expect(page).to_have_url(re.compile(r"/pbft/\?f=2.*crash"))
 
@@ -53,6 +67,7 @@ def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
     expect(page.get_by_role("alert")).to_contain_text("f must be 1 or 2, not “3”")
     expect_arrows(page, 3, 12)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    assert shared_comparison(page)[1] == page.url.replace("f=3", "f=1")
     page.get_by_role("button", name="Raft").click()
     page.get_by_role("link", name="PBFT").click()
     expect_arrows(page, 12, 3)

@@ -5,6 +5,8 @@ from collections.abc import Callable
 
 from playwright.sync_api import Locator, Page, expect
 
+from tests.support.browser.comparison import shared_comparison
+
 
 def cell(page: Page, slug: str, column: str) -> Locator:
     return page.locator(f"#{slug} [data-column={column}] a:visible")
@@ -24,6 +26,9 @@ def test_pointing_explains_and_two_rows_open_side_by_side(
     cell(page, "hotstuff", "messages").press("ArrowUp")
     expect(headline).to_contain_text("Casper FFG sends 96")
     page.get_by_role("checkbox", name="HotStuff").check()
+    words, link = shared_comparison(page)
+    assert "PBFT Traitors 7 No assumption Eventually bounded delays 3 84 42 Tendermint" in words
+    assert "a third of these messages" in words and link.endswith("/?f=2#pbft,hotstuff")
     accessible(page)
     page.get_by_role("button", name="Open side by side").click()
     expect(page).to_have_url(re.compile(r"/compare/pbft/hotstuff/\?workload=command&f=2"))

@@ -9,6 +9,7 @@ from PIL import Image
 
 import protocols
 from protocols import Refused, pictures
+from protocols.comparison.costs import measure
 from protocols.pictures import PictureOptions, slide_svg
 from tests.pictures.test_svg import BLOCKED, SLUGS, arrows, run_of, words
 from tests.support.library.player import Player
@@ -63,6 +64,19 @@ def test_a_long_run_shows_its_latest_fault_and_tells_the_heartbeats_after_it():
     said = texts(slide_svg(run))
     assert "↻ restarts" in said and "500" in said
     assert re.search(r"ticks 5\d\d\N{EN DASH}(599|600): heartbeats", " ".join(said))
+
+
+def test_a_slide_reaches_back_to_the_first_note_and_its_caption_to_the_last_step():
+    cost = measure("pbft", 2, "command")
+    options = PictureOptions(events=cost.last_event + 1, words=cost.link.partition("#")[2])
+    picture = slide_svg(protocols.Run(cost.scenario), options)
+    assert "Pre-prepare" in texts(picture) and "tick 4: Replica 0 executes a." in words(picture)
+    assert defects(picture) == [] and min(type_sizes(picture)) >= 12
+
+
+def test_a_note_that_the_diagram_cannot_reach_says_so():
+    picture = slide_svg(run_of("hotstuff/dead-leader"), PictureOptions(words="note=1:Look"))
+    assert "Tick 1. (Before the ticks shown.)" in words(picture)
 
 
 def test_an_earlier_moment_reveals_nothing_later():

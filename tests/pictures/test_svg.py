@@ -304,6 +304,7 @@ def test_a_long_run_names_its_next_part_until_every_tick_is_drawn():
     while found := re.search(r"ticks=(\d+)-(\d+)", words(parts[-1])):
         parts.append(svg(run, PictureOptions(ticks=(int(found[1]), int(found[2])))))
     assert len(parts) > 1
+    assert "The run goes on." in words(parts[0]) and "The run goes on." not in words(parts[-1])
     assert all(size(part)[1] < drawing.DIAGRAM_HEIGHT_MAX_PX + 600 for part in parts)
     drawn = [tick for part in parts for tick, _ in tick_labels(part)]
     assert drawn == sorted({one.at for one in run.events})

@@ -112,4 +112,10 @@ def _measured(slug: str) -> dict[str, Any]:
             "runs": {f: drawing(slug, f, name) for f in FAULT_COUNTS},
         }
     lacks = "" if row.leader else "view change" if row.missed_turn else "leader"
-    return {"title": row.title, "node": row.node, "lacks": lacks, "workloads": workloads}
+    return {
+        "title": row.title,
+        "node": row.node,
+        "lacks": lacks,
+        "delaysNote": row.command.delays_note,
+        "workloads": workloads,
+    }

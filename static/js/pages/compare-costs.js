@@ -5,14 +5,16 @@ import { queryOf, readChoice, runOf } from "../compare/costs/measured.js";
 import { createReplay } from "../compare/costs/replay.js";
 import { costsOf, diagramInWords, headline, laterOutcome, outcome } from "../compare/costs/sentences.js";
 import { sharedStops } from "../compare/costs/time-scale.js";
-import { createShare } from "../compare/share-button.js";
+import { readTick } from "../compare/link.js";
 import { listenForImports } from "../import/drop-and-paste.js";
+import { shareComparison } from "../share/comparison.js";
+import { fragmentOf } from "../text/link-text.js";
 import { byId, el, fill, set, setText, show } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
-import { createToasts } from "../ui/toast.js";
 
 const SIDES = ["left", "right"];
+const COUNT_NOTE = "Client messages, heartbeats, the size of messages, signatures and disk writes do not count.";
 const WAIT_NOTE = "A zigzag shortens a wait in which neither run has a counted message in flight.";
 
 /** @type {import("../compare/costs/measured.js").Row[]} */
@@ -37,13 +39,14 @@ function showChoice() {
   SIDES.forEach(showHead);
   /** @type {HTMLAnchorElement} */ (byId("to-table")).search = `f=${choice.f}`;
   fill(byId("costs"), ...costSections(costsOf(rows, choice.f), rows));
-  const notes = rows.map(({ title, workloads }) => {
-    const { note } = workloads[choice.workload];
+  // The bars show both workloads, so both notes apply.
+  const notes = rows.map(({ title, delaysNote, workloads: { command, leader } }) => {
+    const note = [delaysNote, command.note, leader.note && `Replacing a leader: ${leader.note}`].join(" ").trim();
     return note && el("p", {}, el("b", {}, `${title}: `), note);
   });
-  fill(byId("notes"), stops.some(({ wait }) => wait) && el("p", {}, WAIT_NOTE), ...notes);
+  fill(byId("notes"), stops.some(({ wait }) => wait) && el("p", {}, WAIT_NOTE), ...notes, el("p", {}, COUNT_NOTE));
   byId("cost-pair").style.setProperty("--rows", String(stops.at(-1)?.row));
-  replay.open(stops);
+  replay.open(stops, readTick(fragmentOf(location)));
   drawRuns();
 }
 
@@ -89,9 +92,9 @@ form.addEventListener("change", () => {
   showChoice();
 });
 createDropDowns(byId("cost-pair"));
-createShare(
-  () => siteOrigin() + currentPath() + queryOf(choice),
-  createToasts(byId("toasts")),
-  "The link opens both protocols with this workload.",
-);
+shareComparison(byId("cost-pair"), () => {
+  const delay = replay.pause();
+  return siteOrigin() + currentPath() + queryOf(choice) + (delay === null ? "" : `#t=${delay}`);
+});
+window.addEventListener("hashchange", showChoice);
 listenForImports(document);

@@ -5,7 +5,6 @@ import {
 } from "../compare/link.js";
 import { createPane } from "../compare/pane.js";
 import { createRunSwitch } from "../compare/run-in-front.js";
-import { createShare } from "../compare/share-button.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { bestTick, createSharedPlayhead } from "../compare/shared-playhead.js";
 import { leaderOf, scrollTogether } from "../compare/shared-scrolling.js";
@@ -21,6 +20,7 @@ import { listenToKeys } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
 import { listenToUndoButtons } from "../panels/undo-buttons.js";
 import { createHistory } from "../player/undo-history.js";
+import { shareComparison } from "../share/comparison.js";
 import { fragmentOf } from "../text/link-text.js";
 import { byId, set, setText } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
@@ -31,7 +31,7 @@ import { createToasts } from "../ui/toast.js";
 /** @typedef {import("../interventions/intervention.js").Held} Held */
 /** @typedef {import("../compare/link.js").Side} Side */
 
-const SEEN = "The link opens both runs at this tick.";
+const STATE_HIDDEN = "&state=hidden";
 const WRITE_MS = 250;
 
 const toast = createToasts(byId("toasts"));
@@ -45,6 +45,7 @@ let taken = null;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let writing;
 let asked = 0;
+const linkHidesState = fragmentOf(location).includes(STATE_HIDDEN);
 const linkedTick = readTick(fragmentOf(location));
 
 /** @type {import("../compare/pane.js").Pane[]} */
@@ -99,11 +100,17 @@ byId("replay").addEventListener("click", () => {
 });
 createDropDowns(document.body);
 listenToUndoButtons(browser);
-createShare(link, toast, SEEN);
+shareComparison(document.body, () => {
+  if (joint.playing) joint.seek(joint.count);
+  const { width, height } = byId("left").getBoundingClientRect();
+  document.body.style.setProperty("--pane-width", `${width}px`);
+  document.body.style.setProperty("--pane-height", `${height}px`);
+  return link() + (byId("diagram").hasAttribute("data-folded") ? STATE_HIDDEN : "");
+});
 listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
 for (const side of SIDES) byId(`${side}-fold`).addEventListener("click", toggleViews);
-if (matchMedia("(max-height: 27rem)").matches) toggleViews();
+if (linkHidesState || matchMedia("(max-height: 27rem)").matches) toggleViews();
 settle();
 
 /** Hides or shows the state views of both runs, so that the diagrams stay aligned. */

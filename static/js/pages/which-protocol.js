@@ -1,6 +1,7 @@
 // The page “Which protocol?”. Its address keeps f and the chosen rows, as in `?f=2#pbft,hotstuff`.
 import { readTableAddress } from "../compare/costs/address.js";
 import { listenForImports } from "../import/drop-and-paste.js";
+import { shareComparison } from "../share/comparison.js";
 import { byId, setText } from "../ui/dom.js";
 import { addressOfPath } from "../ui/site.js";
 import { choiceSentence, toggled } from "../which-protocol/choice.js";
@@ -37,7 +38,7 @@ function show() {
   const titles = chosen.map((slug) => byId(slug).querySelector("label")?.textContent?.trim() ?? slug);
   setText(byId("chosen"), choiceSentence(titles));
   byId("chosen-pair").classList.toggle("empty", chosen.length === 0);
-  byId("open-pair").toggleAttribute("disabled", chosen.length < 2);
+  byId("open-pair").toggleAttribute("disabled", chosen.length !== 2);
   setText(byId("bad-value"), problem);
   byId("bad-value").hidden = problem === "";
   explain();
@@ -66,6 +67,10 @@ for (const box of boxes) {
 }
 byId("open-pair").addEventListener("click", () => {
   location.assign(addressOfPath(`/compare/${chosen.join("/")}/?workload=command&f=${f}`));
+});
+shareComparison(byId("which"), () => {
+  showAndRemember();
+  return location.href;
 });
 
 window.addEventListener("popstate", followAddress);

@@ -7,12 +7,10 @@ import { openModal } from "../ui/modal.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
-import { escaped } from "./addresses.js";
 import { filesOf, linkToShare } from "./files.js";
+import { dataAddressOf, pastedHtml } from "./pasted-html.js";
 import { imageOrReason, showsAllNodes } from "./pieces.js";
 
-/** About the width of a page's text. The PNG has twice the pixels of its drawing, and would be pasted far too large. */
-const PASTED_WIDTH_PX = 640;
 const NO_ADDRESS = "This page has no address, so the link works only when it is pasted into Parley.";
 
 /** @param {import("../store.js").State} state at the click @param {string} address of the run in that state
@@ -34,26 +32,10 @@ export async function pictureAndLink(state, address, files = filesOf) {
   return {
     picture,
     text: new Blob([link], { type: "text/plain" }),
-    html: async () => new Blob([asHtml(await dataAddressOf(await picture), link, title)], { type: "text/html" }),
+    html: () => pastedHtml(picture, link, title),
     confirm: (/** @type {import("../ui/toast.js").Toast} */ toast) => toast("Picture and link copied.", { hint }),
     offer: () => copyLinkAndOffer(picture, link, { title, hint, fileName: `${description.slug}.png` }),
   };
-}
-
-/** @param {string} source of the image @param {string} link @param {string} title */
-function asHtml(source, link, title) {
-  const below = lacks("pages") ? escaped(link) : `<a href="${escaped(link)}">${escaped(title)} (open in Parley)</a>`;
-  return `<p><img src="${source}" alt="${escaped(title)}" width="${PASTED_WIDTH_PX}"></p><p>${below}</p>`;
-}
-
-/** @param {Blob} file @returns {Promise<string>} */
-function dataAddressOf(file) {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.addEventListener("load", () => resolve(String(reader.result)));
-    reader.addEventListener("error", () => reject(reader.error));
-    reader.readAsDataURL(file);
-  });
 }
 
 /** @param {Promise<Blob>} picture @param {string} link @param {{title: string, hint: string, fileName: string}} words */

@@ -1,4 +1,5 @@
 // Turns an SVG picture into a PNG in the browser, with the link inside as in the server's pictures.
+import { html } from "../ui/svg.js";
 
 const SCALE = 2;
 /** Safari on phones draws no larger canvas. */
@@ -15,9 +16,10 @@ export async function asPng(svg, link) {
   await image.decode();
   const scale = Math.min(SCALE, Math.sqrt(PIXELS_MAX / (image.width * image.height)));
   if (scale < 1) throw new Error("This run is too long for a PNG picture. Choose a range of ticks, or save it as SVG.");
-  const canvas = new OffscreenCanvas(image.width * scale, image.height * scale);
+  const canvas = html("canvas", { width: Math.floor(image.width * scale), height: Math.floor(image.height * scale) });
   canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
-  const png = await canvas.convertToBlob();
+  const png = await new Promise((resolve) => canvas.toBlob(resolve));
+  if (!png) throw new Error("Your browser cannot draw a PNG picture of this size. Save it as SVG.");
   const chunk = new TextEncoder().encode(`tEXtparley-link\0${link}`);
   return new Blob([png.slice(0, HEADER_BYTES), uint32(chunk.length - "tEXt".length), chunk, uint32(crc32(chunk)),
     png.slice(HEADER_BYTES)], { type: "image/png" });

@@ -1,17 +1,16 @@
 // Which rows of “Which protocol?” are chosen, and how a sentence says so.
 
-const CHOSEN_MAX = 2;
-
 /**
- * The chosen rows after one was ticked or unticked. A third replaces the oldest.
+ * The chosen rows after one was ticked or unticked.
  * @param {string[]} chosen
  * @param {string} slug
  */
 export const toggled = (chosen, slug) =>
-  chosen.includes(slug) ? chosen.filter((one) => one !== slug) : [...chosen, slug].slice(-CHOSEN_MAX);
+  chosen.includes(slug) ? chosen.filter((one) => one !== slug) : [...chosen, slug];
 
 /** @param {string[]} titles of the chosen rows */
-export function choiceSentence([first, second]) {
+export function choiceSentence([first, second, ...more]) {
+  if (more.length > 0) return `Only two fit side by side. Untick ${more.length} of the ${more.length + 2}.`;
   if (second) return `${first} and ${second} are chosen.`;
   return first ? `${first} is chosen. Tick one more.` : "Tick two protocols in the table.";
 }

@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readTableAddress } from "../../../static/js/compare/costs/address.js";
-import { toggled } from "../../../static/js/which-protocol/choice.js";
+import { choiceSentence, toggled } from "../../../static/js/which-protocol/choice.js";
 
-test("a third row replaces the oldest, and a second tick removes a row", () => {
-  assert.deepEqual(toggled(["raft", "zab"], "pbft"), ["zab", "pbft"]);
+test("a third row keeps the other two, and a second tick removes a row", () => {
+  assert.deepEqual(toggled(["raft", "zab"], "pbft"), ["raft", "zab", "pbft"]);
+  assert.equal(choiceSentence(["Raft", "Zab", "PBFT"]), "Only two fit side by side. Untick 1 of the 3.");
+  assert.deepEqual(read("#zab,raft,pbft").chosen, ["zab", "raft", "pbft"]);
   assert.deepEqual(toggled(["raft", "zab"], "raft"), ["zab"]);
 });
 
@@ -25,10 +27,5 @@ test("what the page cannot show is named", () => {
     f: "1",
     chosen: ["zab"],
     problem: "In the link, f must be 1 or 2, not “3”. You see f=1. The table has no protocol “paxos”.",
-  });
-  assert.deepEqual(read("#zab,raft,pbft"), {
-    f: "1",
-    chosen: ["zab", "raft"],
-    problem: "The link names more than two protocols. The first two are ticked.",
   });
 });

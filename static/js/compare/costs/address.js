@@ -21,10 +21,6 @@ export function readTableAddress({ search, hash }, { f, slugs }) {
   const known = names.filter((one) => slugs.includes(one));
   const unknown = names.find((one) => !slugs.includes(one));
   const { value, problem } = readValue(search, "f", f);
-  const problems = [
-    problem,
-    unknown && `The table has no protocol “${unknown.slice(0, SHOWN_VALUE_CHARS)}”.`,
-    known.length > 2 && "The link names more than two protocols. The first two are ticked.",
-  ];
-  return { f: value, chosen: known.slice(0, 2), problem: problems.filter(Boolean).join(" ") };
+  const problems = [problem, unknown && `The table has no protocol “${unknown.slice(0, SHOWN_VALUE_CHARS)}”.`];
+  return { f: value, chosen: known, problem: problems.filter(Boolean).join(" ") };
 }

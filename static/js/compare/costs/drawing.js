@@ -40,8 +40,8 @@ export function drawRun(box, picture) {
     sheet([marks]),
   );
   return (row) => {
-    const hidden = row < at.rows ? at.height - at.yOfRow(row) : 0;
-    arrows.style.clipPath = `inset(0 0 ${hidden}px)`;
+    const y = row < at.rows ? at.yOfRow(row) : at.height;
+    arrows.style.clipPath = `polygon(0 0, 100% 0, 100% ${y}px, 0 ${y}px)`;
     marks.toggleAttribute("hidden", row < rowOfDelay(stops, run.delays));
   };
 }

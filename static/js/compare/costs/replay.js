@@ -51,11 +51,16 @@ export function createReplay(reveal) {
   byId("replay").addEventListener("click", () => (frame ? pauseAt(position) : play()));
   slider.addEventListener("input", () => pauseAt(slider.valueAsNumber));
   return {
-    /** Other runs are shown from their end. @param {Stop[]} next */
-    open(next) {
+    /** @param {Stop[]} next of other runs @param {number | null} delay to show them at; null: their end */
+    open(next, delay) {
       stops = next;
       show(byId("replay-controls"), stops.length > 1); // both sides can be empty
-      pauseAt(stops.length - 1);
+      pauseAt(stops.findLastIndex((stop) => stop.delay <= (delay ?? Infinity)));
+    },
+    /** @returns {number | null} the delay that is shown then, or null at the end */
+    pause() {
+      pauseAt(Math.floor(position));
+      return position === stops.length - 1 ? null : stops[position].delay;
     },
     row: () => rowAt(stops, position),
   };

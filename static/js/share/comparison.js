@@ -1,0 +1,82 @@
+// The Share button of the table and of two protocols side by side. It copies the link, and offers the page as a picture.
+import { copyText, copyWhenLoaded } from "../ui/clipboard.js";
+import { button, byId, el, fill, icon } from "../ui/dom.js";
+import { linkCopied, reachWarning } from "../ui/link-reach.js";
+import { openModal } from "../ui/modal.js";
+import { pageAsSvg } from "../ui/page-as-svg.js";
+import { publicLink } from "../ui/public-link.js";
+import { loadSheet } from "../ui/style-sheet.js";
+import { createButtons } from "./buttons.js";
+import { pastedHtml } from "./pasted-html.js";
+import { asPng, dataAddress } from "./svg-to-png.js";
+
+/** @typedef {{title: string, link: string, fileName: string}} Comparison `fileName`: without a suffix */
+
+/** @param {HTMLElement} root the part of the page that the picture shows, with the heading
+ * @param {() => string} prepare stops what moves, and returns the link to what is shown then */
+export function shareComparison(root, prepare) {
+  const opener = byId("share");
+  opener.addEventListener("click", async () => {
+    const link = publicLink(prepare());
+    const [isCopied] = await Promise.all([copyText(link), loadSheet(opener.dataset.sheet ?? "")]);
+    if (root.ownerDocument.querySelector(".share-comparison")) return; // a double click
+    const title = root.querySelector("h1")?.textContent ?? "";
+    const comparison = { title, link, fileName: opener.dataset.fileName ?? "" };
+    openDialog(comparison, pictureOf(root, comparison), isCopied);
+  });
+}
+
+/** While `root` has `data-picture`, style sheets hide its controls. The browser never paints that state.
+ * @param {HTMLElement} root @param {Comparison} comparison */
+function pictureOf(root, comparison) {
+  const scrolled = [...root.ownerDocument.querySelectorAll("*")]
+    .filter((one) => one.scrollTop > 0)
+    .map((one) => ({ one, px: one.scrollTop }));
+  const source = root.appendChild(el("p", { class: "picture-source" }, `Parley · ${comparison.link}`));
+  root.toggleAttribute("data-picture", true);
+  try {
+    return pageAsSvg(root, comparison);
+  } finally {
+    root.toggleAttribute("data-picture", false);
+    source.remove();
+    for (const { one, px } of scrolled) one.scrollTop = px;
+  }
+}
+
+/** @param {Comparison} comparison @param {string} svg @param {boolean} isCopied the link */
+function openDialog({ title, link, fileName }, svg, isCopied) {
+  const notice = el("p", { class: "small muted", role: "status" }, isCopied ? linkCopied(link) : reachWarning(link));
+  const { action, save } = createButtons(notice, new AbortController().signal);
+  const field = /** @type {HTMLInputElement} */ (
+    el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link" })
+  );
+  const file = async (/** @type {string} */ text, /** @type {string} */ type) => new Blob([text], { type });
+  const copy = action("Copy picture and link", "Copy picture and link", async () => {
+    const png = asPng(svg, link);
+    const texts = { "text/plain": file(link, "text/plain"), "text/html": pastedHtml(png, link, title) };
+    if (await copyWhenLoaded({ "image/png": png, ...texts })) {
+      fill(notice, `Picture and link copied. ${reachWarning(link)}`);
+      return "Copied";
+    }
+    field.select();
+    fill(notice, "Your browser does not let this page copy. Save the picture, and copy the link above.");
+    return "";
+  });
+  copy.classList.add("button-main");
+  const close = button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"));
+  const dialog = openModal(
+    { class: "dialog share-offer share-comparison", "aria-labelledby": "share-title", closedby: "any" },
+    el("div", { class: "share-line" }, el("h2", { id: "share-title" }, "Share this comparison"), close),
+    el(
+      "div",
+      { class: "share-line share-actions" },
+      field,
+      copy,
+      action("Save PNG", "Save PNG picture", () => save(`${fileName}.png`, asPng(svg, link))),
+      action("Save SVG", "Save SVG picture", () => save(`${fileName}.svg`, file(svg, "image/svg+xml"))),
+    ),
+    notice,
+    el("img", { src: dataAddress(svg), alt: `The picture: ${title}` }),
+  );
+  copy.focus();
+}
