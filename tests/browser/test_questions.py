@@ -8,7 +8,7 @@ from pathlib import Path
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
-from tests.support.browser.lesson import Class, Profile, at, begin, confirm
+from tests.support.browser.lesson import Class, Profile, at, begin, confirm, words
 from tests.support.browser.stage import Stage
 
 DARK = {"color_scheme": "dark", "reduced_motion": "reduce"}
@@ -142,8 +142,10 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     lesson = begin(profile, reduced_motion="reduce")
     host, phone = lesson.host, lesson.phone()
     phone.page.set_viewport_size({"width": 360, "height": 640})
+    expect(words(host)).to_have_text("1 student here")
     host.grasp("0~2.Order")
     host.action("drop").click()
+    host.page.get_by_role("button", name="Show what happens").click()
     expect(host.rows()).to_have_count(1)
     host.page.keyboard.press("Escape")
     expect(host.page.locator("#whatif")).to_be_visible()

@@ -74,7 +74,7 @@ export function createPollDialog({ stage, place, socket, put }) {
   /** What to do if Parley has no question. @param {Ideas} found */
   function advice({ count }) {
     const { trace, until } = stage.store.get();
-    const remedy = count < trace.events.length || until > 0
+    const remedy = count < trace.events.length || until > 0 || place.state?.held
       ? "Parley finds no outcome to ask about from here. Close this dialog and cause a fault or send a request"
       : "Nothing happens after this moment. Close this dialog and go back in the run";
     return `${remedy}, then ask again. Or write your own question below.`;

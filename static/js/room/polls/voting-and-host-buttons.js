@@ -43,7 +43,8 @@ export function createPolls({ stage, place, socket, reins, put }) {
   /** The run of the question that was drawn last. */
   let about = "";
   let stood = false;
-  let plays = false;
+  /** The faults whose consequence the reveal of the host's own question plays. @type {string[] | null} */
+  let toPlay = null;
 
   /** @param {number} option */
   function choose(option) {
@@ -81,8 +82,8 @@ export function createPolls({ stage, place, socket, reins, put }) {
     if (place.mode !== "host") return;
     reins.held = now ? () => STANDS : null;
     if (now) stage.playback.pause();
-    else if (plays) stage.playback.play();
-    plays = false;
+    else if (toPlay) stage.session.showConsequence(toPlay);
+    toPlay = null;
   }
 
   /** An answer must not stand beside another run, and the next fault needs the account. A tour goes on by itself.
@@ -122,7 +123,9 @@ export function createPolls({ stage, place, socket, reins, put }) {
   /** @param {Question} question @param {string} to */
   function step({ number, count, made }, to) {
     // At the end of the run, playing would start it again. Other questions know where the run shows their answer.
-    plays = to === "reveal" && made === "hand" && (count < stage.playback.length || goesOn(stage.store.get().trace));
+    const held = place.state?.held;
+    const hasMore = held || count < stage.playback.length || goesOn(stage.store.get().trace);
+    toPlay = to === "reveal" && made === "hand" && hasMore ? held?.changes ?? [] : null;
     socket.command({ phase: { question: number, to } });
   }
 
