@@ -5,6 +5,8 @@ from __future__ import annotations
 from random import Random
 from typing import Any, Final
 
+from msgspec import to_builtins
+
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.node_assignment import hand_out_nodes
 from playground.features.rooms.model.game.shapes import RoomPlay
@@ -43,11 +45,14 @@ def begin_game(
     before: dict[str, Any] = {
         "scenario": state.scenario,
         "playhead": paused_at(state.playhead.count),
-        "visible": state.curtain,  # a lesson may hide the future
+        "visible": state.curtain,  # a lesson or a hold may hide the future
+        "held": to_builtins(state.held),
     }
     if play and play.before and play.scenario == state.scenario:
         before = play.before  # the room still shows the result of the previous game
-    base = parse(wanted.scenario or before["scenario"]).with_ending()
+    own, shown = parse(before["scenario"]), parse(state.scenario)
+    offered = own if own.slug == shown.slug else shown  # the previous game had another protocol
+    base = (parse(wanted.scenario) if wanted.scenario else offered).with_ending()
     _playable(base)
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(base, wanted, luck)

@@ -20,7 +20,7 @@ from protocols import errors, parse, playing
 from protocols.playing import Frontier, Game, Moment
 from protocols.teaching.classroom.masked_run import masked_before_moves
 
-PUBLIC: Final = frozenset({"curtain", "playhead", "scenario", "visible"})
+PUBLIC: Final = frozenset({"curtain", "held", "playhead", "scenario", "visible"})
 NO_GAME: Final = errors.NotEnabled("Nobody plays just now.", "The teacher can begin a game.")
 
 

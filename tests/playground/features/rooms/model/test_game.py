@@ -24,7 +24,7 @@ from playground.features.rooms.model.game.state import (
     public_change,
 )
 from playground.features.rooms.model.poll_shapes import RoomPhase
-from playground.features.rooms.model.state import RoomChange, RoomState, Seated, fold
+from playground.features.rooms.model.state import RoomChange, RoomHold, RoomState, Seated, fold
 from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.infrastructure.simulator.shared_runs import BROKEN
 from protocols import Run, errors, header, parse
@@ -293,9 +293,11 @@ def test_the_host_gets_back_the_run_from_before_the_game(commands: list[str]):
     assert (table.state.question, table.state.curtain) == (None, None)
 
 
-def test_a_game_in_another_protocol_returns_to_the_run_of_the_host():
+def test_a_game_in_another_protocol_can_be_repeated_and_returns_to_the_run_of_the_host():
     own = parse("raft/?n=3&do=crash:s1@4").text
     table = Table(own).begin(scenario=GENERALS, traitors=1)
+    table.do(HOST, "unmask", True)
+    table.begin(traitors=1)
     assert table.state.scenario == parse(GENERALS).text
     table.do(HOST, "endgame", True)
     assert table.state.scenario == own
@@ -316,11 +318,13 @@ def test_only_the_reveal_tells_whether_a_traitor_has_lied(word: str, lied: bool)
     assert view(table)["scored"]
 
 
-def test_a_future_that_was_hidden_before_the_game_is_hidden_after_it():
+@pytest.mark.parametrize("held", [None, RoomHold(count=3, since=2, changes=["crash:1@0"])])
+def test_a_future_that_was_hidden_before_the_game_is_hidden_after_it(held: RoomHold | None):
     table = Table()
-    table.state = RoomState(GENERALS, curtain=3)
-    table.begin().do(HOST, "endgame", True)
-    assert table.state.curtain == 3
+    table.state = RoomState(GENERALS, curtain=3, held=held)
+    assert table.begin().state.held is None
+    table.do(HOST, "endgame", True)
+    assert (table.state.curtain, table.state.held) == (3, held)
 
 
 def test_the_result_stays_until_the_host_shows_something_else():
