@@ -30,7 +30,7 @@ EACH_CONTROL = (
     "failure-nats-fsync",
     "raft-election",
 )
-CONTROLS = ":is(button, input, select, summary, .bar a):not(.tour-option, .dg-part):visible"
+CONTROLS = ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
 CONTROLS_MAX = 15
 LESSON = """# Généraux
 

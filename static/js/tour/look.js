@@ -4,7 +4,7 @@ import { answersQuiet, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
 import { ALL_FOLDS } from "../run/folds.js";
 import { realNodes } from "../run/twins.js";
 import { byId, set } from "../ui/dom.js";
-import { actionsOfTask, gapsOfTask, unintroduced } from "./needs.js";
+import { actionsOfTask, gapsOfTask, unintroduced, unneededNodes } from "./needs.js";
 
 /** The faults whose buttons appear in the diagram on pointing, by their actions. All others need a selection. */
 const POINTED = new Map([
@@ -18,6 +18,9 @@ export function createLook({ store, diagram }, steps, redraw) {
   const { body } = byId("diagram").ownerDocument;
   const offerGaps = createFlags("data-offered", ["data-left"], [byId("diagram")]);
   const hideViolations = createFlags("data-unintroduced", ["data-violation"], [byId("diagram")]);
+  const disableHeads = createFlags("disabled", ["data-id"], [byId("diagram")]);
+  // There, a head would show what another node sees than the step's.
+  const disableSeeingHeads = createFlags("disabled", ["data-id"], [byId("sees")]);
   const actions = steps.map(({ task }) => task && actionsOfTask(task));
   let mayHideQuiet = false;
 
@@ -38,7 +41,7 @@ export function createLook({ store, diagram }, steps, redraw) {
 
   /** @param {number} number @param {import("./attempt.js").Attempt} attempt */
   function draw(number, { done }) {
-    const { question, task, quiet } = steps[number - 1];
+    const { question, task, quiet, moment } = steps[number - 1];
     const { description, trace, story } = store.get();
     const [needed, showsAll] = [actions[number - 1], body.hasAttribute("data-all-controls")];
     const predicting = question !== null && !done;
@@ -56,14 +59,10 @@ export function createLook({ store, diagram }, steps, redraw) {
       faults: showsAll ? null : (needed ?? []).flatMap((kind) => POINTED.get(kind) ?? []),
       hideQuiet: mayHideQuiet && (quiet === "hide" || !answersQuiet(story)),
     });
-    offerGaps(
-      task && !done
-        ? gapsOfTask(
-            task,
-            realNodes(trace.header).map(({ id }) => id),
-          )
-        : [],
-    );
+    const nodes = realNodes(trace.header).map(({ id }) => id);
+    offerGaps(task && !done ? gapsOfTask(task, nodes) : []);
+    disableHeads(showsAll ? [] : unneededNodes(steps[number - 1], nodes));
+    disableSeeingHeads(moment.sees && !showsAll ? nodes : []);
     hideViolations(hidden.map(({ seq }) => String(seq)));
   }
 

@@ -1,5 +1,5 @@
 // What a step needs of the stage: the actions of its task, and the properties that the tour has introduced.
-import { plainText } from "../lesson/spans.js";
+import { namesIn, plainText } from "../lesson/spans.js";
 import { hasNoSolution, paragraphsOf } from "../lesson/step-look.js";
 
 /** @typedef {import("../wire.js").LessonTask} Task */
@@ -19,6 +19,10 @@ const ACTIONS = {
 };
 /** These need not be faults, so a search may use them in any task. */
 const SCHEDULING = ["deliver", "fire", "choose"];
+/** These are done at an arrow or between two lifelines. */
+const WITHOUT_NODE = new Set(["drop", "delay", "deliver", "lag", "copy", "cut", "heal"]);
+/** With more heads to select, a step could have over 15 controls. */
+const SELECTABLE_MAX_NODES = 6;
 
 /** The kinds of actions that the task allows or its solution uses. An action's kind is the first word of its id.
  * @param {Task} task */
@@ -28,6 +32,14 @@ export function actionsOfTask(task) {
   const changes = hasNoSolution(task) ? [...Object.keys(task.allowed), ...SCHEDULING] : task.interventions;
   const kinds = [...named, ...changes].map((one) => one.split(/[.:@]/)[0]);
   return [...new Set(kinds.flatMap((kind) => ACTIONS[kind] ?? kind))];
+}
+
+/** Of many nodes, those that the step neither names nor may need for its task.
+ * @param {import("../wire.js").LessonStep} step @param {string[]} nodes */
+export function unneededNodes(step, nodes) {
+  const mayNeedAny = step.task && actionsOfTask(step.task).some((kind) => !WITHOUT_NODE.has(kind));
+  const named = namesIn(paragraphsOf(step).flat());
+  return mayNeedAny || nodes.length <= SELECTABLE_MAX_NODES ? [] : nodes.filter((node) => !named.includes(node));
 }
 
 /** The nodes that have a partition's button on their right. One link is cut at an arrow instead.

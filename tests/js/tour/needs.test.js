@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buttonSettings, hasSettings, withSettings } from "../../../static/js/lesson/settings.js";
-import { actionsOfTask, gapsOfTask, unintroduced } from "../../../static/js/tour/needs.js";
+import { actionsOfTask, gapsOfTask, unintroduced, unneededNodes } from "../../../static/js/tour/needs.js";
 
 const TASK = {
   link: "/raft/?n=3#goal=agreement",
@@ -27,6 +27,14 @@ test("only the gap of a given partition has a button", () => {
   assert.deepEqual(gaps({ interventions: ["cut:c/a,b@3"] }), ["b"]);
   assert.deepEqual(gaps({ interventions: ["cut:a/c@3"] }), []);
   assert.deepEqual(gaps({ allowed: { partition: 1 } }), ["a", "b", "c"]);
+});
+
+test("of many nodes, a step needs those that it names, or all for a crash", () => {
+  const step = { text: [[{ text: "A", node: "a" }]], hints: [], explanation: [] };
+  const unneeded = (solution) =>
+    unneededNodes({ ...step, task: { ...TASK, interventions: [solution] } }, [..."abcdefg"]);
+  assert.deepEqual(unneeded("drop:a~b.Ack"), [..."bcdefg"]);
+  assert.deepEqual(unneeded("crash:b@3"), []);
 });
 
 test("a text or a goal introduces a property, and a run keeps one violation", () => {
