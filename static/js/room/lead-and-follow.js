@@ -109,8 +109,10 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
   function arrive({ playhead, until }) {
     stop();
     setSpeed(playhead.speed);
+    const wasPlaying = playback.playing;
     if (until > 0) moveInLiveRun(playhead);
     else move(playhead);
+    if (wasPlaying) store.set({ stepping: false }); // the move to where the host has paused is no step
     settled();
   }
 
