@@ -6,7 +6,7 @@
  * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { additionOf, faultTick, liesStartNow, nextTick, withinLimit } from "../../interventions/intervention.js";
+import { additionOf, faultTick, liesStartNow, actingIn, withinLimit } from "../../interventions/intervention.js";
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
 import { nodesUpTo } from "../../interventions/partition-names.js";
 import { isSwitchedOn, stopLying, turnTo, undoLies, usualStrategy } from "../../interventions/traitor/switch.js";
@@ -36,8 +36,8 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
   const menu = allowedFaults(view);
   const hidesTwins = !allowsTwins(view);
   if (!description || (menu.length === 0 && hidesTwins)) return null;
-  const next = nextTick(count, { at: tickNow(trace, count, view.fraction) });
-  return { trace, story, description: { ...description, menu }, count, now, next, hidesTwins };
+  const acting = actingIn(trace, count, tickNow(trace, count, view.fraction));
+  return { ...acting, story, description: { ...description, menu }, count, now, hidesTwins };
 }
 
 /** The strategy that the traitor switch applies. Without one it makes twins. @param {View} view */
