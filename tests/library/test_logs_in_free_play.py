@@ -148,7 +148,7 @@ SPLIT_BRAIN = (
 def test_sentinel_keeps_two_masters_and_lost_writes_in_view():
     assert said(Player(f"{SPLIT_BRAIN}&until=40")) == (
         "Inconsistent: Redis 1 and Redis 2 are both masters. "
-        "Only Redis 1, the old one, has writes b and c."
+        "Of these, only the old Redis 1 has writes b and c."
     )
     player = Player(f"{SPLIT_BRAIN}&until=100")
     assert (

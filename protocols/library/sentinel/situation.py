@@ -153,7 +153,7 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
         repair = view.repair(protocol.sentinels, heal=True) if is_apart else None
         stored = set(master.data)
         if own := [value_of(write) for write in old.data if write not in stored]:
-            only = f"Only {old.title}, the old one, has {listed_or_counted(own, 'write')}."
+            only = f"Of these, only the old {old.title} has {listed_or_counted(own, 'write')}."
             if not is_apart:
                 only = f"Only {old.title} has {listed_or_counted(own, 'write')}."
                 both = f"There are two masters until a Sentinel demotes {old.title}"

@@ -3,30 +3,36 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterator
+from collections.abc import Iterator
 from functools import cached_property
 from itertools import chain
 from typing import Any, Final, NamedTuple
 
-from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.state_view import FINAL
-from protocols.kernel.authoring.try_this import tries_of
-from protocols.kernel.common.twins import second_copy
+from protocols.kernel.authoring.node_status import Lasting
+from protocols.kernel.authoring.state_view import FINAL, HELD
+from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.common.wording import capitalised
+from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
-from protocols.run import Run, count_after_tick
-from protocols.story.facts.fault_moments import FaultMoment, fault_moments
-from protocols.story.facts.guesses import in_plural
+from protocols.run import ENDS, Run, account_of, count_after_tick
+from protocols.story.facts.account import Group
+from protocols.story.facts.fault_moments import OF_MESSAGES
+from protocols.story.facts.faults import RunFault, incidents, settings, started
+from protocols.story.facts.guesses import in_plural, kind_of_label
+from protocols.story.replay.history import WATCHED_TICKS
 from protocols.story.words.events import request_label
 from protocols.story.words.faults import nodes_named
 
 AHEAD_TICKS: Final = 100
 """after the playhead of a live run that questions are about"""
 RECENT_TICKS: Final = 60
-"""before the playhead in which a fault still belongs to a question"""
+"""after its end in which a fault still belongs to a question"""
 REQUEST_TICKS: Final = 10
-"""before the first such fault in which a request does"""
-RECENT_FAULTS_MAX: Final = 3
+"""before the playhead in which a request does, in a run without faults"""
+ROUTINE_TIMES: Final = 2
+"""that a node may take a kind of step before it counts as routine"""
+REPLAYS_MAX: Final = 4
+"""in which the goal of a request is looked for"""
 
 
 class Step(NamedTuple):
@@ -38,88 +44,120 @@ class Step(NamedTuple):
     value: str = ""
     is_final: bool = False
 
+    def includes(self, other: Step) -> bool:
+        """Whether it has the other's label, perhaps with further words such as “again”."""
+        return f" {other.label} " in f" {self.label} "
+
 
 class Outlook:
     """The first `count` events of the run are the past. The future ends before the event `end`."""
 
     def __init__(self, run: Run, count: int) -> None:
-        """The run is simulated to its end."""
+        """The run is simulated to its end. `faults` last, have just ended, or are still to come."""
         self.run, self.protocol = run.finish(), run.scenario.protocol
         self.count = min(count, len(run.events))
         self.now = run.events[self.count - 1].at if self.count else 0
         is_live = run.scenario.live
-        self.last_tick = min(run.scenario.until, self.now + AHEAD_TICKS) if is_live else None
-        self.end = self._end_of(run)
+        self.last_tick = min(run.scenario.until, self.now + (AHEAD_TICKS if is_live else ticks_max))
+        self.end = count_after_tick(run, self.last_tick) if is_live else len(run.events)
+        traitors = {one.node for _, one in self.events("node-turned")}
+        self._honest = [one for one in self.protocol.places if one not in traitors]
+        known = [s for s in started(run.scenario, run.world.effective) if s[0].event < self.end]
+        faults: list[RunFault] = [*settings(run.scenario), *incidents(known, ticks_max)]
+        since = self.now - RECENT_TICKS
+        self.faults = [one for one in faults if one.until is None or self.end_of(one) >= since]
+        self.last_fault = next((part for one in self.faults[-1:] for part in one.parts), None)
 
-    def _end_of(self, run: Run) -> int:
-        return len(run.events) if self.last_tick is None else count_after_tick(run, self.last_tick)
-
-    def named(self, node: str) -> str:
-        """The node as a sentence names it: “the Client”."""
-        return nodes_named(self.protocol, [node])
-
-    def role(self, node: str) -> type[Node[Any]]:
-        """The node's role."""
-        return self.protocol.places[node].seat.role
+    def named(self, *nodes: str) -> str:
+        """The nodes as a sentence names them: “the Client”."""
+        return nodes_named(self.protocol, nodes)
 
     def peers(self, node: str) -> list[str]:
         """The nodes with the same role, itself too, in the order of the lifelines."""
-        return [one for one in self.protocol.places if self.role(one) is self.role(node)]
+        places = self.protocol.places
+        return [one for one in places if places[one].seat.role is places[node].seat.role]
+
+    def at(self, step: Step) -> int:
+        """The step's tick."""
+        return self.run.events[step.seq].at
+
+    def events(self, *kinds: str) -> list[tuple[int, Event]]:
+        """Those of these kinds up to the end, with their numbers."""
+        return [one for one in enumerate(self.run.events[: self.end]) if one[1].kind in kinds]
 
     def told(self, step: Step) -> str:
         """The step as a sentence without its full stop."""
         who = capitalised(self.named(step.node))
         return f"{who} {step.label}" if in_plural(step.label) else f"{who}: {step.label}"
 
-    @property
-    def limit(self) -> str:
-        """“ by tick 150”, if what does not happen until then may still happen later."""
-        is_over = self.end == len(self.run.events) and self.run.world.ended == "quiescence"
-        return "" if self.last_tick is None or is_over else f" by tick {self.last_tick}"
+    def end_of(self, fault: RunFault) -> int:
+        """The tick of its end, which for a late message is the arrival. 0 if it lasts."""
+        late = [one.copy for one in fault.parts if isinstance(one, do.Delay | do.Deliver)]
+        ends = (one.at for one in self.run.events if one.message in late and one.kind in ENDS)
+        return next(ends, ticks_max) if late else fault.until or 0
 
     @cached_property
-    def faults(self) -> list[FaultMoment]:
-        """The recent faults and repairs, and those that are still to come."""
-        found = fault_moments(self.run.scenario, self.run.world.effective)
-        moments = [one for one in found if one.seq < self.end]
-        past = [one for one in moments if one.seq < self.count]
-        recent = [one for one in past if one.tick >= self.now - RECENT_TICKS]
-        return recent[-RECENT_FAULTS_MAX:] + moments[len(past) :]
+    def hit(self) -> Event | None:
+        """The sending of the message that the latest fault drops, delays or duplicates."""
+        name = str(self.last_fault[0]) if isinstance(self.last_fault, OF_MESSAGES) else ""
+        sent = (one for _, one in self.events("message-sent"))
+        return next((one for one in sent if one.message == name.partition("*")[0]), None)
+
+    @cached_property
+    def victims(self) -> set[str]:
+        """The faulty nodes, and the smaller side of each partition."""
+        parts = [part for one in self.faults for part in one.parts]
+        cuts = (one.groups for one in parts if isinstance(one, do.Cut | do.Hold))
+        asked = {one.node for one in self.requests[-1:]}
+        sides = (min(cut, key=lambda side: (len(side), asked.isdisjoint(side))) for cut in cuts)
+        return {one.node for one in parts if hasattr(one, "node")}.union(*sides)
+
+    @cached_property
+    def is_settled(self) -> bool:
+        """Whether the run is long enough to show that something does not happen."""
+        if self.end == len(self.run.events) and self.run.world.ended in ("quiescence", "goal"):
+            return True
+        changes = [max(one.onset.tick, self.end_of(one)) for one in self.faults]
+        changes += [getattr(one, "at", 0) for one in self.run.scenario.do]
+        return max(changes, default=0) + WATCHED_TICKS <= self.last_tick
+
+    @cached_property
+    def group(self) -> Group:
+        """What the account of the continued run says about its latest faults."""
+        return account_of(self.run, self.end).facts(self.last_tick).groups[-1]
 
     @cached_property
     def requests(self) -> list[Step]:
-        """The requests from shortly before the faults on."""
-        events, tick = self.run.events, self._first_tick - REQUEST_TICKS
-        seqs = range(count_after_tick(self.run, tick), self.end)
-        return [_request(self.run, seq) for seq in seqs if events[seq].kind == "request-made"]
-
-    @property
-    def has_task(self) -> bool:
-        """Whether the nodes work on a request, or on what they have started with."""
-        return bool(self.requests) or self._first_tick < REQUEST_TICKS
+        """With faults all of them, and else those from shortly before the playhead on."""
+        first = 0 if self.faults else count_after_tick(self.run, self.now - REQUEST_TICKS)
+        return [_request(self.run, seq) for seq, _ in self.events("request-made") if seq >= first]
 
     @cached_property
-    def traitors(self) -> set[str | None]:
-        """The nodes that are traitors at the end, and the second copies that they may have."""
-        turned = (
-            one.node or "" for one in self.run.events[: self.end] if one.kind == "node-turned"
-        )
-        return {copy for node in turned for copy in (node, second_copy(node))}
-
-    def down(self, count: int) -> set[str | None]:
-        """The nodes that are down after that many events."""
-        kinds = ("node-crashed", "node-recovered")
-        last = {one.node: one.kind for one in self.run.events[:count] if one.kind in kinds}
-        return {node for node, kind in last.items() if kind == "node-crashed"}
+    def working(self) -> list[str]:
+        """The honest nodes that are up at the end."""
+        last = {one.node: one.kind for _, one in self.events("node-crashed", "node-recovered")}
+        return [one for one in self._honest if last.get(one) != "node-crashed"]
 
     @cached_property
-    def _first_tick(self) -> int:
-        return min([self.now, *(one.tick for one in self.faults)])
+    def first_tick(self) -> int:
+        """With faults that of the latest request, and else that of the playhead."""
+        return max(map(self.at, self.requests), default=0) if self.faults else self.now
+
+    def seqs_since(self, tick: int) -> range:
+        """The numbers of the events from that tick to the end."""
+        return range(count_after_tick(self.run, tick - 1), self.end)
+
+    def steps_since(self, tick: int) -> list[Step]:
+        """The steps of honest nodes from that tick to the end."""
+        seqs = self.seqs_since(tick)
+        found = chain.from_iterable(_steps_at(self.run, seq) for seq in seqs)
+        kept = (one for one in found if one.node in self._honest and one.seq in seqs)
+        return list({one[:3]: one for one in kept}.values())
 
     @cached_property
     def steps(self) -> list[Step]:
-        """The steps of honest nodes since the first of the faults, or else since this tick."""
-        return self._steps_of(self.run)
+        """Those since the first tick."""
+        return self.steps_since(self.first_tick)
 
     @cached_property
     def coming(self) -> list[Step]:
@@ -127,48 +165,82 @@ class Outlook:
         return [one for one in self.steps if one.seq >= self.count]
 
     @cached_property
-    def undisturbed(self) -> Run:
-        """The run without the faults."""
-        removed = {str(part) for one in self.faults for part in one.parts}
-        scenario = self.run.scenario
-        if not removed:
-            return self.run
-        other = scenario.doing(one for one in scenario.do if str(one) not in removed)
-        return self.run.branch(other)[0].finish()
-
-    @cached_property
-    def repair(self) -> FaultMoment | None:
-        """The last of the faults, if it is a repair that is still to come."""
-        last = self.faults[-1] if self.faults else None
-        return last if last and last.is_repair and last.seq >= self.count else None
+    def usual(self) -> Outlook:
+        """The run without the faults since the latest request, or with as few more left out as
+        it takes to end well. An earlier fault may have chosen the node that got the request.
+        """
+        scenario, found = self.run.scenario, self
+        earlier = sum(one.onset.tick < self.first_tick for one in self.faults[:-1])
+        for kept in range(earlier, -1, -1)[:REPLAYS_MAX] if self.faults else ():
+            removed = {str(part) for one in self.faults[kept:] for part in one.parts}
+            other = scenario.doing(one for one in scenario.do if str(one) not in removed)
+            run = self.run.branch(other)[0].finish()
+            found = Outlook(run, count_after_tick(run, self.now))
+            if not found.problem:
+                break
+        return found
 
     @cached_property
     def expected(self) -> list[Step]:
-        """The steps that honest nodes would take without the faults."""
-        return self._steps_of(self.undisturbed)
+        """The decisive steps of the usual run."""
+        return [one for one in self.usual.steps_since(self.first_tick) if one.is_final]
 
-    def span(self, run: Run) -> range:
-        """The events of this or the undisturbed run in which the steps are."""
-        return range(count_after_tick(run, self._first_tick - 1), self._end_of(run))
+    @cached_property
+    def goals(self) -> list[Step]:
+        """The expected steps that do not recur. If some have a value, those and the requester's."""
+        labels = Counter(one[1:3] for one in self.expected)
+        kinds = Counter((one.node, kind_of_label(one.label)) for one in self.expected)
+        routine = {kind for (_, kind), times in kinds.items() if times > ROUTINE_TIMES}
+        rare = (one for one in self.expected if kind_of_label(one.label) not in routine)
+        single = [one for one in rare if labels[one[1:3]] == 1]
+        if not any(one.value for one in single):
+            return single
+        takers, asked = Counter(kind for _, kind in kinds), {one.node for one in self.requests[-1:]}
+        own = [one for one in single if one.node in asked and takers[kind_of_label(one.label)] == 1]
+        return [one for one in single if one.value or one in own]
 
-    def _steps_of(self, run: Run) -> list[Step]:
-        seqs = self.span(run)
-        found = chain.from_iterable(_steps_at(run, seq) for seq in seqs)
-        kept = (one for one in found if one.node not in self.traitors and one.seq in seqs)
-        return list({one[:3]: one for one in kept}.values())
+    @cached_property
+    def open_goals(self) -> list[Step]:
+        """Those that the class has not seen."""
+        seen = ((goal, s) for goal in self.goals for s in self.like(goal) if s.seq < self.count)
+        done = {goal for goal, one in seen if one.node == goal.node or self.is_anyones(goal)}
+        return [one for one in self.goals if one not in done]
 
-    def statuses(self, count: int) -> dict[str, tuple[int, str]]:
-        """The name of each node's status after that many events, and the event that began it."""
-        found: dict[str, tuple[int, str]] = {}
-        for seq in range(count):
-            status, node = self.run.beside(seq).get("status"), str(self.run.events[seq].node)
-            if status and found.get(node, (0, ""))[1] != status["name"]:
-                found[node] = seq, status["name"]
-        return found
+    def like(self, goal: Step) -> list[Step]:
+        """The steps of any node that have the goal's label, or make its value final instead."""
+        usual = {one.label for one in self.expected} - {goal.label}
+        final = (one for one in self.steps if one.is_final and one.label not in usual)
+        return [one for one in final if one.includes(goal) or one.value == goal.value != ""]
 
-    def latest(self, key: str) -> tuple[int, Any]:
-        """The annotation that is in force at the end, after its event's number; None if none is."""
-        besides = ((seq, self.run.beside(seq)) for seq in reversed(range(self.end)))
+    def is_anyones(self, goal: Step) -> bool:
+        """Whether a peer may take the step instead, as the next leader may commit an entry."""
+        run, seqs = self.usual.run, range(goal.seq, -1, -1)
+        besides = (run.beside(seq) for seq in seqs if run.events[seq].node == goal.node)
+        lasts = next((one["status"]["lasts"] for one in besides if one.get("status")), None)
+        is_single = goal.value and sum(one.label == goal.label for one in self.goals) == 1
+        return bool(is_single) and (lasts == Lasting.HOLDING or not in_plural(goal.label))
+
+    def misses(self, goal: Step, instead: list[Step]) -> bool:
+        """Whether a goal without a like step is surely not reached. A node may also get there
+        under another label, as when it catches up or takes two steps at once.
+        """
+        pair = (one.run.events[: one.end] for one in (self, self.usual))
+        real, usual = (dict(f for e in one if e.node == goal.node for f in e.state) for one in pair)
+        fields = dict(self.usual.run.events[goal.seq].state)
+        may_have = self.is_anyones(goal) or all(real.get(name) == usual[name] for name in fields)
+        is_similar = any(goal.label.partition(" ")[0] in one.label for one in instead)
+        is_stopped = bool(self.problem and not instead)
+        return self.is_settled and (is_stopped or not (may_have or is_similar))
+
+    def holders(self, value: str, count: int) -> dict[object, int]:
+        """The rows of state views that have the value after `count` events, and since which."""
+        rows = (row for view in self.run.views_at(count - 1).values() for row in view.rows.values())
+        cells = ((r.key, c) for r in rows for c in r.cells.values() if c.text == value != "")
+        return {key: cell.wrote or 0 for key, cell in cells if cell.state in (HELD, FINAL)}
+
+    def latest(self, key: str, count: int | None = None) -> tuple[int, Any]:
+        """The annotation that is in force after `count` events or at the end, with its event."""
+        besides = ((seq, self.run.beside(seq)) for seq in reversed(range(count or self.end)))
         return next(((seq, one[key]) for seq, one in besides if key in one), (0, None))
 
     @cached_property
@@ -176,35 +248,6 @@ class Outlook:
         """The situation at the end, if it is a problem."""
         situation = self.latest("situation")[1]
         return situation["text"] if situation and situation["word"] else ""
-
-    @cached_property
-    def saved(self) -> str:
-        """The protocol's own words for how it has tolerated the faults, if it has any."""
-        line = self.latest("survived")[1]
-        is_own = any(line == one.saved for one in tries_of(type(self.protocol)))
-        return line if is_own and self.faults else ""
-
-    @cached_property
-    def resent(self) -> list[int]:
-        """The arrivals of messages that are sent once without the faults, and now more often."""
-        events, seqs = self.run.events, self.span(self.run)
-        usual, found = (_sendings(one, self.span(one)) for one in (self.undisturbed, self.run))
-        repeated = {one for one, times in found.items() if usual[one] == 1 < times}
-        arrivals = (seq for seq in seqs if events[seq].kind == "message-delivered")
-        return [seq for seq in arrivals if repeated.intersection(_likenesses(events[seq]))]
-
-
-def _likenesses(event: Event) -> tuple[Hashable, ...]:
-    """A retry goes to the same receiver, or to another one."""
-    return (event.sender, type(event.body)), (event.sender, event.receiver, type(event.body))
-
-
-def _sendings(run: Run, seqs: range) -> Counter[Hashable]:
-    """How often alike messages are sent. A broadcast counts once, and a heartbeat not at all."""
-    sends = (seq for seq in seqs if run.events[seq].kind in ("message-sent", "message-duplicated"))
-    loud = (run.events[seq] for seq in sends if run.beside(seq)["arrow"]["weight"] != "quiet")
-    sendings = {(like, one.at, one.kind) for one in loud for like in _likenesses(one)}
-    return Counter(like for like, *_ in sendings)
 
 
 def _request(run: Run, seq: int) -> Step:

@@ -7,6 +7,7 @@ import pytest
 from protocols import Question, Run, catalogue, get, parse, questions
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.values import text
+from protocols.kernel.scenario.validation import MENU
 from protocols.run import count_after_tick
 from protocols.teaching.classroom.outlook import AHEAD_TICKS
 from protocols.teaching.classroom.quiz import (
@@ -16,11 +17,16 @@ from protocols.teaching.classroom.quiz import (
     TEXT_MAX,
     offers,
 )
+from tests.library.test_recovery import random_fault
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 
-RUNS = 3
+RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=130&do=request:s5:submit:command=a@10"
+KINDS = ("crash", "cut", "drop", "delay", "copy", "pause", "traitor")
+NO_VALUES = ("No decision", "Not all of them decide", "Different values")
+NO_VALUES += ("The same value", "Some value", "Another value")
+RUNS = 2
 MOMENTS = 2
 
 
@@ -44,47 +50,36 @@ def test_a_class_is_asked_what_a_loyal_lieutenant_decides():
     asked = questions(run, count_after_tick(run, 0))[0]
     assert asked.text == (
         "Lieutenant 3 becomes a traitor. Lieutenant 3 sends “retreat” to Lieutenants 1 and 2. "
-        "What does Lieutenant 1 decide?"
+        "What do Lieutenants 1 and 2 decide?"
     )
-    assert (asked.options, asked.answer) == (("attack", "retreat", "No decision"), 0)
+    assert asked.options == ("attack", "retreat", "Different values", "Not all of them decide")
+    assert asked.answer == 0
     assert asked.because == (
-        "Lieutenant 1 decides to attack: "
+        "Tick 12: Lieutenant 2 decides to attack: "
         "his values are attack, attack and retreat, and the majority is attack."
     )
-    assert run.events[asked.seq].node == "1"
+    assert run.events[asked.seq].at == 12
 
 
 @pytest.mark.parametrize(
     ("slug", "number", "ending", "answer", "reason"),
     [
-        ("raft", 0, "timeout of S1 expires first. Who is the next leader?", "S1", "3 of 5 votes"),
-        (
-            "raft-kv",
-            0,
-            "Does another node commit write a of term 1?",
-            "Yes",
-            "had the write in its log",
-        ),
-        ("ring-election", 0, "starts an election. Who is the next leader?", "Node 4", "own number"),
-        ("paxos", 0, "A2 restarts at tick 83. What does P2 decide?", "x", "adopts x instead of y"),
-        ("payments", 0, "How often does Provider P1 charge the card?", "Twice", "idempotency"),
-        ("coffee-shop", 0, "How often does Payment Service charge the card?", "Once", "replays"),
-        ("coffee-shop", 1, "How often does Payment Service charge the card?", "Once", "same key"),
+        ("raft", 0, "S5 crashes. Does another node become the leader?", "Yes", "3 of 5 votes"),
+        ("raft-kv", 0, "Does any node commit write a of term 1?", "Yes", "write in its log"),
+        ("ring-election", 0, "Does any node get its number back and win?", "Yes", "skips Node 5"),
+        ("paxos", 0, "What does P2 decide?", "No decision", "2 of 3 acceptors are needed"),
+        ("payments", 0, "does Provider P1 charge the card?", "More than once", "idempotency"),
+        ("coffee-shop", 0, "at tick 183. Does the Barista finish the coffee?", "Yes", "Worker"),
+        ("coffee-shop", 1, "how often does Payment Service charge the card?", "Once", "same key"),
         ("token-ring", 0, "is dropped. Does Node 0 enter?", "No", "The token is lost"),
-        ("lamport-mutex", 0, "to Node 0. Does Node 0 enter?", "No", "has not been delivered"),
-        ("chain-replication", 0, "at tick 64. Does S3 apply b?", "Yes", "The Master removed it"),
+        ("lamport-mutex", 0, "at tick 43. Does Node 0 enter?", "No", "has not been delivered"),
+        ("chain-replication", 0, "Which of S1 and S3 apply b?", "All of them", "Master removed"),
         ("quorum-store", 0, "What will the Client have read?", "a", "R + W ≤ N"),
-        (
-            "three-phase-commit",
-            0,
-            "What does Site 3 do?",
-            "It aborts transaction 2",
-            "found no PreCommit",
-        ),
-        ("swim", 0, "Members A, B, C and D declare D dead?", "3", "suspicion timed out"),
-        ("sentinel", 0, "that a client was told is stored?", "Yes", "2 confirmed writes are gone"),
-        ("lease", 0, "Does the Storage store b?", "Yes", "now has a lease, with fencing token 4"),
-        ("crdt", 0, "the state of Replica B in the end?", "shows 71", "keeps the larger value"),
+        ("three-phase-commit", 0, "commit transaction 2?", "None of them", "found no PreCommit"),
+        ("swim", 0, "get over this by themselves?", "Yes", "suspicion timed out"),
+        ("sentinel", 0, "Does another node become the master?", "Yes", "confirmed writes are gone"),
+        ("lease", 0, "Does the Storage store c?", "Yes", "no fencing token higher than 3"),
+        ("crdt", 0, "B and C merge and show 71?", "None of them", "B and C show 70"),
         ("chandy-lamport", 0, "Does the snapshot end and add up?", "No", "missed a Marker"),
     ],
 )
@@ -100,21 +95,74 @@ def test_every_protocol_has_a_question_with_a_reason_after_its_first_fault(slug:
     assert after_try_this(slug)[0].because
 
 
-def test_a_step_counts_also_where_it_has_further_words():
-    # Site 1 “finds no PreCommit: aborts”, and the others only abort.
-    many = next(one for one in after_try_this("three-phase-commit") if one.name == "many")
-    assert right(many) == "3"
+def at_last_fault(link: str) -> Question:
+    """The first offer where a class stands after the last fault."""
+    run = Run(parse(link)).finish()
+    onsets = (at for one, at in run.world.effective.items() if not one.startswith("request"))
+    return offers(run, max(onsets).event + 1)[0].question
 
 
-def test_a_count_names_the_nodes_that_it_is_about():
-    # The Coordinator aborts too.
-    player = Player("two-phase-commit").wait(40)
+@pytest.mark.parametrize(
+    ("harmless", "harmful", "question", "reason"),
+    [
+        ("crash:s5@11", "cut:s5/s1,s2,s3,s4@11", "Does command a survive?", "1a is missing"),
+        (
+            "crash:s4@20 crash:s5@20",
+            "crash:s3@20 crash:s4@20 crash:s5@20",
+            "crash. Does another node become the leader?",
+            "No leader can be elected: 3 of 5 servers are needed.",
+        ),
+        (
+            "crash:s1@20 crash:s2@20",
+            "crash:s1@20 crash:s2@20 crash:s3@20",
+            "S5 gets command b at tick 21. Does any node commit 1b at index 2?",
+            "3 of 5 servers are needed",
+        ),
+    ],
+)
+def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, question, reason):
+    yes, no = (at_last_fault("&do=".join([RAFT, *one.split()])) for one in (harmless, harmful))
+    assert yes.text.endswith(question)
+    assert no.text.endswith(question)
+    assert (yes.options, yes.answer, no.answer) == (no.options, 0, 1)
+    assert reason in no.because
+
+
+def test_a_step_under_another_label_is_not_called_missing():
+    # B3 “appends records b and c”, and without the partition it “appends record c”.
+    player = Player("kafka").wait(60)
     player.request()
-    tick = player.do("crash:p2").now
+    others = ",".join(one for one in player.scenario.protocol.places if one != "b1")
+    tick = player.wait(1).do(f"cut:b1/{others}").now
+    assert player.request()
     run = player.wait(AHEAD_TICKS).run
-    many = next(one for one in questions(run, count_after_tick(run, tick)) if one.name == "many")
-    assert many.text.endswith("How many of Sites 1, 2 and 3 abort transaction 2?")
-    assert right(many) == "2"
+    assert "None of them" not in map(right, questions(run, count_after_tick(run, tick)))
+
+
+@pytest.mark.parametrize("slug", catalogue())
+def test_an_answer_after_overlapping_faults_stays_true_when_the_run_goes_on(slug, scale):
+    for seed in range(scale):
+        rng, player = Random(f"overlap {slug} {seed}"), Player(slug)
+        if player.latest("button"):
+            player.wait(20).request()
+        menu = [one for one in KINDS if MENU[one] in player.scenario.protocol.faults]
+        for kind in rng.sample(menu, min(len(menu), rng.randint(2, 3))):
+            random_fault(player, kind, rng)
+        now = player.now
+        run = player.wait(AHEAD_TICKS).run
+        count = count_after_tick(run, now)
+        for asked, shown, premise, _ in offers(run, count)[:1]:
+            assert asked.text.startswith(premise)
+            assert asked.because
+            assert not any("tick" in one for one in asked.options)
+            assert_events_agree(shown, count, asked)
+            if asked.name == "fate" and right(asked) in ("No", "None of them"):
+                longer = shown.branch(shown.scenario.extended(now + 2 * AHEAD_TICKS))[0].finish()
+                for seq in range(count, len(longer.events)):
+                    node = longer.scenario.protocol.places.get(longer.events[seq].node)
+                    if node and node.seat.title in asked.text.removeprefix(premise):
+                        verbs = (one["plural"] for one in longer.beside(seq).get("marks", ()))
+                        assert not any(asked.text.endswith(f" {one}?") for one in verbs)
 
 
 def test_what_only_fails_to_happen_has_no_reason():
@@ -136,11 +184,15 @@ def assert_events_agree(run: Run, count: int, question: Question) -> None:
     deciding, answer = run.events[question.seq], right(question)
     if rest == "decision":
         decided = [one for e in run.events if e.node == head and (one := dict(e.state).get(rest))]
-        if not answer.startswith("No decision"):
-            assert (deciding.node, text(dict(deciding.state)[rest])) == (head, answer)
-        elif not run.scenario.live and decided:
+        if answer not in NO_VALUES:
+            assert answer in (
+                text(dict(e.state).get(rest))
+                for e in run.events[count : question.seq + 1]
+                if e.node == head
+            )
+        elif answer == "No decision" and not run.scenario.live and decided:
             assert not any(e.node == head and dict(e.state).get(rest) for e in run.events[count:])
-    elif head == "next" and not answer.startswith("No node"):
+    elif head == "next":
         assert run.scenario.protocol.places[deciding.node].seat.title == answer
         assert question.text.endswith(f"{run.beside(question.seq)['status']['name']}?")
     elif "stay true" in question.text:
