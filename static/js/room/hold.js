@@ -1,6 +1,5 @@
 // Halts the teacher's run at a fault, so that the class can predict what follows. Keeps `held` in the store, from
 // where the room is told. The teacher's screen may be mirrored, so it shows no more of the run than the class gets.
-import { suggestionOf } from "../panels/suggested-change.js";
 import { tickOf } from "../player/after-change.js";
 import { sameSettings } from "../player/live.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -20,7 +19,7 @@ import { causesFault, heldPart, holdAfter } from "./hold-position.js";
  * @property {(held: RoomHold | null) => void} take that of the room
  */
 
-const REPAIR = /^(recover|wipe|heal)\b/;
+const REPAIR = /^(recover:|wipe:|heal@|clock:[^:]+:100@|traitor:[^:]+:person@)/;
 
 /** A lesson has its own questions. @param {Pick<import("./types.js").Place, "state" | "crowd">} place */
 export const wantsHold = ({ state, crowd }) => Boolean(state?.holds && !state.lesson && crowd.here > 0);
@@ -70,8 +69,10 @@ export function createHold({ store, session, playback }, isWanted) {
       return before !== null;
     },
     open(text) {
-      const added = addedTo(store.get().scenario, text);
-      if (text === suggestionOf(store.get())?.query) halts(added);
+      const { scenario, description } = store.get();
+      const added = addedTo(scenario, text);
+      const isSuggested = description.presets.some(({ query, action }) => query === scenario && action?.query === text);
+      if (isSuggested) halts(added);
       else leaves = halts([]) && added.length > 0;
     },
     visible(whole, isLatest) {
