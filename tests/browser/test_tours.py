@@ -210,9 +210,9 @@ def test_a_step_has_one_panel_and_a_button_for_its_fix(
     expect(page.locator("#tour-apply")).to_be_visible()
     stage.head("b1").click()
     expect(page.locator("#tour-text")).to_be_in_viewport()
-    expect(stage.action("crash")).to_have_count(0)
+    expect(stage.action("recover")).to_have_count(0)
     choose(page, "#all-controls")
-    expect(stage.action("crash")).to_be_visible()
+    expect(stage.action("recover")).to_be_visible()
     expect(page.locator("#parameters-open")).to_be_visible()
 
 

@@ -120,7 +120,7 @@ def test_a_step_takes_its_look_from_the_link_to_its_run():
         ("#set=r=1&set=loss=0.5", "Set “Messages” to 1, set “Loss” to 0.5"),
         ('#set=r=1 "Plan one message"', "Plan one message"),
         (f'#set=r=1 "{"long " * 20}"', "Set “Messages” to 1"),
-        ("/paxos/?n=3#do=request:p2:propose:value=y@5", "P2 at tick 5: Propose a value (y)"),
+        ("/paxos/?wait=9#do=request:p2:propose:value=y@5", "P2 at tick 5: Propose a value (y)"),
         ("/raft-kv/?n=3#set=prevote=1", "Turn on “PreVote”"),
         ("/raft-kv/?n=3#set=reads=lease", "Set “Reads” to “lease”"),
         ("/raft-kv/?mutation=applies-retries#set=mutation=none", "Fix the bug"),

@@ -69,7 +69,7 @@ def test_a_frame_is_redirected_to_its_embed(address: str, target: str):
 def test_an_embedded_tour_offers_no_room_and_loads_no_stored_theme(path: str):
     usual, embedded = get(path, "document"), get(f"/embed{path}")
     assert may_be_framed(embedded)
-    for part in (rb'id="present"', rb'id="tour-teach"', rb'id="share"', rb"pages-theme\."):
+    for part in (rb'id="tour-teach"', rb'id="share"', rb"pages-theme\."):
         assert re.search(part, usual.content)
         assert not re.search(part, embedded.content)
 
