@@ -202,7 +202,7 @@ def test_the_reveal_plays_beyond_the_end_of_free_play_and_stops_at_the_answer(pr
 def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile):
     run = "coffee-shop/?keys=1&live=1&until=9&do=crash:worker@7"
     lesson = begin(profile, run, 0, reduced_motion="reduce")
-    screen = lesson.screen(viewport={"width": 1366, "height": 768})
+    screen = lesson.screen(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
     desk = open_desk(lesson)
     unfold(desk, "Other questions")
     desk.get_by_role("button", name="How often").first.click()

@@ -78,7 +78,16 @@ def _idea(shown: Run, offer: Offer) -> RoomIdea:
     deciding = run.events[one.seq]
     count = bisect_right(run.events, deciding.at, key=lambda event: event.at)
     evidence = RoomEvidence(count, deciding.at, deciding.node or "")
-    return RoomIdea(one.text, list(one.options), one.answer, because, evidence, adds)
+    return RoomIdea(
+        text=one.text,
+        options=list(one.options),
+        answer=one.answer,
+        because=because,
+        evidence=evidence,
+        adds=adds,
+        premise=offer.premise,
+        verdict=offer.verdict,
+    )
 
 
 async def _vote(hub: Hub, room: LiveRoom, seat: int, command_id: str, vote: RoomVote) -> RoomBallot:

@@ -11,7 +11,7 @@ import { fitText } from "../../ui/fit-text.js";
 
 const OFFLINE = "No connection. This picture may be out of date. Reconnecting…";
 const STALLED = "The run has stopped. To continue, go back to the teacher’s page.";
-const FITTED = ["projector-title", "projector-picture", "projector-side", "projector-foot", "narration"];
+const FITTED = ["projector-title", "projector-picture", "projector-side", "projector-foot"];
 /** Of the screen's width, between the options and a state view; see room-projector.css. */
 const DIAGRAM_SHARE = 0.42;
 /** The options shrink to this share of their size to make room for the state view below them. */
@@ -56,7 +56,7 @@ export function createProjector(place) {
   function resize() {
     if (body.hasAttribute("data-asking")) placeStateView(body);
     else set(body, { "data-view-place": null });
-    for (const id of FITTED) fitText(byId(id));
+    for (const id of [...FITTED, "narration"]) fitText(byId(id));
   }
 
   // A state view gets its rows after the slide has come, and more of them during a reveal.
