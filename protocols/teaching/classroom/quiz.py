@@ -52,7 +52,7 @@ HARMS: Final = {
     "Inconsistent": "Do the nodes end up with states that contradict each other?",
 }
 TIMES: Final = ("Once", "More than once")
-HANDLINGS: Final = ("It ignores it", "It only sends a message", "It changes its state again")
+HANDLINGS: Final = ("Nothing new", "It only sends a message", "It changes its state again")
 OUTCOMES: Final = ("Yes", "No, a node is left waiting", "No, something is lost or inconsistent")
 SHARES: Final = ("All of them", "Only some of them", "None of them")
 TIMINGS: Final[dict[type, tuple[str, str]]] = {
@@ -285,14 +285,17 @@ def _survival(ahead: Outlook) -> Drafts:
 
 
 def _how_often(ahead: Outlook) -> Drafts:
-    """A step of one server, if a call to it is duplicated, or if its answer is lost or late."""
+    """A step of one server that a duplicate, a missing answer or a restart may repeat."""
     hit, clients = ahead.hit, {one.node for one in ahead.requests}
     is_copy = isinstance(ahead.last_fault, do.Copy)
     node = hit and (hit.receiver if is_copy else hit.sender)
     goals = ahead.open_goals if is_copy else ahead.goals
-    goals = [one for one in goals if one.node == node or not ahead.open_goals]
+    crash = ahead.faults[-1].onset.tick if isinstance(ahead.last_fault, do.Crash) else 0
+    if ahead.open_goals:
+        goals = [one for one in goals if one.node == node or ahead.usual.at(one) < crash]
     for goal in goals[-1:] if clients and ahead.faults[0].onset.tick >= ahead.first_tick else ():
-        is_shared = ahead.open_goals and sum(one.label == goal.label for one in ahead.goals) > 1
+        takers = {one.node for one in ahead.goals if one.label == goal.label}
+        is_shared = ahead.open_goals and len(takers.intersection(ahead.peers(goal.node))) > 1
         taken = [one for one in ahead.like(goal) if one.node == goal.node]
         is_served = not (is_shared or goal.node in clients or ahead.is_anyones(goal))
         if taken and is_served and ahead.is_settled and ahead.faults[-1].until is not None:
@@ -372,7 +375,7 @@ def _routine(ahead: Outlook) -> Drafts:
     kinds = {kind_of_label(one.label) for one in usual}
     final = (one for one in ahead.steps_since(late) if one.is_final)
     go_on = nodes <= {one.node for one in final if one.value or kind_of_label(one.label) in kinds}
-    options = ("Yes, exactly as without the fault", "Yes, but some come late or are skipped", "No")
+    options = ("Yes, exactly as without the fault", "Yes, but some are late or different", "No")
     said = f"Do {ahead.named(*nodes)} all go on with steps such as “{usual[0].label}”?"
     facts = (f"“{ahead.told(s)}” was due at tick {ahead.usual.at(s)}." for s in missing)
     if len(nodes) > 1 and (go_on or ahead.problem):
