@@ -69,7 +69,7 @@ def test_a_class_is_asked_what_a_loyal_lieutenant_decides():
         ("ring-election", 0, "Does any node get its number back and win?", "Yes", "skips Node 5"),
         ("paxos", 0, "What does P2 decide?", "No decision", "2 of 3 acceptors are needed"),
         ("payments", 0, "does Provider P1 charge the card?", "More than once", "idempotency"),
-        ("coffee-shop", 0, "how often does Payment Service charge the card?", "Once", "replays"),
+        ("coffee-shop", 0, "how often does Payment Service charge the card?", "Once", "a replay"),
         ("coffee-shop", 1, "how often does Payment Service charge the card?", "Once", "same key"),
         ("token-ring", 0, "is dropped. Does Node 0 enter?", "No", "The token is lost"),
         ("lamport-mutex", 0, "at tick 43. Does Node 0 enter?", "No", "has not been delivered"),
