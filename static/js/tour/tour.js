@@ -223,6 +223,8 @@ export function createTour(stage, tour, tab) {
   store.watch(["trace", "count"], () => queueMicrotask(observe));
   store.watch(["branches", "sees"], writeTitle); // the stage writes the run's name, which may be an answer
   store.watch(["selection"], ({ selection }) => selection || stage.openTab("tab-tour"));
+  // The state view grows while an answer plays, which must not push the reply out of sight.
+  new ResizeObserver(() => attempt().done && scrollToLatest()).observe(byId("tour-scroll"));
   byId("tour-next").addEventListener("click", next);
   byId("tour-back").addEventListener("click", () => go(number - 1));
   byId("tour-restart").addEventListener("click", () => {
