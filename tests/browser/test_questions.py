@@ -205,11 +205,11 @@ def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile
     screen = lesson.screen(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
     desk = open_desk(lesson)
     unfold(desk, "Other questions")
-    desk.get_by_role("button", name="How often").first.click()
+    desk.get_by_role("button", name="restarts").first.click()
     expect(asked(screen)).to_contain_text("The Worker restarts at tick 32.")
     press(lesson, "Reveal")
     confirm(lesson.host.page, "Reveal")
-    expect(asked(screen)).to_contain_text("The Worker replays and repeats no step")
+    expect(asked(screen)).to_contain_text("The Barista finishes the coffee")
 
     press(lesson, "Done")
     expect(lesson.host.row("recover:worker@32")).to_have_attribute("data-sort", "fault")

@@ -35,7 +35,7 @@ export const toneOf = ({ verdict }) => (verdict ? TONES[verdict] ?? "warn" : nul
 
 /** @param {{because: string, verdict?: string}} question */
 export const reasonWords = ({ because, verdict }) => [
-  verdict ? el("b", { class: `tone-${toneOf({ verdict })}` }, `${verdict}:`) : el("b", {}, "Why?"), " ", el("bdi", {}, because),
+  verdict ? el("b", { class: `tone-${toneOf({ verdict })}` }, `${verdict}.`) : el("b", {}, "Why?"), " ", el("bdi", {}, because),
 ];
 
 /** @param {Document} page @param {(option: number) => void} choose

@@ -7,7 +7,7 @@ import { prefersLessMotion } from "../../ui/reduced-motion.js";
 /** @typedef {import("../state.js").SplitState} RoomState */
 /** @typedef {import("../lead-and-follow.js").Stage} Stage */
 
-/** A longer way is played faster. */
+/** A longer way is played faster. In a live run, both the arrows and the empty ticks take time. */
 const USUAL_MAX = { seconds: 8, ticks: 32 };
 /** After this time the answer is shown in any case, for example in a hidden tab, which does not play. */
 const LONGEST_MS = 15_000;
@@ -18,7 +18,7 @@ function speedFor({ store, diagram }, from, to) {
   const places = pacesOf(diagram.times());
   const seconds = (places[to - 1] - places[from]) / PACE;
   const ticks = trace.header?.live ? trace.events[to - 1].at - trace.events[from].at : 0;
-  return Math.max(speed, seconds / USUAL_MAX.seconds, ticks / USUAL_MAX.ticks);
+  return Math.max(speed, seconds / USUAL_MAX.seconds + ticks / USUAL_MAX.ticks);
 }
 
 /** A follower that plays a reveal. It is not settled meanwhile, so a host tells the room nothing of that play.

@@ -49,7 +49,7 @@ export function questionSlide(asked, page) {
 function reasonLine(question) {
   if (!question.because.trim()) return null;
   const tone = toneOf(question);
-  return el("p", { "data-tone": tone ?? "plain" }, tone && icon(ICONS[tone]), el("span", {}, ...reasonWords(question)));
+  return el("p", { "data-tone": tone ?? "plain" }, tone && icon(ICONS[tone], "icon"), el("span", {}, ...reasonWords(question)));
 }
 
 /** The rows keep their places when the votes appear. @param {Question} question */

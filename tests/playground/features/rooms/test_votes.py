@@ -159,10 +159,12 @@ async def test_the_evidence_is_secret_until_the_reveal_extends_the_run_to_it(sit
         tick = idea["evidence"]["tick"]
         assert found["count"] > 0, "the nodes have started"
         assert tick > 5
-        await host.ask(*idea["options"], count=found["count"], evidence=idea["evidence"])
+        told = {"evidence": idea["evidence"], "premise": "S1 crashes.", "verdict": "Survived"}
+        await host.ask(*idea["options"], count=found["count"], **told)
         await early.at(host.revision)
         assert early.state.scenario == short
         assert '"evidence"' not in "".join(early.heard)
+        assert "Survived" not in "".join(early.heard)
         await host.go("reveal")
         await early.at(host.revision)
         async with people(late):
@@ -170,6 +172,7 @@ async def test_the_evidence_is_secret_until_the_reveal_extends_the_run_to_it(sit
                 assert one.state.scenario == short.replace("until=5", f"until={tick}")
                 assert one.state.playhead.count == idea["evidence"]["count"]
                 assert one.question.evidence.node == idea["evidence"]["node"]
+                assert (one.question.premise, one.question.verdict) == ("S1 crashes.", "Survived")
 
 
 async def test_a_vote_at_the_close_of_its_round_counts_or_is_refused(two_workers: list[Site]):
