@@ -13,9 +13,18 @@ from typing import Final, NamedTuple
 from protocols import Event, Run, Scenario, parse
 from protocols.comparison.rows import rows
 from protocols.kernel.scenario.link_notes import Notes
-from protocols.library._shared.table_rows import Row, Step
+from protocols.library._shared.table_rows import Command, LeaderChange, Row, Step
 
-__all__ = ["FAULT_COUNTS", "WORKLOADS", "Cost", "Row", "measure", "steps"]
+__all__ = [
+    "FAULT_COUNTS",
+    "WORKLOADS",
+    "Command",
+    "Cost",
+    "LeaderChange",
+    "Row",
+    "measure",
+    "steps",
+]
 
 FAULT_COUNTS: Final = (1, 2)
 WORKLOADS: Final = ("command", "leader")
@@ -24,6 +33,8 @@ WORKLOADS: Final = ("command", "leader")
 class Cost(NamedTuple):
     """One run, and the part of it that counts. Events are given by their numbers."""
 
+    subject: str
+    """the protocol, and f if the run depends on it"""
     scenario: Scenario
     events: tuple[Event, ...]
     first_event: int
@@ -64,15 +75,17 @@ class Cost(NamedTuple):
 
     @property
     def link(self) -> str:
-        """Opens the run where counting ends, with the count as its title and notes."""
-        kinds = " + ".join(f"{count} {kind}" for kind, count in self.kinds.items())
+        """Opens the run after the tick at which counting ends. Its title and notes say so."""
         purpose = "replace the leader" if self.crashed else "commit one command"
+        end = "the new leader may propose" if self.crashed else "what is sent now does not count"
         notes = {
             str(self.first_tick): "Counting begins. Client messages and heartbeats do not count.",
-            str(self.last_tick): f"Counting ends: {kinds}.",
+            str(self.last_tick): f"Counting ends: {end}.",
         }
-        told = Notes(f"{self.messages} messages {purpose}", notes)
-        return f"/{self.scenario.text}#e={max(self.last_event, *self.counted) + 1}&{told.fields}"
+        ticks = f"ticks {self.first_tick} to {self.last_tick}"
+        title = f"{self.subject}: {self.messages} messages {purpose} in {ticks}"
+        shown = sum(one.at <= self.last_tick for one in self.events)
+        return f"/{self.scenario.text}#e={shown}&{Notes(title, notes).fields}"
 
 
 def measure(slug: str, f: int, workload: str) -> Cost | None:
@@ -93,7 +106,7 @@ def _measured(slug: str, f: int, workload: str) -> Cost | None:
             for number in _numbers(run.events, "message-sent", asked)
             if _kind(run.events[number]) == row.command.proposal
         )
-        return _count(row, run, next(proposals), row.command.commits)
+        return _count(row, f, run, next(proposals), row.command.commits)
     if row.leader is None:
         return None
     run = _run(slug, row.leader.query(f))
@@ -105,11 +118,13 @@ def _measured(slug: str, f: int, workload: str) -> Cost | None:
         if _counts(run.events[number], row, nodes)
         and (run.events[number].cause or "").startswith("fired ")
     )
-    cost = _count(row, run, next(after_timeouts), row.leader.may_propose, row.leader.announcement)
+    cost = _count(
+        row, f, run, next(after_timeouts), row.leader.may_propose, row.leader.announcement
+    )
     return cost._replace(crashed=run.events[crash].node, reached=cost.reached[:1])
 
 
-def _count(row: Row, run: Run, first: int, ends: Step, announcement: str = "") -> Cost:
+def _count(row: Row, f: int, run: Run, first: int, ends: Step, announcement: str = "") -> Cost:
     """Counts from the event `first` until the tick of the first step that `ends` recognises."""
     events, nodes = run.events, _nodes(row, run.scenario)
     ending = steps(events, ends, first)
@@ -124,7 +139,11 @@ def _count(row: Row, run: Run, first: int, ends: Step, announcement: str = "") -
     for number in ending:
         first_ticks.setdefault(str(events[number].node), events[number].at)
     reached = tuple((tick, node) for node, tick in first_ticks.items())
-    return Cost(run.scenario, tuple(events), first, ending[0], counted, nodes, None, reached)
+    depends_on_f = len(set(map(row.command.query, FAULT_COUNTS))) > 1
+    subject = f"{row.title}, f = {f}" if depends_on_f else row.title
+    return Cost(
+        subject, run.scenario, tuple(events), first, ending[0], counted, nodes, None, reached
+    )
 
 
 def steps(events: Sequence[Event], is_wanted: Step, start: int = 0) -> list[int]:

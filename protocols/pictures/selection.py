@@ -6,6 +6,7 @@ A run is simulated up to the first event after the selected ones, which shows th
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
+from dataclasses import replace
 from functools import lru_cache
 from math import inf
 from typing import Final, NamedTuple
@@ -17,9 +18,9 @@ from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.options import DecisiveOptions, PictureOptions
 from protocols.pictures.themes import Theme
-from protocols.pictures.twins import lifelines_until
 from protocols.run import Run, account_of
 from protocols.story.facts.violations import is_only_pending
+from protocols.story.readers.network_views import ends_step
 
 PROTOCOLS_KEPT: Final = 64  # with their parsed presets; each edit of an own protocol is another
 LONG_TICKS: Final = 3_000
@@ -99,31 +100,15 @@ def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> 
 
 
 def caption(run: Run, options: PictureOptions) -> Headline:
-    """The headline of a picture. A picture of a moment may end with a step that the situation does
-    not tell yet. That step then follows the situation.
+    """The headline of a picture. A step shows its new state with its first event, but its situation
+    comes with its last. So a picture that ends within a step has the situation after that step.
     """
-    situation, count = headline(run, options), selected_events(run, options).stop
-    since = next((n for n in reversed(range(count)) if "situation" in run.beside(n)), None)
-    if options.events is None or situation.word or since is None:
-        return situation
-    then, now = run.events[since].at, run.events[count - 1].at
-    latest = (n for n in reversed(range(since, count)) if then < run.events[n].at == now)
-    step = next(filter(None, (_marked_step(run, number) for number in latest)), "")
-    return Headline(f"{situation.sentence} Then, at tick {now}: {step}") if step else situation
-
-
-def _marked_step(run: Run, number: int) -> str:
-    """The sentence for an event's label in the diagram, or ""."""
-    beside, node = run.beside(number), run.events[number].node
-    if (moment := beside.get("moment")) and moment["sort"] == "outcome":
-        return str(moment["text"])
-    # Only a label that begins with a verb has a plural.
-    labels = [
-        one["label"] for one in beside.get("marks", ()) if one["plural"] and one["seq"] == number
-    ]
-    if not (node and labels):
-        return ""
-    return f"{lifelines_until(run, number + 1)[node].seat.title} {labels[0]}."
+    count = drawn = selected_events(run, options).stop
+    while count and not ends_step(run.events, count - 1):
+        count += 1
+    after_step = headline(run, replace(options, events=count) if count > drawn else options)
+    # The fault or the violation behind a problem may be among the events that are not drawn.
+    return headline(run, options) if count > drawn and after_step.word else after_step
 
 
 def is_violation(run: Run, event: Event) -> bool:

@@ -124,15 +124,17 @@ def view_thumbnail(run: Run, count: int) -> str:
             shapes = _ledger(state, state.content)
         case _:
             shapes = _grid(state)
-    return _svg((element(_themed(one)) for one in shapes), HEIGHT_PX)
+    # A thumbnail has no tooltip that could complete a cut text.
+    whole = (one for one in shapes if not (isinstance(one, Text) and one.text.endswith("…")))
+    return _svg((element(_themed(one)) for one in whole), HEIGHT_PX)
 
 
 def _grid(state: ViewState) -> Iterator[Shape]:
     rows = list(state.rows.values())[:ROWS_MAX]
     columns = list(dict.fromkeys(key for row in rows for key in row.cells))[:COLUMNS_MAX]
     headings = {key: short_title(state.nodes[key]) for key in columns if key in state.nodes}
-    left, top = MARGIN_PX + TITLES_PX, MARGIN_PX + HEADINGS_PX * bool(headings)
-    width = (WIDTH_PX - MARGIN_PX - left) // max(1, len(columns))
+    left, top = GAP_PX + TITLES_PX, MARGIN_PX + HEADINGS_PX * bool(headings)
+    width = (WIDTH_PX - GAP_PX - left) // max(1, len(columns))
     height = (HEIGHT_PX - MARGIN_PX - top) // max(1, len(rows))
     size = (width - GAP_PX, height - GAP_PX)
     for place, key in enumerate(columns):
@@ -140,7 +142,7 @@ def _grid(state: ViewState) -> Iterator[Shape]:
             yield _title(left + width * place + size[0] / 2, top - MARGIN_PX, headings[key])
     for line, row in enumerate(rows):
         y = top + height * line
-        yield _title(left - TITLES_PX / 2 - GAP_PX, y + size[1] / 2, short_title(row.title))
+        yield _title(left / 2, y + size[1] / 2, short_title(row.title))
         for place, key in enumerate(columns):
             x = left + width * place
             if key in row.cells:

@@ -27,8 +27,15 @@ def test_pointing_explains_and_two_rows_open_side_by_side(
     expect(headline).to_contain_text("Casper FFG sends 96")
     page.get_by_role("checkbox", name="HotStuff").check()
     words, link = shared_comparison(page)
-    assert "PBFT Traitors 7 No assumption Eventually bounded delays 3 84 42 Tendermint" in words
+    assert "PBFT Traitors 7 No assumption Eventually bounded delays 3 84 42 HotStuff" in words
+    assert "Tendermint" not in words and "own page" not in words and "(f) = 2 " in words
     assert "a third of these messages" in words and link.endswith("/?f=2#pbft,hotstuff")
+    page.locator("#share").click()
+    picture = page.get_by_role("dialog").get_by_role("img", name="The picture")
+    of_two_rows = picture.get_attribute("src") or ""
+    page.get_by_label("Only the ticked protocols").uncheck()
+    assert len(picture.get_attribute("src") or "") > len(of_two_rows)
+    page.keyboard.press("Escape")
     accessible(page)
     page.get_by_role("button", name="Open side by side").click()
     expect(page).to_have_url(re.compile(r"/compare/pbft/hotstuff/\?workload=command&f=2"))

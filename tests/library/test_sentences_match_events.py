@@ -35,7 +35,7 @@ def by_protocol(value):
         ("pbft/?endless=1&until=15&do=request:client:submit@8&do=drop:client~0.Request.2",
          "The Client waits for operation b. Replica 0, the primary of view 0, has not received"),
         ("pbft/?endless=1&until=10&do=request:client:submit@8",
-         "Replica 0, the primary of view 0, has given operation b a sequence number."),
+         "Replica 0, the primary of view 0, has numbered operation b."),
         ("pbft/?endless=1&until=10&do=request:client:submit@8&do=traitor:0:silent@7",
          "The Client waits for operation b. Replica 0, the primary, is a traitor."),
         (("two-phase-commit/?tries=0&until=24&do=crash:c@15&do=drop:c~p2.Decision.2"

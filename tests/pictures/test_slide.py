@@ -70,7 +70,7 @@ def test_a_slide_reaches_back_to_the_first_note_and_its_caption_to_the_last_step
     cost = measure("pbft", 2, "command")
     options = PictureOptions(events=cost.last_event + 1, words=cost.link.partition("#")[2])
     picture = slide_svg(protocols.Run(cost.scenario), options)
-    assert "Pre-prepare" in texts(picture) and "tick 4: Replica 0 executes a." in words(picture)
+    assert "Pre-prepare" in texts(picture) and "Operation a is committed." in words(picture)
     assert defects(picture) == [] and min(type_sizes(picture)) >= 12
 
 

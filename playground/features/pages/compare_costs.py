@@ -117,5 +117,6 @@ def _measured(slug: str) -> dict[str, Any]:
         "node": row.node,
         "lacks": lacks,
         "delaysNote": row.command.delays_note,
+        "streamShare": row.command.stream_share,
         "workloads": workloads,
     }

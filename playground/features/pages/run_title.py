@@ -10,6 +10,8 @@ from protocols import parse
 
 CHANGES_MAX: Final = 3
 """changes that a title names; it counts the others"""
+LABELS: Final = {"seed": "Seed", "net": "Network", "until": "Last tick"}
+"""of the settings that every protocol has"""
 
 
 def title_of_run(head: dict[str, Any], name: str = "") -> str:
@@ -32,7 +34,8 @@ def name_of_run(head: dict[str, Any]) -> str:
     faults = fault_sentences(head)
     requests = [one["sentence"] for one in head["do"] if one["sentence"] not in faults]
     settings = [one for one in _settings(head["text"]) if one not in _defaults(head["slug"])]
-    return _counted([*faults, *requests, *settings]) or "Default settings"
+    named = [_in_words(one, about["parameters"]) for one in settings]
+    return _counted([*faults, *requests, *named]) or "Default settings"
 
 
 def fault_sentences(head: dict[str, Any]) -> list[str]:
@@ -44,6 +47,17 @@ def _counted(changes: list[str]) -> str:
     more = len(changes) - CHANGES_MAX
     rest = [f"{more} more change{'' if more == 1 else 's'}"] if more > 0 else []
     return "; ".join([*changes[:CHANGES_MAX], *rest])
+
+
+def _in_words(setting: str, parameters: list[dict[str, Any]]) -> str:
+    """“Servers: 5” for `n=5`."""
+    key, _, value = setting.partition("=")
+    parameter = next((one for one in parameters if one["name"] == key), None)
+    if parameter is None:
+        return f"{LABELS[key]}: {value}" if key in LABELS else setting
+    if parameter["type"] == "switch":
+        value = "on" if value == "1" else "off"
+    return f"{parameter['label']}: {value}"
 
 
 def _settings(scenario: str) -> list[str]:

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from protocols import parse
 from protocols.comparison.claims import COLUMNS as CLAIM_COLUMNS
 from protocols.comparison.claims import claim, last_commit
-from protocols.comparison.costs import Cost, Row, measure
+from protocols.comparison.costs import Command, Cost, LeaderChange, Row, measure
 from protocols.comparison.rows import rows
 
 COLUMNS: Final = {
@@ -97,8 +97,9 @@ def _delays(row: Row, cost: Cost) -> Cell:
 
 def _messages(row: Row, cost: Cost) -> Cell:
     headline = f"{row.title} sends {cost.messages} messages for one command."
-    text = f"{row.command.pattern} {_sum(cost)} {row.command.note}"
-    return _measured(cost, cost.messages, headline, text)
+    cell = _measured(cost, cost.messages, headline, _explanation(row.command, cost))
+    share = row.command.stream_share
+    return cell._replace(remark=share and f"{share} if pipelined")
 
 
 def _leader(slug: str, f: int, command: Cost) -> Cell:
@@ -112,17 +113,16 @@ def _leader(slug: str, f: int, command: Cost) -> Cell:
         headline = f"{row.title} has no leader."
         return Cell("No leader", headline, row.without_leader, command.link, ticks)
     headline = f"{row.title} sends {cost.messages} messages to replace a crashed leader."
-    cell = _measured(
-        cost, cost.messages, headline, f"{row.leader.pattern} {_sum(cost)} {row.leader.note}"
-    )
+    cell = _measured(cost, cost.messages, headline, _explanation(row.leader, cost))
     arrival = cost.events[cost.counted[-1]].at + 1  # an announcement is sent at the last tick
     return cell._replace(ticks=(cost.first_tick, arrival))
 
 
 def _measured(cost: Cost, number: int, headline: str, text: str) -> Cell:
     ticks = cost.first_tick, cost.last_tick
-    return Cell(str(number), headline, text.strip(), cost.link, ticks, number=number)
+    return Cell(str(number), headline, text, cost.link, ticks, number=number)
 
 
-def _sum(cost: Cost) -> str:
-    return f"Counted: {' + '.join(f'{count} {kind}' for kind, count in cost.kinds.items())}."
+def _explanation(words: Command | LeaderChange, cost: Cost) -> str:
+    counted = f"Counted: {' + '.join(f'{count} {kind}' for kind, count in cost.kinds.items())}."
+    return " ".join(filter(None, [words.pattern, counted, words.note, words.own_page]))

@@ -25,7 +25,11 @@ class Command(NamedTuple):
     pattern: str
     """one short sentence on who sends votes to whom"""
     note: str = ""
-    """why the protocol's own page counts other messages, and what belongs to Parley's variant"""
+    """what qualifies the number of messages, such as Parley's variant"""
+    own_page: str = ""
+    """why the protocol's own page counts other messages; only the cell's explanation says it"""
+    stream_share: str = ""
+    """if commands overlap in a steady stream: the share of the messages that each then costs"""
     delays_note: str = ""
     delays_remark: str = ""
     """a few words below the number"""
@@ -42,6 +46,7 @@ class LeaderChange(NamedTuple):
     announcement: str = ""
     """the kind of message with which the new leader announces itself, unless it is a heartbeat"""
     note: str = ""
+    own_page: str = ""
 
 
 class Claim(NamedTuple):

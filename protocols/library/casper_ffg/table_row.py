@@ -71,6 +71,7 @@ ROW = Row(
         pattern="Each validator sends its votes to all other validators.",
         note="These are two epochs with one block each, as in Parley's model. In a steady stream, "
         "each checkpoint costs half of these messages.",
+        stream_share="half",
         delays_note="The votes of one epoch justify the block, and those of the next finalise it. "
         "The clock sets this time: an epoch lasts three delays here, but 32 slots in Ethereum.",
         delays_remark="two epochs",

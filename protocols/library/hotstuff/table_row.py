@@ -32,8 +32,10 @@ ROW = Row(
         proposal="Proposal",
         commits=lambda changed: changed.get("executed"),
         pattern="Each replica sends its vote only to the next leader.",
-        note="Empty blocks follow the command here. HotStuff's own page counts one view: in a "
-        "steady stream, each command costs a third of these messages.",
+        note="Empty blocks follow the command here. In a steady stream, each command costs a third "
+        "of these messages.",
+        own_page="HotStuff's own page counts one view.",
+        stream_share="a third",
         delays_note="The command's block and two empty blocks each need a round trip.",
     ),
     leader=LeaderChange(
@@ -44,8 +46,8 @@ ROW = Row(
         "leaders, a commit then needs several working leaders in a row.",
     ),
     catch=Catch(
-        "Chained HotStuff with rotating leaders stalls after one crash among 4 replicas if votes "
-        "go to the next leader. The paper's basic version does not stall.",
+        "Chained, with votes to the next leader, it needs 4 working leaders in a row, so f crashes "
+        "can stall it. The paper's basic version does not stall.",
         _every_fourth_crashed(4, 1),
     ),
     claims={"progress": _progress},

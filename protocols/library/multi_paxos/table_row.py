@@ -20,7 +20,8 @@ ROW = Row(
         proposal="Accept",
         commits=lambda changed: changed.get("executed"),
         pattern="Each replica answers only the leader.",
-        note="Its own page also counts phase 1, which a leader runs once, and the later Commits.",
+        own_page="Its own page also counts phase 1, which a leader runs once, and the later "
+        "Commits.",
         next_request="submit:command=z",
     ),
     leader=LeaderChange(

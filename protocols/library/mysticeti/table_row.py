@@ -16,6 +16,7 @@ ROW = Row(
         pattern="Each validator sends a block to all others in every round.",
         note="These are three rounds, and each of their blocks can carry commands. In a steady "
         "stream, a third of these messages orders as many blocks as there are validators.",
+        stream_share="a third",
         delays_note="The leader's block, its votes and its certificates each take one round. "
         "The other validators' blocks wait one round longer, for the next leader block.",
         delays_remark="for a leader's block",

@@ -114,7 +114,7 @@ def _while_ordering(view: NetworkView, op: str, primary: Replica, running: list[
     who = f"{primary.title}, the primary of view {entered},"
     did = f"has {'' if op in primary.asked else 'not '}received operation {op}."
     if is_numbered := any(at == entered and one == op for (at, _), one in primary.accepted.items()):
-        did = f"has given operation {op} a sequence number."
+        did = f"has numbered operation {op}."
     if entered:
         return as_far_as_fits(f"A view change made {primary.title} the primary.", f"It {did}")
     if is_numbered or op in primary.asked:

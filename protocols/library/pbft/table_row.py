@@ -13,7 +13,7 @@ ROW = Row(
         proposal="PrePrepare",
         commits=lambda changed: changed.get("executed"),
         pattern="Each replica sends its votes to all other replicas.",
-        note="PBFT's own page also counts the client's Request and each replica's Reply.",
+        own_page="PBFT's own page also counts the client's Request and each replica's Reply.",
     ),
     leader=LeaderChange(
         query=lambda f: f"f={f}&do=crash:0@0",

@@ -18,15 +18,15 @@ ROW = Row(
         proposal="AppendEntries",
         commits=lambda changed: changed.get("commit"),
         pattern="Each follower answers only the leader.",
-        note="Raft's own page also counts the election and the heartbeats.",
+        own_page="Raft's own page also counts the election and the heartbeats.",
         next_request="submit:command=z",
     ),
     leader=LeaderChange(
         query=lambda f: f"{_one_command(f)}&do=crash:s1@14",
         may_propose=lambda changed: changed.get("role") == "leader",
         pattern="The first server that times out asks all others for votes.",
-        note="Raft's own page counts one more vote, because there no server has crashed. The new "
-        "leader announces itself with a heartbeat.",
+        own_page="Raft's own page counts one more vote, because there no server has crashed.",
+        note="The new leader announces itself with a heartbeat.",
     ),
     catch=Catch(
         "Two servers that time out together can split the vote. The election then starts again.",

@@ -15,6 +15,7 @@ ROW = Row(
         pattern="Each validator sends its votes to all other validators.",
         note="These are two epochs. In a steady stream, each block costs half of these messages. "
         "In the paper, validators also echo every message, so each epoch costs about n³.",
+        stream_share="half",
         delays_note="A block is final once the block of the next epoch is notarised too. An epoch "
         "lasts two delays here; a faster network does not shorten it.",
         delays_remark="two epochs",

@@ -19,7 +19,7 @@ ROW = Row(
         query=lambda f: f"n={3 * f + 1}&do=crash:0@0",
         may_propose=lambda changed: changed.get("round"),
         pattern="All validators vote twice for no value (nil).",
-        note="Tendermint's own page also counts the next round, which decides.",
+        own_page="Tendermint's own page also counts the next round, which decides.",
     ),
     catch=Catch(
         "After a failed round, the validators wait for a timeout, however fast the network is.",

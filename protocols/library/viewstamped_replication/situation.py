@@ -84,7 +84,10 @@ def _no_reply(view: NetworkView, client: Client) -> str:
 def _in_service(protocol: ViewstampedReplication, view: NetworkView, primary: Replica) -> str:
     said = result_of(protocol, view)
     if client := next((one for one in view.up(Client) if one.pending), None):
-        waits = f"{client.title} waits for the reply to operation {value_of(client.pending[0])}."
+        operation = f"operation {value_of(client.pending[0])}"
+        waits = f"{client.title} waits for the reply to {operation}."
+        if client.pending[0] in primary.executed:
+            waits = f"It has executed {operation}; {client.title} waits for the reply."
         said = as_far_as_fits(f"{primary.title} is the primary of view {primary.view}.", waits)
     if recovering := _recovering(view, "is", "are"):
         return as_far_as_fits(said, f"{recovering} recovering.")

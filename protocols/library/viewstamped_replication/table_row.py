@@ -19,7 +19,7 @@ ROW = Row(
         proposal="Prepare",
         commits=lambda changed: changed.get("executed"),
         pattern="Each backup answers only the primary.",
-        note="Its own page also counts the client's Request, the Reply and the later Commits.",
+        own_page="Its own page also counts the client's Request, the Reply and the later Commits.",
     ),
     leader=LeaderChange(
         query=lambda f: f"{_one_command(f)}&until=60&do=crash:r0@8",

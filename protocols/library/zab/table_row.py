@@ -19,7 +19,7 @@ ROW = Row(
         proposal="Propose",
         commits=lambda changed: changed.get("committed"),
         pattern="Each follower answers only the leader.",
-        note="Zab's own page also counts the later Commits.",
+        own_page="Zab's own page also counts the later Commits.",
         next_request="submit:value=z",
     ),
     leader=LeaderChange(
@@ -27,8 +27,8 @@ ROW = Row(
         may_propose=lambda changed: changed.get("phase") == "broadcast" and "acked" in changed,
         announcement="CommitLeader",
         pattern="All servers vote, then the winner synchronises each follower.",
-        note="The Votes are ZooKeeper's election, which the paper leaves open. Zab's own page "
-        "counts the rest with no server down.",
+        note="The Votes are ZooKeeper's election, which the paper leaves open.",
+        own_page="Zab's own page counts the rest with no server down.",
     ),
     heartbeats=("Ping", "Pong"),
     catch=Catch(

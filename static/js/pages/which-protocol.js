@@ -23,6 +23,8 @@ function followAddress() {
   const address = { search: location.search, hash: toSection ? `#${chosen}` : location.hash };
   ({ f, chosen, problem } = readTableAddress(address, { f: radios.map((one) => one.value), slugs }));
   show();
+  // Where rows are cards, those of a link come first. A later tick moves no card.
+  for (const slug of slugs) byId(slug).classList.toggle("linked", chosen.length > 1 && chosen.includes(slug));
   if (!toSection || !table.querySelector(".explained")) {
     explain((chosen.length > 0 ? byId(chosen[0]) : table).querySelector('[data-column="messages"]'));
   }
@@ -34,6 +36,7 @@ function show() {
   for (const box of boxes) {
     box.checked = chosen.includes(box.value);
     byId(box.value).classList.toggle("chosen", box.checked);
+    byId(`${box.value}-notes`).hidden = !box.checked;
   }
   const titles = chosen.map((slug) => byId(slug).querySelector("label")?.textContent?.trim() ?? slug);
   setText(byId("chosen"), choiceSentence(titles));
@@ -68,10 +71,14 @@ for (const box of boxes) {
 byId("open-pair").addEventListener("click", () => {
   location.assign(addressOfPath(`/compare/${chosen.join("/")}/?workload=command&f=${f}`));
 });
-shareComparison(byId("which"), () => {
-  showAndRemember();
-  return location.href;
-});
+shareComparison(
+  byId("which"),
+  () => {
+    showAndRemember();
+    return location.href;
+  },
+  () => (chosen.length > 0 ? "Only the ticked protocols" : ""),
+);
 
 window.addEventListener("popstate", followAddress);
 followAddress();

@@ -8,13 +8,15 @@ import { publicLink } from "../ui/public-link.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { createButtons } from "./buttons.js";
 import { pastedHtml } from "./pasted-html.js";
+import { option } from "./pieces.js";
 import { asPng, dataAddress } from "./svg-to-png.js";
 
 /** @typedef {{title: string, link: string, fileName: string}} Comparison `fileName`: without a suffix */
 
 /** @param {HTMLElement} root the part of the page that the picture shows, with the heading
- * @param {() => string} prepare stops what moves, and returns the link to what is shown then */
-export function shareComparison(root, prepare) {
+ * @param {() => string} prepare stops what moves, and returns the link to what is shown then
+ * @param {() => string} namePart the label of a part that the picture can be limited to, or "" */
+export function shareComparison(root, prepare, namePart = () => "") {
   const opener = byId("share");
   opener.addEventListener("click", async () => {
     const link = publicLink(prepare());
@@ -22,29 +24,38 @@ export function shareComparison(root, prepare) {
     if (root.ownerDocument.querySelector(".share-comparison")) return; // a double click
     const title = root.querySelector("h1")?.textContent ?? "";
     const comparison = { title, link, fileName: opener.dataset.fileName ?? "" };
-    openDialog(comparison, pictureOf(root, comparison), isCopied);
+    openDialog(comparison, (isPart) => pictureOf(root, comparison, isPart), namePart(), isCopied);
   });
 }
 
 /** While `root` has `data-picture`, style sheets hide its controls. The browser never paints that state.
- * @param {HTMLElement} root @param {Comparison} comparison */
-function pictureOf(root, comparison) {
+ * @param {HTMLElement} root @param {Comparison} comparison @param {boolean} isPart */
+function pictureOf(root, comparison, isPart) {
   const scrolled = [...root.ownerDocument.querySelectorAll("*")]
     .filter((one) => one.scrollTop > 0)
     .map((one) => ({ one, px: one.scrollTop }));
   const source = root.appendChild(el("p", { class: "picture-source" }, `Parley · ${comparison.link}`));
-  root.toggleAttribute("data-picture", true);
+  root.setAttribute("data-picture", isPart ? "part" : "");
   try {
     return pageAsSvg(root, comparison);
   } finally {
-    root.toggleAttribute("data-picture", false);
+    root.removeAttribute("data-picture");
     source.remove();
     for (const { one, px } of scrolled) one.scrollTop = px;
   }
 }
 
-/** @param {Comparison} comparison @param {string} svg @param {boolean} isCopied the link */
-function openDialog({ title, link, fileName }, svg, isCopied) {
+/** @param {Comparison} comparison @param {(isPart: boolean) => string} draw
+ * @param {string} part its label @param {boolean} isCopied the link */
+function openDialog({ title, link, fileName }, draw, part, isCopied) {
+  let svg = draw(part !== "");
+  const image = el("img", { src: dataAddress(svg), alt: `The picture: ${title}` });
+  const onlyPart = option(part);
+  onlyPart.input.checked = true;
+  onlyPart.input.addEventListener("change", () => {
+    svg = draw(onlyPart.input.checked);
+    image.setAttribute("src", dataAddress(svg));
+  });
   const notice = el("p", { class: "small muted", role: "status" }, isCopied ? linkCopied(link) : reachWarning(link));
   const { action, save } = createButtons(notice, new AbortController().signal);
   const field = /** @type {HTMLInputElement} */ (
@@ -76,7 +87,8 @@ function openDialog({ title, link, fileName }, svg, isCopied) {
       action("Save SVG", "Save SVG picture", () => save(`${fileName}.svg`, file(svg, "image/svg+xml"))),
     ),
     notice,
-    el("img", { src: dataAddress(svg), alt: `The picture: ${title}` }),
+    part ? onlyPart.node : null,
+    image,
   );
   copy.focus();
 }

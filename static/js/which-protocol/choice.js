@@ -10,7 +10,7 @@ export const toggled = (chosen, slug) =>
 
 /** @param {string[]} titles of the chosen rows */
 export function choiceSentence([first, second, ...more]) {
-  if (more.length > 0) return `Only two fit side by side. Untick ${more.length} of the ${more.length + 2}.`;
+  if (more.length > 0) return `${more.length + 2} are chosen. Only two fit side by side.`;
   if (second) return `${first} and ${second} are chosen.`;
   return first ? `${first} is chosen. Tick one more.` : "Tick two protocols in the table.";
 }

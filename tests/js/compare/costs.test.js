@@ -43,12 +43,16 @@ test("the headline follows from the numbers, whichever side a protocol is on", (
 });
 
 test("the bars show the chosen f, and the other one for comparison", () => {
-  const costs = costsOf([A, row("B", 180, 14)], "2");
+  const costs = costsOf([A, { ...row("B", 180, 14), streamShare: "half" }], "2");
   assert.deepEqual(
     costs.map(({ values }) => values.join()),
-    ["3,180", "48,28", "24,14", "12,"],
+    ["3,180", "48,28", "12,", "24,14"],
   );
-  assert.deepEqual([costs[2].title, costs[2].text], ["The same with f = 1", "Both have 3 nodes."]);
+  assert.deepEqual(
+    [costs[3].title, costs[3].text],
+    ["With f = 1 instead", "Messages for one command. Both have 3 nodes."],
+  );
+  assert.match(costs[1].text, /nodes\. Pipelined, B needs half of its messages\.$/);
 });
 
 test("a bad value is named, and the other key keeps its value", () => {

@@ -6,7 +6,7 @@ import { choiceSentence, toggled } from "../../../static/js/which-protocol/choic
 
 test("a third row keeps the other two, and a second tick removes a row", () => {
   assert.deepEqual(toggled(["raft", "zab"], "pbft"), ["raft", "zab", "pbft"]);
-  assert.equal(choiceSentence(["Raft", "Zab", "PBFT"]), "Only two fit side by side. Untick 1 of the 3.");
+  assert.equal(choiceSentence(["Raft", "Zab", "PBFT"]), "3 are chosen. Only two fit side by side.");
   assert.deepEqual(read("#zab,raft,pbft").chosen, ["zab", "raft", "pbft"]);
   assert.deepEqual(toggled(["raft", "zab"], "raft"), ["zab"]);
 });

@@ -17,7 +17,8 @@ import { readValue } from "./address.js";
  * @property {Phase[]} phases
  */
 /** @typedef {{pattern: string, note: string, runs: Record<string, Run | null>}} Workload `runs`: by f */
-/** @typedef {{title: string, node: string, lacks: string, delaysNote: string, workloads: Record<string, Workload>}} Row
+/** @typedef {{title: string, node: string, lacks: string, delaysNote: string, streamShare: string,
+ *   workloads: Record<string, Workload>}} Row
  *   `lacks`: what a protocol that replaces no leader does not have, such as "view change" */
 /** @typedef {{workload: string, f: string}} Choice */
 

@@ -53,15 +53,23 @@ export function costsOf(rows, f) {
     return { title, text, unit, workload: choice.workload, values };
   };
   const [command, otherCommand] = [f, other].map((one) => ({ workload: "command", f: one }));
+  const pipelined = rows.flatMap(({ title, streamShare }) =>
+    streamShare ? `Pipelined, ${title} needs ${streamShare} of its messages.` : [],
+  );
   return [
     cost("Message delays for one command", "From the proposal to the first commit.", "delays", command),
-    cost("Messages for one command", sizes(rows, command), "messages", command),
-    cost(`The same with f = ${other}`, sizes(rows, otherCommand), "messages", otherCommand),
+    cost("Messages for one command", [sizes(rows, command), ...pipelined].join(" "), "messages", command),
     cost(
       "Messages to replace a leader",
       "Until the new leader may propose. Waiting for timeouts does not count.",
       "messages",
       { workload: "leader", f },
+    ),
+    cost(
+      `With f = ${other} instead`,
+      `Messages for one command. ${sizes(rows, otherCommand)}`,
+      "messages",
+      otherCommand,
     ),
   ];
 }

@@ -96,8 +96,11 @@ def test_a_crawler_gets_the_page_while_the_renderer_is_busy(web: Client) -> None
 @pytest.mark.parametrize(
     ("scenario", "title"),
     [
-        (CHANGED, "S1 crashes at tick 5; n=5"),
-        ("raft/?n=5&t=13&h=4&seed=2&until=9", "n=5; t=13; h=4; 2 more changes"),
+        (CHANGED, "S1 crashes at tick 5; Servers: 5"),
+        (
+            "raft/?n=5&t=13&h=4&seed=2&until=9",
+            "Servers: 5; Election timeout: 13; Heartbeat interval: 4; 2 more changes",
+        ),
     ],
 )
 def test_the_title_names_the_changes(web: Client, scenario: str, title: str) -> None:

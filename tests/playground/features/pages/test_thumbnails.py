@@ -34,5 +34,11 @@ def test_a_state_view_shows_its_cells_at_the_tick() -> None:
     assert ">x3<" not in view_thumbnail(run, last_tick=1)
 
 
+def test_a_text_is_whole_or_left_out() -> None:
+    assert ">promise<" in view_thumbnail(preset("paxos", "three-ballots").text, last_tick=20)
+    crowded = [view_thumbnail("paxos/?acceptors=4&net=1", last_tick=tick) for tick in (1, 2)]
+    assert all(one and "…" not in one for one in crowded)
+
+
 def test_a_link_that_describes_no_run_has_no_thumbnail() -> None:
     assert thumbnail("removed/?seed=1") == view_thumbnail("raft/?n=1000") == ""

@@ -31,13 +31,16 @@ def test_a_wrong_query_is_reported_above_the_table(client, query, status, left_o
     assert "data-headline=" in page
 
 
-def test_a_cell_opens_its_run_at_the_first_commit():
+def test_a_cell_opens_its_run_after_the_tick_of_the_first_commit():
     cell = cells(1)["pbft"]["messages"]
     text, _, shown = cell.link.partition("#e=")
     events = protocols.Run(protocols.parse(text)).finish().events
     executing = [n for n, one in enumerate(events, 1) if dict(one.state).get("executed")]
-    assert int(shown.partition("&")[0]) == executing[0]
-    assert read_notes(cell.link).title == "24 messages commit one command"
+    count = int(shown.partition("&")[0])
+    assert events[executing[0] - 1].at == events[count - 1].at < events[count].at
+    assert (
+        read_notes(cell.link).title == "PBFT, f = 1: 24 messages commit one command in ticks 1 to 4"
+    )
     assert "3 PrePrepare + 9 Prepare + 12 Commit" in cell.text and "client" in cell.text
 
 
