@@ -35,7 +35,7 @@ def claim(slug: str, f: int, column: str) -> Claim:
 
 
 def last_commit(slug: str, f: int, column: str) -> tuple[int, int] | None:
-    """The number and the tick of the event by which a usual run has shown its claim.
+    """The last event of the tick by which a usual run has shown its claim, and that tick.
 
     None for a run that shows it by its end or by its first violation.
     """
@@ -44,7 +44,10 @@ def last_commit(slug: str, f: int, column: str) -> tuple[int, int] | None:
         return None
     events = Run(parse(f"{slug}/?{claim(slug, f, column).query}")).finish().events
     commits = steps(events, row.command.commits)
-    return (commits[-1], events[commits[-1]].at) if commits else None
+    if not commits:
+        return None
+    tick = events[commits[-1]].at
+    return sum(one.at <= tick for one in events) - 1, tick
 
 
 def _faults(row: Row, f: int, command: Cost) -> Claim:
