@@ -86,21 +86,21 @@ def class_with_a_question(reader: Reader) -> None:
     reader.picture("lobby", teacher)
     reader.press(lobby, "Begin")
     teacher.get_by_role("button", name="Crash Site 3").click()
-    expect(teacher.locator("#account")).to_contain_text("Site 3")
-    reader.press(teacher, "Ask a question")
-    reader.press(teacher, "What does Site 2 do?")
+    reader.see(teacher, "The verdict is held back")
+    reader.press(teacher, "Ask the class")
+    reader.press(teacher.locator(".idea-best"), "Ask")
 
     def vote(*options: str) -> None:
         for phone, option in zip(phones, options, strict=True):
             phone.get_by_role("radio", name=option).check()
         reader.see(teacher, "2 of 2 have voted")
 
-    vote("It commits", "It aborts")
+    vote("commit", "abort")
     reader.press(teacher, "Close the vote and discuss")
     reader.press(teacher, "Vote again")
     for phone in phones:
         expect(phone.locator("#question")).to_contain_text("your first vote")
-    vote("It aborts", "It aborts")
+    vote("abort", "abort")
     reader.press(teacher, "Reveal")
     reader.see(phones[0], "You were right")
     reader.picture("answer", teacher, phones[0])
