@@ -103,11 +103,14 @@ class RaftCluster(Generic[S]):
                 return as_far_as_fits(
                     f"{leads}.", "Only a new command will show it that its whole log is committed."
                 )
+            # An earlier leader may have committed more than this one knows.
+            known = max(one.commit for one in self.servers if one.commit < index)
+            entries = entries_in_words(leader.log[known - index :])
             return as_far_as_fits(
-                f"{leads}.", f"It can commit {self._open(leader)} only together with a new command."
+                f"{leads}.", f"It can commit {entries} only together with a new command."
             )
         if not index:
-            return as_far_as_fits(f"{leads}.", "Its log is empty.")
+            return f"{leads}."
         committed, voters = f"committed {quantity(index, 'entry', 'entries')}", self._voters(leader)
         done = [one for one in voters if one.commit == index]
         if len(done) < 2 or any(self.view.connected(leader, s) for s in voters if s not in done):

@@ -51,7 +51,7 @@
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them
  * @property {string[] | null} [taskActions] during a tour's task, the only kinds of actions that a selection offers
- * @property {number} [stepViolation] the event whose reason is told, if a tour has not introduced what was violated first
+ * @property {typeof import("./run/latest-annotation.js").explainedAt} [stepSituation] leaves out what a tour has not introduced
  * @property {string} stepView the name of the only state view to show, during a lesson's step; else empty
  * @property {boolean} offersActions whether the way out and “Try this” are offered; a challenge never has them
  * @property {{title: string, lines: import("./run/account.js").Line[]}} account as it is shown now

@@ -30,7 +30,9 @@ EACH_CONTROL = (
     "failure-nats-fsync",
     "raft-election",
 )
-CONTROLS = ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
+CONTROLS = (
+    ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
+)
 CONTROLS_MAX = 15
 LESSON = """# Généraux
 
@@ -247,9 +249,14 @@ def test_a_phone_shows_the_situation_the_button_and_the_view(person: Callable[..
     expect(page.locator("#situation")).to_contain_text("Broken")
     expect(page.locator("#situation")).to_be_in_viewport()
     expect(page.locator("#tour-apply")).to_be_in_viewport(ratio=0.99)
-    view = page.locator("#side-panel .state-view > svg")
-    view.scroll_into_view_if_needed()
-    expect(view).to_be_in_viewport(ratio=0.99)
+    page.goto("/embed/learn/raft-log/9")
+    for part in (".state-view > svg", ".tour-options"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+    press(page, "Nobody")
+    expect(page.locator(".tour-option[aria-pressed=true]")).to_contain_text("Wrong")
+    expect(page.locator("#tour-reply")).to_be_in_viewport(ratio=0.99)
+    click_in_sight(page.locator("#view-toggle"))
+    expect(page.locator("#diagram")).to_be_visible()
 
 
 def test_playing_a_live_run_is_no_change_of_the_task(page: Page) -> None:

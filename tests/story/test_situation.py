@@ -398,4 +398,4 @@ def test_a_run_without_annotations_never_asks_for_the_situation(play, capsys):
 @pytest.mark.parametrize("partition", ["cut", "hold"])
 def test_a_healed_partition_no_longer_counts(partition):
     player = Player(f"raft/?n=3&live=1&until=80&do={partition}:s1/s2/s3@1&do=heal@20")
-    assert player.situation["text"].endswith("leads term 1. Its log is empty.")
+    assert player.situation["text"].endswith("leads term 1.")

@@ -50,7 +50,7 @@ export function createNarration(store, startNewRun) {
   const drawSituation = createSituationLine(byId("situation"));
   const isProjector = byId("narration").closest(".in-room-screen") !== null;
   followStepping(store);
-  store.watch(["trace", "count", "whatif", "playing", "stepping", "stepViolation", "hidesSituation", "premise", "sees", "seenSentences"], (state) => {
+  store.watch(["trace", "count", "whatif", "playing", "stepping", "stepSituation", "hidesSituation", "premise", "sees", "seenSentences"], (state) => {
     // A student's run opens at its first fault, and the projector has no list of faults.
     const tellsFault = isProjector && !state.playing && state.trace.events[state.count - 1]?.by === "you";
     const [large, small] = sentencesAt(tellsFault ? { ...state, stepping: true } : state);
@@ -135,13 +135,11 @@ export function sentencesAt(state) {
   if (state.sees) return [plain(state.seenSentences[0]), plain(state.seenSentences[1])];
   if (state.premise) return [plain(state.premise), plain("")];
   if (count === 0) return [plain(events.length === 0 || playing ? "" : START), plain("")];
-  const situation = hidesSituation ? undefined : explainedAt(trace, count);
+  const situation = hidesSituation ? undefined : (state.stepSituation ?? explainedAt)(trace, count);
   // A property's verdict could answer a question, and a lesson may not have introduced the property.
   let told = count;
   while ((hidesSituation || state.stepView) && events[told - 1]?.kind.startsWith("property-")) told -= 1;
   if (!situation) return [sentenceOf(playing && isLive(trace) ? events[latestNews(state)] : narratedEvent(events, told)), plain("")];
-  const { property = "", reason } = events[state.stepViolation ?? -1] ?? {};
-  if (reason && situation.broken?.includes(property)) return [{ word: situation.word, text: reason }, plain("")];
   if (stepping) return [situation, sentenceOf(narratedEvent(events, told))];
   return [situation, plain(situation.causes ? "" : originalOutcome(state, situation.text))];
 }
@@ -152,7 +150,7 @@ function originalOutcome(state, outcome) {
   const { whatif: { past, other }, branches } = state;
   const edited = other === null; // then `past` is the run of the earlier code
   if (!past || !isAtEnd(state) || !(edited || other === branches.root)) return "";
-  const original = situationAt(past.trace.events, past.trace.events.length);
+  const original = state.stepSituation?.(past.trace, past.trace.events.length) ?? situationAt(past.trace.events, past.trace.events.length);
   if (!original || original.text === outcome) return "";
   return `${edited ? "Before the edit" : "Original"}: ${original.text}`;
 }

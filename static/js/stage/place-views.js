@@ -22,7 +22,7 @@ export function placeViews(container, store) {
     const cramped =
       !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) ||
       body.matches(".stage:not([data-room=follow]), [data-question], [data-lesson=task]");
-    const open = place === "present" || (opened ?? !(place === "below" && cramped));
+    const open = place === "present" || place === "panel" || (opened ?? !(place === "below" && cramped));
     set(body, { "data-views": place, "data-views-collapsed": !open });
     set(toggle, { "aria-expanded": String(open) });
     if ((place === "panel") !== dock.contains(container)) return;
@@ -46,7 +46,7 @@ const media = (query) => matchMedia(query).matches;
 
 function bestPlace() {
   const { body } = document;
-  if (body.matches(".tour")) return "panel";
+  if (body.matches(".tour")) return media("(max-width: 39.99rem) and (min-height: 36rem)") ? "below" : "panel";
   if (body.matches("[data-presenting], .in-room-screen")) return "present";
   if (body.matches(".with-source, .in-room-host[data-question]"))
     return media("(min-width: 75rem)") ? "beside" : "below";

@@ -4,13 +4,19 @@ import { answersQuiet, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
 import { ALL_FOLDS } from "../run/folds.js";
 import { realNodes } from "../run/twins.js";
 import { byId, set } from "../ui/dom.js";
-import { actionsOfTask, gapsOfTask, unintroduced, unneededNodes } from "./needs.js";
+import { actionsOfTask, beginsWithView, gapsOfTask, introduced, situationKnowing, unneededNodes } from "./needs.js";
 
 /** The faults whose buttons appear in the diagram on pointing, by their actions. All others need a selection. */
 const POINTED = new Map([
   ["drop", "drop"],
   ["cut", "partition"],
 ]);
+
+/** On a phone, the open dock shows the state view in the diagram's place. @param {boolean} open */
+function openDock(open) {
+  const toggle = byId("view-toggle");
+  if (toggle.matches('[data-views="below"] *') && toggle.getAttribute("aria-expanded") !== String(open)) toggle.click();
+}
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {import("../wire.js").LessonStep[]} steps
  * @param {() => void} redraw */
@@ -36,6 +42,7 @@ export function createLook({ store, diagram }, steps, redraw) {
     store.set({ stepView: viewOfStep(step, description.views, events), clocks, textbookClocks: !step.clocks });
     // The text of a step may point at any tick, so the step decides what is left out.
     store.set({ unfolded: new Set([ALL_FOLDS]) });
+    openDock(beginsWithView(step, description.views));
     mayHideQuiet = hidesQuiet(step, events, story.messages);
   }
 
@@ -45,13 +52,13 @@ export function createLook({ store, diagram }, steps, redraw) {
     const { description, trace, story } = store.get();
     const [needed, showsAll] = [actions[number - 1], body.hasAttribute("data-all-controls")];
     const predicting = question !== null && !done;
-    const hidden = unintroduced(story.violations, description.properties, steps.slice(0, number));
-    const first = story.violations.findIndex((one) => !hidden.includes(one));
+    const known = introduced(description.properties, steps.slice(0, number));
+    const hidden = story.violations.filter(({ property }) => !known.includes(property));
     set(body, { "data-predicting": predicting, "data-task": task !== null });
     store.set({
       hidesSituation: predicting,
       hidesTwins: needed !== null && !needed.includes("twin"),
-      stepViolation: first > 0 ? story.violations[first].seq : undefined,
+      stepSituation: (run, count) => situationKnowing(known, run, count),
       taskActions: showsAll ? null : needed,
     });
     diagram.update({

@@ -1,6 +1,7 @@
 // What a step needs of the stage: the actions of its task, and the properties that the tour has introduced.
 import { namesIn, plainText } from "../lesson/spans.js";
 import { hasNoSolution, paragraphsOf } from "../lesson/step-look.js";
+import { explainedAt, latestAnnotation } from "../run/latest-annotation.js";
 
 /** @typedef {import("../wire.js").LessonTask} Task */
 
@@ -53,15 +54,40 @@ export function gapsOfTask(task, nodes) {
     .filter((node, at) => sides.some((side) => side.includes(node) !== side.includes(nodes[at + 1])));
 }
 
-/** The violations of properties that no text and no task of these steps names. If that is true of all, the first is
- * the run's result, and stays.
- * @template {{property: string}} Violation
- * @param {Violation[]} violations @param {{name: string, title: string}[]} properties
+/** Whether the step's text quotes a view's question, and its task, if any, is done without the diagram.
+ * @param {import("../wire.js").LessonStep} step @param {{question: string}[]} views */
+export function beginsWithView({ text, task }, views) {
+  const words = text.map(plainText).join(" ");
+  return (!task || task.button !== "") && views.some(({ question }) => words.includes(question));
+}
+
+/** The names of the properties that a text or a task of these steps mentions.
+ * @param {{name: string, title: string}[]} properties
  * @param {import("../wire.js").LessonStep[]} steps up to the current one */
-export function unintroduced(violations, properties, steps) {
+export function introduced(properties, steps) {
   const text = steps.flatMap(paragraphsOf).map(plainText).join(" ").toLowerCase();
   const goals = steps.flatMap(({ task }) => task?.goal.split(/[,=]/) ?? []);
   const known = properties.filter(({ name, title }) => goals.includes(name) || text.includes(title.toLowerCase()));
-  const others = violations.filter(({ property }) => !known.some(({ name }) => name === property));
-  return others.length === violations.length ? others.slice(1) : others;
+  return known.map(({ name }) => name);
+}
+
+/** The situation for a reader who knows only these properties. If none of them is violated, it stays with
+ * what has gone wrong, which it tells without a property's name.
+ * @param {string[]} known @param {Parameters<typeof explainedAt>[0] & {report?: object | null}} trace
+ * @param {number} count @returns {ReturnType<typeof explainedAt>} */
+export function situationKnowing(known, { events, accounts = [], report }, count) {
+  const situation = explainedAt({ events, accounts }, count);
+  if (!situation) return situation;
+  const { word, broken = [] } = situation;
+  if (word) {
+    const first = broken.find((name) => known.includes(name));
+    if (!first || first === broken[0]) return situation;
+    const violation = events.find(({ kind, property }) => kind === "property-violated" && property === first);
+    return { ...situation, text: violation?.reason ?? situation.text, causes: "", causeParts: [] };
+  }
+  // The closing event's sentence names the first property that the run has not reached.
+  const properties = /** @type {import("../wire.js").Report | null} */ (report)?.properties;
+  const unreached = properties?.find(({ status }) => status === "pending");
+  if (!unreached || known.includes(unreached.name) || events.at(-1)?.kind !== "run-ended") return situation;
+  return { ...situation, ...latestAnnotation(events, "situation", Math.min(count, events.length - 1)) };
 }

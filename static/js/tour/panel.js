@@ -27,6 +27,9 @@ import { isOpen } from "./attempt.js";
  * @property {import("../lesson/spans.js").ShowMoment} detour
  */
 
+/** Keeps the outline of an option in sight. */
+const ROOM_ABOVE_PX = 3;
+
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
 export function drawStep(steps, number, { go, detour }) {
@@ -40,6 +43,7 @@ export function drawStep(steps, number, { go, detour }) {
   setText(byId("tour-heading"), title);
   fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour));
   set(byId("tour-back"), { "aria-disabled": String(number === 1) });
+  byId("tour-reply").style.marginBottom = "";
   for (const id of ["tour-scroll", "side-panel"]) byId(id).scrollTop = 0;
 }
 
@@ -63,10 +67,19 @@ export function drawAttempt(view, actions) {
 /** The link to the next tour, if the page offers one. */
 export const followingLink = () => byId("tour-end").querySelector("#tour-following");
 
-/** Scrolls to what the reader's last action has added. */
+/** Scrolls just far enough to show what the reader's last action has added, and cuts no paragraph or option at the top. */
 export function scrollToLatest() {
-  const reply = byId("tour-reply");
-  (reply.hasChildNodes() ? reply : byId("tour-activity").lastElementChild)?.scrollIntoView({ block: "nearest" });
+  const [scroller, reply] = [byId("tour-scroll"), byId("tour-reply")];
+  reply.style.marginBottom = "";
+  const latest = reply.hasChildNodes() ? reply : byId("tour-activity").lastElementChild;
+  if (latest !== reply || scroller.scrollHeight <= scroller.clientHeight) return latest?.scrollIntoView({ block: "nearest" });
+  const origin = scroller.getBoundingClientRect().top - scroller.scrollTop + ROOM_ABOVE_PX;
+  const topOf = (/** @type {Element} */ part) => part.getBoundingClientRect().top - origin;
+  const least = topOf(reply) + ROOM_ABOVE_PX + reply.offsetHeight - scroller.clientHeight;
+  const tops = [...scroller.querySelectorAll("#tour-text > *, #tour-question, .tour-option")].map(topOf);
+  const top = tops.find((one) => one >= least) ?? topOf(reply);
+  reply.style.marginBottom = `${Math.max(top + scroller.clientHeight - scroller.scrollHeight, 0)}px`;
+  scroller.scrollTop = top;
 }
 
 /** The nodes and messages that the visible texts name. @param {StepView} view */
@@ -95,8 +108,8 @@ function questionParts({ text, options, right, outcome }, { choice, done }, { ch
   return [
     el("p", { id: "tour-question", dir: "auto" }, ...drawSpans(text, detour)),
     el("div", { class: "tour-options", role: "group", "aria-labelledby": "tour-question" }, ...options.map((option, index) =>
-      button({ class: "button tour-option", dir: "auto", "data-key": index, "aria-pressed": String(index === choice) }, () => choose(index),
-        plainText(option.text), done && index === right && el("small", {}, "✓ Answer")))),
+      button({ class: "button tour-option", dir: "auto", "data-key": index, "aria-pressed": String(index === choice), "data-right": done && index === right }, () => choose(index),
+        plainText(option.text), index === right ? done && el("small", {}, "✓ Answer") : index === choice && el("small", {}, "✗ Wrong")))),
     !done && runAnswers && el("p", { class: "small muted" }, "After your answer, the run shows what happens."),
   ];
 }

@@ -9,7 +9,6 @@ import { buttonSettings, hasSettings, withSettings } from "../lesson/settings.js
 import { countAfterAction } from "../player/after-change.js";
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { situationAt } from "../run/latest-annotation.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
@@ -193,7 +192,7 @@ export function createTour(stage, tour, tab) {
     // A live run grows while it plays. That matters only if the reader's change now reaches the goal.
     if (onlyLonger && (attempt().done || !onOwn || !solved)) return;
     notice = wrong.length > 0 ? `Not allowed in this task: ${wrong.join("; ")}. Press Undo.`
-      : `Not solved yet. ${situationAt(trace.events, trace.events.length)?.text ?? ""}`;
+      : `Not solved yet. ${store.get().stepSituation?.(trace, trace.events.length)?.text ?? ""}`;
     if (!onOwn) notice = "";
     if (solved) {
       stage.closeDrawer();

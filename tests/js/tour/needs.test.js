@@ -1,7 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buttonSettings, hasSettings, withSettings } from "../../../static/js/lesson/settings.js";
-import { actionsOfTask, gapsOfTask, unintroduced, unneededNodes } from "../../../static/js/tour/needs.js";
+import {
+  actionsOfTask,
+  gapsOfTask,
+  introduced,
+  situationKnowing,
+  unneededNodes,
+} from "../../../static/js/tour/needs.js";
 
 const TASK = {
   link: "/raft/?n=3#goal=agreement",
@@ -37,17 +43,34 @@ test("of many nodes, a step needs those that it names, or all for a crash", () =
   assert.deepEqual(unneeded("crash:b@3"), []);
 });
 
-test("a text or a goal introduces a property, and a run keeps one violation", () => {
+test("a text or a goal introduces a property", () => {
   const properties = [
     { name: "stable", title: "Stability" },
     { name: "agreement", title: "Agreement" },
   ];
-  const violations = properties.map(({ name }) => ({ property: name }));
-  const hidden = (text, task) =>
-    unintroduced(violations, properties, [{ text: [[{ text }]], hints: [], explanation: [], task }]);
-  assert.deepEqual(hidden("", TASK), [{ property: "stable" }]);
-  assert.deepEqual(hidden("This is stability.", TASK), []);
-  assert.deepEqual(hidden("", null), [{ property: "agreement" }]);
+  const known = (text, task) => introduced(properties, [{ text: [[{ text }]], hints: [], explanation: [], task }]);
+  assert.deepEqual(known("", TASK), ["agreement"]);
+  assert.deepEqual(known("This is stability.", TASK), ["stable", "agreement"]);
+  assert.deepEqual(known("", null), []);
+});
+
+test("the end of a run names an unreached property only if it is known", () => {
+  const events = [
+    { at: 1, situation: { word: "", text: "S1 leads." } },
+    { at: 1, kind: "run-ended", situation: { word: "", text: "Progress is not reached." } },
+  ];
+  const trace = { events, report: { properties: [{ name: "settled", status: "pending" }] } };
+  for (const count of [1, 2]) {
+    assert.equal(situationKnowing([], trace, count).text, "S1 leads.");
+    assert.equal(situationKnowing(["settled"], trace, count).text, "Progress is not reached.");
+  }
+});
+
+test("of two violations, the known one is told", () => {
+  const situation = { word: "Broken", text: "First.", broken: ["stable", "agreement"] };
+  const events = [{ at: 1, kind: "property-violated", property: "agreement", reason: "Second.", situation }];
+  assert.equal(situationKnowing(["agreement"], { events }, 1).text, "Second.");
+  assert.equal(situationKnowing([], { events }, 1).text, "First.");
 });
 
 test("the button of a request keeps the run's other changes", () => {

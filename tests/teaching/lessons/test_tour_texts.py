@@ -156,7 +156,7 @@ def what_the_acceptor_knows(step, run):
     assert [state(run, one)["votes"][0] for one in ("a1", "a2", "a3")] == [[1, "x"]] * 3
     assert state(other, "a2")["votes"] == state(other, "a3")["votes"] == [[2, "y"]]
     assert protocols.same_view(run.events, other.events, "a1").whole
-    return "No"
+    return "No, because A1 sees only its own vote"
 
 
 def ticks_of(run, kind, message):

@@ -27,6 +27,7 @@ import { platesFor } from "../layout/plates.js";
 import { countedAt, visibleLabels } from "../layout/visible-labels.js";
 import { FORK_PX } from "../layout/twins.js";
 import { visibleMarks } from "../layout/visible.js";
+import { stateAt } from "../../run/messages-and-faults.js";
 import { realNodes } from "../../run/twins.js";
 import { labelOf, messageName } from "../../text/format.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
@@ -57,21 +58,23 @@ export function drawView(frame, marks, view, range, eyes) {
   const labels = visibleLabels(marks, arrows, sight, hiddenFrom, [eyes.pinned, eyes.hovered, eyes.cause], taken)
     .map((label) => countedAt(marks, label, view.count));
   paintLabels(frame, labels, view, eyes);
-  const captioned = small.map((mark) => withoutCutCaption(mark, sight.from));
+  const captioned = small.map((mark) => [sight.from, sight.to].reduce(withoutCutCaption, mark));
   paintMarks(frame, captioned, view);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
   const texts = [...names, ...titles, ...captions, ...labels.map(({ label }) => boxOf(label))];
   const bars = drawStatusBars(frame, marks, view, range.from, to);
   paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE, bars));
+  const { nodes } = stateAt(view.trace, view.count);
+  for (const mark of frame.veil.children[0].children) mark.toggleAttribute("hidden", nodes[mark.getAttribute("data-of") ?? ""]?.up === false);
   drawHighlights(frame, marks, view);
   drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
   drawFaultNumbers(frame, marks, view, range, eyes.sight.from);
   drawFolds(frame, marks, view, range.from, to);
 }
 
-/** A caption that the heads would cover in part is left out. @param {Mark} mark @param {number} top of what is in sight */
-const withoutCutCaption = (mark, top) =>
-  (mark.caption && Math.abs(mark.caption.box.y - top) < mark.caption.box.h / 2 ? { ...mark, caption: undefined } : mark);
+/** A caption that would be cut is left out. @param {Mark} mark @param {number} edge of what is in sight */
+const withoutCutCaption = (mark, edge) =>
+  (mark.caption && Math.abs(mark.caption.box.y - edge) < mark.caption.box.h / 2 ? { ...mark, caption: undefined } : mark);
 
 const ON_GROUND = new Set(["round", "cut"]);
 const SIGNS = new Set(["violation", "end", "heading", "round-title"]);
@@ -117,8 +120,8 @@ function paintLanes({ layers, veil }, marks) {
   const ids = realNodes(marks).map(({ id }) => id); // the band of a twin draws its two lifelines
   reconcile(layers.lanes, ids, (id) => id, (id) => svg("path", { class: "dg-lane", "data-lane": id }),
     (line, id) => setAttributes(line, { d: `M${x.get(id)} 0V${endOf(id)}` }));
-  // During a question of a class, each of these has a question mark.
-  reconcile(veil.children[0], ids, (id) => id, () => html("span", {}),
+  // During a question of a class, each node that is up has a question mark.
+  reconcile(veil.children[0], ids, (id) => id, (id) => html("span", { "data-of": id }),
     (mark, id) => /** @type {HTMLElement} */ (mark).style.setProperty("left", `${x.get(id)}px`));
 }
 

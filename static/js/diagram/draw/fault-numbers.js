@@ -6,6 +6,21 @@ import { html, reconcile, setAttributes } from "../../ui/svg.js";
 
 /** From the middle of one number to that of the next, at least. */
 const STEP_PX = 22;
+/** From the latest event to the middle of the playhead's tag. */
+const TAG_BELOW_PX = 5;
+
+/** Heights at which numbers cover neither each other nor the playhead's tag. They move up as far as the paper
+ * allows, because what lies below the playhead may be out of sight.
+ * @param {number[]} wanted ascending @param {number} tag */
+export function spread(wanted, tag) {
+  const beside = (/** @type {number} */ y, /** @type {number} */ step) =>
+    Math.abs(y - tag) < STEP_PX - 1 ? tag + step : y;
+  const ys = [...wanted];
+  for (let at = ys.length - 1; at >= 0; at -= 1)
+    ys[at] = beside(Math.min(ys[at], (ys[at + 1] ?? Infinity) - STEP_PX), -STEP_PX);
+  for (const [at, y] of ys.entries()) ys[at] = beside(Math.max(y, (ys[at - 1] ?? -STEP_PX / 2) + STEP_PX), STEP_PX);
+  return ys;
+}
 
 /** @param {Line} row */
 const makeNumber = ({ number, text }) => html("span", { class: "fault-number", title: text }, [String(number)]);
@@ -21,7 +36,12 @@ export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
     .map((row) => ({ row, y: scale.y[row.seq] }))
     .sort((a, b) => a.y - b.y);
-  for (let at = 1; at < placed.length; at += 1) placed[at].y = Math.max(placed[at].y, placed[at - 1].y + STEP_PX);
+  const tag = view.rate > 0 ? Infinity : scale.times[view.count - 1] + TAG_BELOW_PX;
+  for (const [at, y] of spread(
+    placed.map((one) => one.y),
+    tag,
+  ).entries())
+    placed[at].y = y;
   // A number that the heads would cut counts as scrolled away.
   const edge = top + STEP_PX / 2;
   const drawn = placed.filter((one) => one.y >= edge && one.y <= range.to);
