@@ -58,7 +58,7 @@ export function gapsOfTask(task, nodes) {
  * @param {import("../wire.js").LessonStep} step @param {{question: string}[]} views */
 export function beginsWithView({ text, task }, views) {
   const words = text.map(plainText).join(" ");
-  return (!task || task.button !== "") && views.some(({ question }) => words.includes(question));
+  return task?.button !== "" && views.some(({ question }) => words.includes(question));
 }
 
 /** The names of the properties that a text or a task of these steps mentions.
