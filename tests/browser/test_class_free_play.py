@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Watch
-from tests.support.browser.lesson import Class, Profile, at, confirm, play_on, start_free_play
+from tests.support.browser.lesson import Class, Profile, at, play_on, start_free_play
 from tests.support.browser.stage import Stage, choose
 from tests.support.serving import Site
 
@@ -77,8 +77,8 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     for one in (host, screen, phone):
         expect(one.page.locator(f"{RINGS}, #usual-request:visible")).to_have_count(0)
     expect(phone.scrubber).to_have_attribute("max", host.scrubber.input_value())
+    expect(host.page.locator(".question-count")).to_contain_text("1 of 1")
     host.page.locator('#question [data-key="reveal"]').click()
-    confirm(host.page, "Reveal")
     host.page.locator('#question [data-key="done"]').click()
     host.page.locator("#play").click()
     play_on(phone)

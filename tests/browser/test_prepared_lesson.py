@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser.lesson import Class, Profile, at, begin, confirm
+from tests.support.browser.lesson import Class, Profile, at, begin
 from tests.support.browser.stage import Stage, choose
 
 FILE = Path(__file__).parents[1] / "playground/features/rooms/prepared_lesson.md"
@@ -155,8 +155,8 @@ def test_the_host_sees_the_votes_and_students_are_not_told_to_press_play(profile
     phone.page.get_by_role("radio").first.check()
     reveal = host.page.locator('#question [data-key="reveal"]')
     expect(reveal).to_be_in_viewport(ratio=0.99)
+    expect(host.page.locator(".question-count")).to_contain_text("1 of 1")
     reveal.click()
-    confirm(host.page, "Reveal")
     expect(host.page.locator(".histogram")).to_be_in_viewport(ratio=0.99)
     go_on(host, "Next step")
     expect(panel(host)).to_contain_text("Press Play, and watch")

@@ -165,12 +165,12 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     host.page.get_by_text("How they have voted").click()
     counts = asked(host).locator("td b")
     expect(counts).to_have_text(["1", "0"])
-    vote(phone, "no")
+    second = asked(phone).locator(".choice").last
+    second.tap(position={"x": 2, "y": 20})  # the finger also touches the first option
     expect(counts).to_have_text(["0", "1"])
 
     before = len(lesson.frames[phone.page])
     press(lesson, "Reveal")
-    confirm(host.page, "Reveal the answer")
     press(lesson, "Done")
     ask_yes_or_no(lesson)
     vote(phone, "no")

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 
 import { withChanges } from "../../static/js/player/undo-history.js";
-import { createHold } from "../../static/js/room/hold.js";
+import { createHold, restoreUndo } from "../../static/js/room/hold.js";
 import { updateFor } from "../../static/js/room/lead-and-follow.js";
 import { latestAnnotation } from "../../static/js/run/latest-annotation.js";
 import { joinUntil } from "../../static/js/text/live-text.js";
@@ -32,6 +32,27 @@ const CASES = [
   ["ring-election", 0, 0, firstMessage("delay:MESSAGE:5"), firstMessage("copy:MESSAGE")],
 ];
 
+async function crashWithEntriesInFlightAndUndoAfterReload() {
+  const stage = await openStage("raft");
+  createHold(stage.parts, () => true);
+  stage.seek(stage.state().trace.events.filter(({ at }) => at <= 12).length);
+  stage.act({ add: "request:s5:submit:command=a@13", remove: [], plays: true });
+  await stage.wait();
+  const { playing, tick, trace, count, scenario } = stage.state();
+  assert.deepEqual([playing, tick], [false, 13]);
+  assert.equal(trace.events.slice(0, count).filter(({ at, kind }) => at === 13 && kind === "message-sent").length, 4);
+  add("crash:s5@NOW")(stage);
+  await stage.wait();
+
+  const reloaded = await openStage("raft", { text: joinUntil(stage.state()) });
+  createHold(reloaded.parts, () => true).take(stage.state().held);
+  restoreUndo(reloaded.parts, stage.state());
+  reloaded.undo();
+  await reloaded.wait();
+  assert.deepEqual([reloaded.state().scenario, reloaded.state().held], [scenario, null]);
+}
+
+await crashWithEntriesInFlightAndUndoAfterReload();
 const result = [];
 for (const [run, tick, heldTick, ...actions] of CASES) {
   const stage = await openStage(run.split("/")[0], run.includes("/") ? { text: run } : {});

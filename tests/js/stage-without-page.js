@@ -79,7 +79,7 @@ export async function openStage(slug, { text, ...options } = {}) {
   await wait();
   return {
     ...session,
-    parts: { store, session, playback },
+    parts: { store, session, playback, history },
     wait,
     undo: history.undo,
     redo: history.redo,

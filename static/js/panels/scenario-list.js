@@ -11,7 +11,7 @@ import { byId, set, setText } from "../ui/dom.js";
 /** @param {Store} store @param {Open} open */
 export function createScenarioList(store, open) {
   byId("presets").addEventListener("click", (event) => choose(event, store.get().description, open));
-  store.watch(["branches", "description", "title", "sees"], drawPresets);
+  store.watch(["branches", "description", "title", "sees", "held"], drawPresets);
 }
 
 /** A plain click opens the preset here; any other is left to the browser.
@@ -26,13 +26,14 @@ function choose(event, { presets, free_play }, open) {
 }
 
 /** @param {State} state */
-function drawPresets({ branches: { root, current }, description, trace, title, sees }) {
+function drawPresets({ branches: { root, current }, description, trace, title, sees, held }) {
   if (!root) return;
-  const preset = description.presets.find(({ query }) => query === root);
+  // The title of a scenario often tells how it ends.
+  const preset = held ? undefined : description.presets.find(({ query }) => query === root);
   const name = preset ? preset.title + (current === root ? "" : ", changed") : "Custom scenario";
   const live = isLive(trace);
-  setText(byId("scenario-name"), live ? "" : name);
-  const ofRun = title || (sees && "What one node sees") || (live ? "Free play" : runTitle(current, root, description));
+  setText(byId("scenario-name"), live || held ? "" : name);
+  const ofRun = (held && "Class") || title || (sees && "What one node sees") || (live ? "Free play" : runTitle(current, root, description));
   byId("stage").ownerDocument.title = `${ofRun} · ${description.title} · Parley`;
   for (const link of byId("presets").querySelectorAll("a")) {
     const mine = link.id === "free-play" ? live : link.dataset.preset === preset?.name;

@@ -388,7 +388,7 @@ function act(session, { add, remove, also = [], plays = false, notice }) {
   const added = held ?? asked;
   session.digest = "";
   session.parts.store.set({ fresh: false });
-  if (held) session.consequence.abandon();
+  if (held || session.hold?.staysPaused(added)) session.consequence.abandon();
   else if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
   else if (plays && isLive(session.trace)) session.plays = true;
   send(session, { added, removed: remove });

@@ -4,7 +4,7 @@ import { NOBODY } from "./audience-texts.js";
 import { countAfterStart } from "./class-positions.js";
 import { createRoomHeader, whyClosed } from "./header.js";
 import { createFutureSwitch } from "./hidden-future.js";
-import { createHold, wantsHold } from "./hold.js";
+import { createHold, restoreUndo, wantsHold } from "./hold.js";
 import { drawHold } from "./hold-panel.js";
 import { sameHold } from "./hold-position.js";
 import { createHostPanel } from "./host-panel.js";
@@ -195,6 +195,7 @@ export function enterRoom(stage, inRoom) {
     put({ me, state });
     if (becomes(me.role)) return;
     if (mode === "host" && me.creator) rememberHostedRoom(code);
+    if (hold && first) restoreUndo(stage, state);
     student.greet();
     // The page was left while the dialog “Traitor game” was open.
     if (leader && first && state.rules && !state.lobby) socket.command({ rules: false });
@@ -291,6 +292,8 @@ export function enterRoom(stage, inRoom) {
   drawHold(stage, hold && { ask: questions.open, release: hold.release });
   stage.store.watch(["held"], ({ held }) => {
     future.draw();
+    // An open “Share” would make a picture or a file of the whole run.
+    if (held && mode === "viewer") for (const dialog of page.querySelectorAll("dialog")) dialog.close();
     // The last answer would pass for the verdict on the new fault.
     const { question } = place.state ?? {};
     if (hold && held && question?.phase === "reveal") socket.command({ phase: { question: question.number, to: "done" } });

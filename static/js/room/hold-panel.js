@@ -5,6 +5,7 @@ import { causesFault } from "./hold-position.js";
 
 /** What fits into the two lines of the situation. */
 const PREMISE_MAX_CHARACTERS = 120;
+const NOTE = "The verdict is held back.";
 
 /** Names as many of the held changes as fit. @param {import("../store.js").State} state */
 function premiseOf({ held, account, trace, count }) {
@@ -41,18 +42,23 @@ function drawChoice({ store, session, select, openTab }, { ask, release }) {
     if (byId("class-panel").offsetParent) openTab("tab-why");
   }
 
-  const choice = el(
-    "div",
-    { id: "hold", role: "group", "aria-labelledby": "hold-note" },
-    el("p", { id: "hold-note" }, icon("future"), "The verdict is held back."),
-    button({ class: "button button-main", "aria-haspopup": "dialog" }, askAtFault, icon("votes"), "Ask the class"),
-    button({ class: "button" }, release, "Show what happens"),
-  );
-  byId("account-lines").after(choice);
+  const choiceWith = (/** @type {{id: string, "data-tint"?: string}} */ attributes) =>
+    el(
+      "div",
+      { ...attributes, class: "hold", role: "group", "aria-label": NOTE },
+      el("p", {}, icon("future"), NOTE),
+      button({ class: "button button-main", "aria-haspopup": "dialog" }, askAtFault, icon("votes"), "Ask the class"),
+      button({ class: "button" }, release, "Show what happens"),
+    );
+  const [inAccount, inBar] = [choiceWith({ id: "hold", "data-tint": "none" }), choiceWith({ id: "hold-in-bar" })];
+  byId("account-lines").after(inAccount);
+  byId("next-step").before(inBar);
   store.watch(["held", "offersActions"], ({ held, offersActions }) => {
     const isShown = Boolean(held) && offersActions;
-    if (!isShown && choice.matches(":focus-within")) byId("play").focus({ preventScroll: true });
-    show(choice, isShown);
+    for (const choice of [inAccount, inBar]) {
+      if (!isShown && choice.matches(":focus-within")) byId("play").focus({ preventScroll: true });
+      show(choice, isShown);
+    }
     if (isShown) queueMicrotask(bringToFront);
   });
 }

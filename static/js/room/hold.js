@@ -2,6 +2,8 @@
 // where the room is told. The teacher's screen may be mirrored, so it shows no more of the run than the class gets.
 import { tickOf } from "../player/after-change.js";
 import { sameSettings } from "../player/live.js";
+import { withChanges } from "../player/undo-history.js";
+import { joinUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 
@@ -10,6 +12,7 @@ import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 /**
  * @typedef {object} Hold
  * @property {(added: string[]) => string[] | null} act the interventions to send, if the run halts after them
+ * @property {(added: string[]) => boolean} staysPaused after a request, so that a fault can meet its messages in flight
  * @property {(text: string) => boolean} change whether the run halts when it is changed to this one
  * @property {(text: string) => void} open another run; the hold stays only if that has a held fault and no new change
  * @property {(whole: Trace, isLatest: boolean) => Trace | null} visible null: the stage stays as it is for now
@@ -62,6 +65,7 @@ export function createHold({ store, session, playback }, isWanted) {
       const { faultTick: tick = NaN } = store.get().trace;
       return added.map((one) => (REPAIR.test(one) && tickOf(one) === tick ? one.replace(/\d+$/, `${tick + 1}`) : one));
     },
+    staysPaused: (added) => added.length > 0 && added.every((one) => one.startsWith("request:")),
     change(text) {
       const { scenario } = store.get();
       if (sameSettings(text, scenario)) return halts(addedTo(scenario, text));
@@ -99,6 +103,19 @@ export function createHold({ store, session, playback }, isWanted) {
   // The playback must finish its move before it is paused.
   store.watch(["count"], () => isReached() && queueMicrotask(() => isReached() && playback.pause()));
   return hold;
+}
+
+/** Lets Undo take back the held changes on a page that has just opened. The browser keeps no steps of a live run.
+ * @param {Pick<import("./types.js").Stage, "store" | "history">} stage
+ * @param {Pick<import("./types.js").RoomState, "scenario" | "until" | "held">} state */
+export function restoreUndo({ store, history }, { scenario, until, held }) {
+  if (!held || (until === 0 && history.canUndo())) return;
+  const withFirst = (/** @type {number} */ kept) =>
+    joinUntil({ scenario: withChanges(scenario, held.changes.slice(kept), null), until });
+  history.settle(withFirst(0));
+  history.write(held.since, "");
+  for (const place of held.changes.keys()) history.push(withFirst(place + 1), held.count, { sameEntry: true });
+  store.set({ canUndo: history.canUndo() });
 }
 
 /** @param {string} scenario @param {string} changed */

@@ -87,6 +87,7 @@ export function layout(trace, story, view, previous) {
   settle(marks, story, ended);
   addArrowsFromBands(marks, story, start, ended);
   addArrows(marks, story, last, ended);
+  if (stopped) for (const arrow of marks.open) if (!arrow.label) addLines(marks, arrow);
   placePhaseNames(marks);
   placeCellCaptions(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
@@ -278,10 +279,15 @@ const isOpen = ({ marked }, { end }, done) => !done && (end ?? Infinity) >= mark
 /** @param {Marks} marks @param {Arrow} arrow */
 function finish(marks, arrow) {
   add(marks, arrow);
+  addLines(marks, arrow);
+  queueLabel(marks, arrow);
+}
+
+/** Lets later texts avoid an arrow. @param {Marks} marks @param {Arrow} arrow */
+function addLines(marks, arrow) {
   const { way, weight } = arrow;
   const lines = weight === "quiet" ? [{ ...piecesOf(way)[0], faint: true }] : [readableWay(arrow), ...piecesOf(way).slice(1), ...restOf(way)];
   for (const line of lines) addLine(marks.ways, line);
-  queueLabel(marks, arrow);
 }
 
 /** Arrows that were open and have come to their end. @param {Marks} marks @param {Story} story

@@ -27,6 +27,8 @@ import { timerTitle } from "../../text/titles.js";
 export const chipHeight = (text) => (text.includes("\n") ? 27 : 18);
 const CHIP_PADDING_PX = 6;
 const SYMBOL_PX = 14;
+/** Equal notes of one tick keep this distance, or they read as one text. */
+const APART_PX = 12;
 /** More nodes with an equal note in one tick share it. */
 const NOTED_NODES_MAX = 2;
 
@@ -132,6 +134,8 @@ export function placeNotes(marks, notes) {
       if ((once && written.size > 0) || (written.has(note.x) && kind !== "coin-tossed")) continue;
       const mostCrossed = isTimer ? Number(!isRepeated(marks.written, text, note.y)) : Infinity;
       if (!placeCaption(marks, note, texts, mostCrossed)) continue;
+      const place = note.caption?.box;
+      if (place && !isTimer && !once && note !== equal.at(-1)) occupy(marks.ground, { ...place, w: place.w + 2 * APART_PX });
       written.add(note.x);
       marks.written.set(text, note.y);
     }

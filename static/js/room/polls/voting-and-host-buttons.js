@@ -109,12 +109,22 @@ export function createPolls({ stage, place, socket, reins, put }) {
     stage.openTab("tab-class");
   }
 
+  /** In the vote that is open. @param {Question} question */
+  function countVotes({ number, phase }) {
+    const { poll } = place.told;
+    return poll?.question === number && poll.round === openVote(phase) ? poll.voted : 0;
+  }
+
+  /** @param {Question} question */
+  const haveAllVoted = (question) => countVotes(question) >= Math.max(place.crowd.here, 1);
+
   /** @param {Question} question */
   function footOf(question) {
     if (!counts) return [];
     const steps = (NEXT_PHASES[question.phase] ?? []).map(([to, words], at) => button({
       class: at === 0 ? "button button-small button-main" : "button button-small", "data-key": to,
-    }, () => (at > 0 && ENDS[to] ? confirmThen(ENDS[to], () => step(question, to))
+    }, () => (at > 0 && ENDS[to] && !(to === "reveal" && haveAllVoted(question))
+      ? confirmThen(ENDS[to], () => step(question, to))
       : step(question, to)), words));
     if (place.state?.lesson) steps.shift(); // the lesson's main button does this
     return question.phase === "reveal" ? steps : [...steps, countdown.control, counts.root];
@@ -144,14 +154,12 @@ export function createPolls({ stage, place, socket, reins, put }) {
     putAway(question);
     if (!question) return present(null);
     remember(question);
-    const { poll } = place.told;
-    const now = openVote(question.phase);
     counts?.draw(question);
     const revealing = Boolean(place.revealing) && question.phase === "reveal";
     present({
       question: revealing ? { ...question, answer: null, because: "" } : question, revealing,
       mode: place.mode, chosen: chosenFor(question), sending: sent !== null,
-      voted: poll?.question === question.number && poll.round === now ? poll.voted : 0,
+      voted: countVotes(question),
       here: place.crowd.here, clock: countdown.clock(),
     });
   }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { bandsIn } from "../../../../static/js/diagram/layout/rounds-and-faults.js";
-import { box, meet } from "../../../../static/js/diagram/layout/boxes.js";
+import { box, crosses, meet } from "../../../../static/js/diagram/layout/boxes.js";
 import { layout } from "../../../../static/js/diagram/layout/layout.js";
 import { chipHeight } from "../../../../static/js/diagram/layout/lifeline-marks.js";
 import { nowAt } from "../../../../static/js/diagram/layout/time-scale.js";
@@ -215,6 +215,23 @@ test("messages in flight get labels when a room holds back the later events", ()
   const trace = { ...whole, events: whole.events.slice(0, curtain), done: false };
   const labels = (view) => arrowsOf(layout(trace, readStory(trace), { width: 900, description, ...view })).map(({ label }) => label?.tight);
   assert.deepEqual([labels({}), labels({ curtain })], [[undefined], [false]]);
+});
+
+const crashed = (node, at) => ({ kind: "node-crashed", node, at, text: "" });
+const captionsOf = (marks) => [...marks.byKey.values()].flatMap(({ caption }) => caption?.box ?? []);
+
+test("the note of a crash keeps off a message in flight when a room holds back the later events", () => {
+  const trace = { ...traceOf([sent("3~1.Commit", 1), crashed("3", 1)], 4), done: false };
+  const marks = layout(trace, readStory(trace), { width: 600, curtain: trace.events.length });
+  assert.ok(!crosses(arrowsOf(marks)[0].way, captionsOf(marks)[0]));
+});
+
+test("the notes of two crashes in one tick do not read as one word", () => {
+  const trace = { ...traceOf([crashed("1", 1), crashed("3", 1)], 5), done: true };
+  for (let width = 300; width <= 430; width += 5) {
+    const [one, other] = captionsOf(lay(trace, width));
+    assert.ok(!meet({ ...one, w: one.w + 20 }, other), `${width} px`);
+  }
 });
 
 for (const rows of ["ticks", "events"]) {
