@@ -1764,7 +1764,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
  * `traitor` and `lied` (it has changed or withheld a message) are false until
- * the game is revealed.
+ * the game is revealed. Only a `witness` is asked to accuse: the public run has a message to it.
  *
  * @typedef {object} RoomSuspect
  * @property {string} node
@@ -1773,6 +1773,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} accuses
  * @property {boolean} traitor
  * @property {boolean} lied
+ * @property {boolean} witness
  */
 
 /**

@@ -105,12 +105,14 @@ def read_secrets(liar: Stage, loyal: Stage) -> None:
 
 
 def accuse_and_vote(host: Stage, screen: Stage, players: dict[str, Stage]) -> None:
-    """Lieutenant 2 accuses nobody; two of three vote for Lieutenant 1."""
+    """The commander is not asked to accuse; two of three vote for Lieutenant 1."""
     commander, liar = players["Commander"], players["Lieutenant 1"]
-    projected(screen, "Each player accuses another")
-    press(commander, "Accuse Lieutenant 1")
+    projected(screen, "Whom do the players accuse?")
+    expect(game(commander)).to_contain_text("you accuse nobody")
+    expect(game(commander).get_by_role("button", name="Accuse")).to_have_count(0)
+    press(players["Lieutenant 2"], "Accuse Lieutenant 1")
     press(liar, "Accuse Commander")
-    expect(screen.page.locator("#room-count")).to_have_text("2 of 3 have chosen")
+    expect(screen.page.locator("#room-count")).to_have_text("2 of 2 have chosen")
     expect(screen.page.locator(".game-arrow")).to_have_count(0)
     press(host, "Show the accusations and vote")
     press(host, "Start a countdown")
@@ -119,6 +121,7 @@ def accuse_and_vote(host: Stage, screen: Stage, players: dict[str, Stage]) -> No
     expect(screen.page.locator(".game-arrow")).to_have_count(2)
     expect(screen.page.locator(".game-suspect").nth(1)).to_contain_text("told me: retreat")
     for phone in players.values():
+        expect(game(phone)).to_contain_text("only the first message")
         press(phone, "A Commander" if phone is liar else "B Lieutenant 1")
     expect(screen.page.locator("#room-count")).to_contain_text("3 of 3")
     liar.page.reload()
@@ -197,8 +200,11 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     accessible(screen.page)
     projected(screen, "The class wins")
     expect(host.rows().first).to_contain_text("Lieutenant 1 is a traitor")
-    press(host, "Replay the game")
     expect(screen.page.locator("#diagram")).to_be_visible()
+    expect(screen.page.locator("#diagram")).to_contain_text("retreat")
+    expect(host.page.locator("#scenario-name")).to_be_hidden()
+    press(host, "Replay the game")
+    expect(screen.page.locator(".game-result")).to_have_count(0)
     press(host, "Back to my run")
     for stage in (host, commander):
         expect(game(stage)).to_have_count(0)

@@ -23,7 +23,7 @@ export function accusationPicture(suspects) {
 
 /** @param {import("./vote-text.js").Suspect} suspect @param {import("./accusation-layout.js").Box} box */
 function suspectBox(suspect, box) {
-  const root = el("div", { class: "game-suspect", "data-traitor": suspect.traitor },
+  const root = el("div", { class: "game-suspect" },
     el("strong", {}, suspect.title), el("span", {}, reportText(suspect)));
   for (const [name, length] of Object.entries(box)) root.style.setProperty(`--${name}`, String(length));
   return root;

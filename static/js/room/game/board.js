@@ -106,14 +106,14 @@ export function createBoard(lead) {
 /** @type {import("../../ui/confirm-dialog.js").Asking} */
 const REVEALING = {
   title: "Reveal the game?",
-  text: "The class sees every message and who lied. Nobody can vote after that.",
+  text: "The projector shows the messages and who lied. Nobody can vote after that.",
   act: "Reveal the game", stay: "Not yet",
 };
 
 /** @type {import("../../ui/confirm-dialog.js").Asking} */
 const REVEALING_EARLY = {
   title: "Reveal the game now?",
-  text: "The game is not over. It ends without a winner, and the class sees every message and who lied.",
+  text: "The game is not over. It ends without a winner, and the projector shows the messages and who lied.",
   act: "Reveal the game", stay: "Go on playing",
 };
 

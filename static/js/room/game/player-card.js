@@ -5,6 +5,7 @@ import {
   emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, phaseOf, withChoice,
   withSameForAll,
 } from "./text.js";
+import { isWitness, QUOTED } from "./vote-text.js";
 import { button, el, fill, setText, show } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
@@ -20,7 +21,7 @@ export function createCard(send, accuse) {
   const told = el("div", { class: "game-told", role: "alert" });
   const heard = el("div", {});
   const form = el("div", { class: "game-asks" });
-  const winning = el("p", { class: "small muted" }, WINNING);
+  const winning = el("p", { class: "small muted" }, `${WINNING} ${QUOTED}`);
   const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard, winning);
   /** @type {Words} */
   let words = [];
@@ -45,7 +46,7 @@ export function createCard(send, accuse) {
     const accusing = phaseOf(game) === "accuse";
     tell(accusing ? [] : reasons(part));
     fill(heard, knowledge(part));
-    if (accusing) fill(form, !part.accuses && accusation(game, part, accuse));
+    if (accusing) fill(form, !part.accuses && isWitness(game, part.node) && accusation(game, part, accuse));
     else ask(part);
   }
 
@@ -92,6 +93,7 @@ export function createCard(send, accuse) {
 /** @param {Game} game @param {Part} part @param {boolean} sent */
 function standOn(game, part, sent) {
   if (phaseOf(game) === "accuse") {
+    if (!isWitness(game, part.node)) return "You received no messages, so you accuse nobody. You vote next.";
     const accused = game.suspects.find(({ node }) => node === part.accuses);
     return accused ? `You accuse ${accused.title}. The class votes next.` : "Whom do you accuse of lying?";
   }

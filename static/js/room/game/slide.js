@@ -4,13 +4,14 @@ import { endingOf } from "./ending.js";
 import { gameRules } from "./rules.js";
 import { castOf, headlineText, lieTexts, outcomeText, phaseOf, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
+import { QUOTED } from "./vote-text.js";
 import { el } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../projector/slide.js").Slide} Slide */
 
-/** This many lies fit below the votes for this many suspects. Phones and the replay show all lies. */
+/** This many lies fit below the votes for this many suspects. Phones and the diagram show all lies. */
 const LIES_MAX = 2;
 const SUSPECTS_MAX = 4;
 
@@ -39,23 +40,22 @@ export function gameSlide(game, trace) {
     case "accuse":
       return { headline, explanation: [el("b", {}, "Choose on your phone."), " All accusations appear at the same time."] };
     case "vote":
-      return { headline, explanation: [el("b", {}, "Vote now."), " The arrows show who accuses whom."], ...suspects(game) };
+      return {
+        headline, explanation: [el("b", {}, "Vote now."), ` The arrows show who accuses whom. ${QUOTED}`],
+        picture: accusationPicture(game.suspects), side: suspectList(game),
+      };
     default:
       return resultSlide(game, trace);
   }
 }
-
-/** @param {Game} game */
-const suspects = (game) => ({ picture: accusationPicture(game.suspects), side: suspectList(game) });
 
 /** @param {Game} game @param {State["trace"]} trace @returns {Slide} */
 function resultSlide(game, trace) {
   const { headline, roles, reason } = endingOf(game);
   const explanation = [el("b", {}, roles), ` ${reason} `, outcomeText(trace)];
   if (!game.lies) return { headline, explanation };
-  const { picture, side } = suspects(game);
   const lies = game.suspects.length <= SUSPECTS_MAX && lieList(trace, LIES_MAX);
-  return { headline, explanation, picture, side: el("div", { class: "game-result" }, side, lies) };
+  return { headline, explanation, side: el("div", { class: "game-result" }, suspectList(game), lies) };
 }
 
 /** @param {import("../../types.js").Trace} trace @param {number} [most] lies that are listed */

@@ -51,7 +51,7 @@ const NAMED_MAX = 3;
 export function headlineText(game) {
   const phase = phaseOf(game);
   if (phase === "vote") return "Who is the traitor?";
-  if (phase === "accuse") return "Each player accuses another";
+  if (phase === "accuse") return "Whom do the players accuse?";
   if (game.over) return "All moves have been made";
   const titles = game.players.filter((one) => one.thinking).map((one) => one.title);
   return `Waiting for ${titles.length > NAMED_MAX ? `${titles.length} players` : listed(titles)}`;

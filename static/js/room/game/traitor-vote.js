@@ -1,5 +1,5 @@
 // The options of the vote on the traitor: a list for the host and the projector, a ballot for students.
-import { voteOptions } from "./vote-text.js";
+import { QUOTED, voteOptions } from "./vote-text.js";
 import { letter, votesWords } from "../polls/status-texts.js";
 import { button, el, fill, setText } from "../../ui/dom.js";
 
@@ -18,7 +18,8 @@ export const suspectList = (game) => el("ol", { class: "choices game-votes" },
 export function createBallot({ place, socket }) {
   const status = el("p", { role: "status" });
   const options = el("div", { class: "game-ask", role: "group", "aria-labelledby": "game-title" });
-  const root = el("div", { class: "game-card" }, el("h2", { id: "game-title" }, "Who is the traitor?"), status, options);
+  const root = el("div", { class: "game-card" }, el("h2", { id: "game-title" }, "Who is the traitor?"),
+    el("p", { class: "small muted" }, QUOTED), status, options);
   let requestedFor = 0;
   let votedAt = 0;
 

@@ -4,6 +4,8 @@ import { whoPlays } from "./text.js";
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("../../wire.js").RoomSuspect} Suspect */
 
+export const QUOTED = "The vote quotes only the first message that each node sent.";
+
 /** @param {Suspect} suspect */
 export const reportText = ({ report }) => (report ? `“${report}”` : "No report");
 
@@ -23,8 +25,12 @@ export function voteOptions({ suspects, players, votes, unmasked }) {
   return [...nodes, nobody].map((option, index) => ({ ...option, votes: votes[index] ?? 0 }));
 }
 
+/** @param {Game} game @param {string} node */
+export const isWitness = ({ suspects }, node) => suspects.some((one) => one.node === node && one.witness);
+
 /** @param {Game} game */
-export function accusationProgress({ accusations, players }) {
-  const of = Math.max(accusations, players.filter(({ seats }) => seats.length > 0).length);
-  return { done: accusations, of, text: `${accusations} of ${of} have chosen` };
+export function accusationProgress(game) {
+  const { accusations, players } = game;
+  const of = Math.max(accusations, players.filter(({ node, seats }) => seats.length > 0 && isWitness(game, node)).length);
+  return of === 0 ? null : { done: accusations, of, text: `${accusations} of ${of} have chosen` };
 }

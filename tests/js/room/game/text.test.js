@@ -21,7 +21,7 @@ test("it is said whom the game waits for, and when it waits for nobody", () => {
   const all = game({}).players.map((/** @type {any} */ one) => ({ ...one, thinking: true }));
   assert.equal(headlineText(game({ players: all })), "Waiting for Lieutenant 2 and Lieutenant 3");
   assert.equal(headlineText(game({ players: [...all, ...all] })), "Waiting for 4 players");
-  assert.equal(headlineText(game({ over: true })), "Each player accuses another");
+  assert.equal(headlineText(game({ over: true })), "Whom do the players accuse?");
   assert.equal(headlineText(game({ over: true, lies: false })), "All moves have been made");
   assert.equal(whoPlays(game({}).players[1]), "Kind Owl and 1 more");
   assert.equal(whoPlays(player({ names: [] })), "nobody plays it");

@@ -55,6 +55,8 @@ def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
     accusations = play.accusations if public else {}
     traitors = game.traitors if play.unmasked else ()
     liars = {event.node for event in frontier_of(game).run.events if event.honest is not None}
+    # Withheld messages count too, or this would reveal them.
+    receivers = {event.receiver for event in frontier_of(game).run.events}
     return [
         RoomSuspect(
             node,
@@ -63,6 +65,7 @@ def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
             accusations.get(node, ""),
             traitor=node in traitors,
             lied=node in traitors and node in liars,
+            witness=node in receivers,
         )
         for node, title in game.titles.items()
     ]

@@ -111,7 +111,7 @@ class RoomSuspect(Struct, frozen=True):
 
     `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
     `traitor` and `lied` (it has changed or withheld a message) are false until
-    the game is revealed.
+    the game is revealed. Only a `witness` is asked to accuse: the public run has a message to it.
     """
 
     node: str
@@ -120,6 +120,7 @@ class RoomSuspect(Struct, frozen=True):
     accuses: str
     traitor: bool
     lied: bool
+    witness: bool
 
 
 class RoomGame(Struct, frozen=True):

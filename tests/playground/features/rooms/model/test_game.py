@@ -381,6 +381,15 @@ def test_accusations_are_secret_until_the_vote_opens():
     assert [suspect["accuses"] for suspect in view(one)["suspects"]] == ["", "2", "", ""]
 
 
+def test_a_node_that_receives_nothing_is_no_witness_unless_its_messages_were_withheld():
+    table = Table().begin(who=["0", "2", "3"])
+    table.act("0", [["nothing"] * 3])
+    for node in "23":
+        table.act(node, [["nothing"] * 2])
+    suspects = view(table.finish())["suspects"]
+    assert [one["node"] for one in suspects if one["witness"]] == ["1", "2", "3"]
+
+
 def test_the_vote_looks_the_same_whether_the_commander_or_a_lieutenant_has_lied():
     commander, lieutenant = (Table().begin(who=[node]) for node in "03")
     commander.act("0", [["value=attack", "value=attack", "value=retreat"]])
