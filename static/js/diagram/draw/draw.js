@@ -21,6 +21,7 @@ import { drawPhases } from "./phases.js";
 import { isDrawn } from "./skip-unchanged.js";
 import { drawStatusBars } from "./status-bars.js";
 import { crossedArrows, drawWalls } from "./walls.js";
+import { SETTLE } from "../layout/time-scale.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
 import { boxOf } from "../layout/label-placement.js";
 import { platesFor } from "../layout/plates.js";
@@ -32,8 +33,6 @@ import { realNodes } from "../../run/twins.js";
 import { labelOf, messageName } from "../../text/format.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
-/** Room between the last event and the now-line just after it (diagram.css knows it too). */
-const SETTLE = 5;
 /** Most arrows at the edge of what is drawn have their label within this distance. */
 const BEYOND_PX = 300;
 /** More quiet arrows in sight are drawn fainter. */

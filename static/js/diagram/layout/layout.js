@@ -28,7 +28,7 @@ import { addLine, occupy } from "./label-placement.js";
 import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { placePhaseNames } from "./phases.js";
-import { BAND_PX, bottom, branchScale, emptyScale, extendScale } from "./time-scale.js";
+import { BAND_PX, bottom, branchScale, emptyScale, extendScale, SETTLE } from "./time-scale.js";
 import { labelWithheld } from "./withheld.js";
 import { chipTexts, shownChips } from "../../node-state/chips.js";
 import { markedCells } from "../../run/marked-cells.js";
@@ -87,7 +87,7 @@ export function layout(trace, story, view, previous) {
   settle(marks, story, ended);
   addArrowsFromBands(marks, story, start, ended);
   addArrows(marks, story, last, ended);
-  if (stopped) for (const arrow of marks.open) if (!arrow.label) addLines(marks, arrow);
+  if (stopped && marks.marked > start) addLinesAtCurtain(marks);
   placePhaseNames(marks);
   placeCellCaptions(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
@@ -281,6 +281,13 @@ function finish(marks, arrow) {
   add(marks, arrow);
   addLines(marks, arrow);
   queueLabel(marks, arrow);
+}
+
+/** The picture rests here, so texts avoid the messages in flight and the now-line. @param {Marks} marks */
+function addLinesAtCurtain(marks) {
+  for (const arrow of marks.open) addLines(marks, arrow);
+  const y = (marks.scale.times.at(-1) ?? 0) + SETTLE;
+  addLine(marks.ways, { x0: 0, y0: y, x1: marks.lanes.width, y1: y });
 }
 
 /** Lets later texts avoid an arrow. @param {Marks} marks @param {Arrow} arrow */

@@ -17,6 +17,8 @@ import { isBackground, isQuietTimer } from "../../run/quiet-messages.js";
 
 /** Numbers on the axis stand no closer than a line of text. */
 const LINE = 18;
+/** Room between the last event and the now-line just after it (diagram.css knows it too). */
+export const SETTLE = 5;
 /** The playhead stands so far below a violation, a mark and a withheld message, clear of their words. */
 const CLEAR_PX = { plate: 12, mark: 8, withheld: 30 };
 /** Room for the sentence about the end of the run. */

@@ -227,9 +227,9 @@ test("the note of a crash keeps off a message in flight when a room holds back t
 });
 
 test("the notes of two crashes in one tick do not read as one word", () => {
-  const trace = { ...traceOf([crashed("1", 1), crashed("3", 1)], 5), done: true };
-  for (let width = 300; width <= 430; width += 5) {
-    const [one, other] = captionsOf(lay(trace, width));
+  const trace = { ...traceOf([crashed("1", 1), crashed("3", 1)], 3), done: true };
+  for (let width = 200; width <= 430; width += 5) {
+    const [one, other] = captionsOf(layout(trace, readStory(trace), { width, narrowest: 40 }));
     assert.ok(!meet({ ...one, w: one.w + 20 }, other), `${width} px`);
   }
 });
