@@ -97,7 +97,7 @@ def test_no_comparison_is_marked_after_the_win():
     assert "phase 2: 3 is out" in marks
     assert "becomes a relay: predecessor's 2 < 4" in marks
     assert "adopts predecessor's 3" in marks
-    assert marks[-1] == "wins even as a relay: its own number is back"
+    assert marks[-1] == "wins: its own number is back, even as a relay"
 
 
 def test_an_arrow_says_whether_its_number_replaces_a_lower_one():

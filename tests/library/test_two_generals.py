@@ -275,7 +275,7 @@ def test_reasons_hold_the_numbers():
     one = run("r=3&do=drop:a~b.Ack")
     whys = [event.why for event in one.events if event.why]
     assert any("General A" in why and "cannot know whether Ack 2 arrived" in why for why in whys)
-    assert "Ack 2 has not arrived, because either Ack 1 or Ack 2 was lost" in whys
+    assert "Ack 2 has not arrived, because either Ack 1 or Ack 2 was lost or late" in whys
     assert all(event.why and event.rule for event in one.events if event.kind == "message-sent")
 
 

@@ -66,7 +66,7 @@ def labels(protocol: PetersonRing, step: Step) -> Cell | str | None:
     """The state view marks the comparisons, because only it knows whether a node has won."""
     was, me = step.before, step.after
     if (was.mode, me.mode) == (RELAY, LEADER) and was.instance == me.instance:
-        note = "wins even as a relay: its own number is back"
+        note = "wins: its own number is back, even as a relay"
         return Cell(me.number, f"number {me.number}", FINAL, note)
     return ring_label(step)
 

@@ -87,10 +87,10 @@ def why_chain_broke(me: General) -> Explanation:
     if me.wish == HOLD:
         why = f"{me.title} does not want to attack and has sent no order"
     elif me.level == 0 and me.index == 1:
-        why = f"the order was lost, or {_other(me)} does not want to attack"
+        why = f"the order was lost or late, or {_other(me)} does not want to attack"
     else:
         lost, answer = named(me.level + 1), named(me.level + 2)
-        why = f"{answer} has not arrived, because either {lost} or {answer} was lost"
+        why = f"{answer} has not arrived, because either {lost} or {answer} was lost or late"
     return Explanation(why, ATTACK_RULE)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from functools import cached_property
 from itertools import chain
 from typing import Any, Final, NamedTuple
@@ -18,7 +18,7 @@ from protocols.run import ENDS, Run, account_of, count_after_tick
 from protocols.story.facts.account import Group
 from protocols.story.facts.fault_moments import OF_MESSAGES
 from protocols.story.facts.faults import RunFault, incidents, settings, started
-from protocols.story.facts.guesses import in_plural, kind_of_label
+from protocols.story.facts.guesses import in_plural, is_office, kind_of_label
 from protocols.story.replay.history import WATCHED_TICKS
 from protocols.story.words.events import request_label
 from protocols.story.words.faults import nodes_named
@@ -33,6 +33,7 @@ ROUTINE_TIMES: Final = 2
 """that a node may take a kind of step before it counts as routine"""
 REPLAYS_MAX: Final = 4
 """in which the goal of a request is looked for"""
+BLANK: Final[tuple[Hashable, ...]] = (None, "", (), frozenset())
 
 
 class Step(NamedTuple):
@@ -44,6 +45,11 @@ class Step(NamedTuple):
     value: str = ""
     is_final: bool = False
 
+    @property
+    def deed(self) -> tuple[str, str]:
+        """Who does what, at whatever time."""
+        return self.node, self.label
+
     def includes(self, other: Step) -> bool:
         """Whether it has the other's label, perhaps with further words such as “again”."""
         return f" {other.label} " in f" {self.label} "
@@ -54,7 +60,8 @@ class Outlook:
 
     def __init__(self, run: Run, count: int) -> None:
         """The run is simulated to its end. `faults` last, have just ended, or are still to come."""
-        self.run, self.protocol = run.finish(), run.scenario.protocol
+        self.run = run.finish()
+        self.protocol = run.scenario.protocol
         self.count = min(count, len(run.events))
         self.now = run.events[self.count - 1].at if self.count else 0
         is_live = run.scenario.live
@@ -66,7 +73,7 @@ class Outlook:
         faults: list[RunFault] = [*settings(run.scenario), *incidents(known, ticks_max)]
         since = self.now - RECENT_TICKS
         self.faults = [one for one in faults if one.until is None or self.end_of(one) >= since]
-        self.last_fault = next((part for one in self.faults[-1:] for part in one.parts), None)
+        self.last_fault = next(iter(self.faults[-1].parts), None) if self.faults else None
 
     def named(self, *nodes: str) -> str:
         """The nodes as a sentence names them: “the Client”."""
@@ -77,13 +84,35 @@ class Outlook:
         places = self.protocol.places
         return [one for one in places if places[one].seat.role is places[node].seat.role]
 
+    def has_peers(self, node: str) -> bool:
+        """Whether another node has the same role."""
+        return len(self.peers(node)) > 1
+
+    def tick_of(self, seq: int) -> int:
+        """The event's tick."""
+        return self.run.events[seq].at
+
     def at(self, step: Step) -> int:
         """The step's tick."""
-        return self.run.events[step.seq].at
+        return self.tick_of(step.seq)
 
     def events(self, *kinds: str) -> list[tuple[int, Event]]:
         """Those of these kinds up to the end, with their numbers."""
         return [one for one in enumerate(self.run.events[: self.end]) if one[1].kind in kinds]
+
+    @cached_property
+    def deliveries(self) -> list[tuple[int, Event]]:
+        """The arrivals of messages up to the end, with their numbers."""
+        return self.events("message-delivered")
+
+    def causes(self, seq: int) -> Iterator[Event]:
+        """The event, its cause, the cause of that, and so on."""
+        event = self.run.events[seq]
+        yield event
+        for earlier in reversed(self.run.events[:seq]):
+            if event.cause and earlier.name == event.cause:
+                event = earlier
+                yield event
 
     def told(self, step: Step) -> str:
         """The step as a sentence without its full stop."""
@@ -104,12 +133,17 @@ class Outlook:
         return next((one for one in sent if one.message == name.partition("*")[0]), None)
 
     @cached_property
+    def arrivals(self) -> list[Event]:
+        """Of that message and its copies."""
+        name = self.hit.message if self.hit else None
+        return [one for _, one in self.deliveries if str(one.message).partition("*")[0] == name]
+
+    @cached_property
     def victims(self) -> set[str]:
         """The faulty nodes, and the smaller side of each partition."""
         parts = [part for one in self.faults for part in one.parts]
         cuts = (one.groups for one in parts if isinstance(one, do.Cut | do.Hold))
-        asked = {one.node for one in self.requests[-1:]}
-        sides = (min(cut, key=lambda side: (len(side), asked.isdisjoint(side))) for cut in cuts)
+        sides = (min(cut, key=lambda side: (len(side), self.client not in side)) for cut in cuts)
         return {one.node for one in parts if hasattr(one, "node")}.union(*sides)
 
     @cached_property
@@ -133,6 +167,15 @@ class Outlook:
         return [_request(self.run, seq) for seq, _ in self.events("request-made") if seq >= first]
 
     @cached_property
+    def client(self) -> str | None:
+        """The node that got the latest request."""
+        return self.requests[-1].node if self.requests else None
+
+    def arguments(self, request: Step) -> dict[str, Hashable]:
+        """Of one of the requests."""
+        return dict(dict(self.run.events[request.seq].more)["args"])
+
+    @cached_property
     def working(self) -> list[str]:
         """The honest nodes that are up at the end."""
         last = {one.node: one.kind for _, one in self.events("node-crashed", "node-recovered")}
@@ -152,7 +195,7 @@ class Outlook:
         seqs = self.seqs_since(tick)
         found = chain.from_iterable(_steps_at(self.run, seq) for seq in seqs)
         kept = (one for one in found if one.node in self._honest and one.seq in seqs)
-        return list({one[:3]: one for one in kept}.values())
+        return list({(one.seq, one.deed): one for one in kept}.values())
 
     @cached_property
     def steps(self) -> list[Step]:
@@ -169,9 +212,11 @@ class Outlook:
         """The run without the faults since the latest request, or with as few more left out as
         it takes to end well. An earlier fault may have chosen the node that got the request.
         """
-        scenario, found = self.run.scenario, self
+        if not self.faults:
+            return self
+        scenario = self.run.scenario
         earlier = sum(one.onset.tick < self.first_tick for one in self.faults[:-1])
-        for kept in range(earlier, -1, -1)[:REPLAYS_MAX] if self.faults else ():
+        for kept in range(earlier, -1, -1)[:REPLAYS_MAX]:
             removed = {str(part) for one in self.faults[kept:] for part in one.parts}
             other = scenario.doing(one for one in scenario.do if str(one) not in removed)
             run = self.run.branch(other)[0].finish()
@@ -186,17 +231,24 @@ class Outlook:
         return [one for one in self.usual.steps_since(self.first_tick) if one.is_final]
 
     @cached_property
+    def unusual(self) -> list[Step]:
+        """The coming decisive steps with a label that the usual run does not have."""
+        labels = {one.label for one in self.expected}
+        return [one for one in self.coming if one.is_final and one.label not in labels]
+
+    @cached_property
     def goals(self) -> list[Step]:
         """The expected steps that do not recur. If some have a value, those and the requester's."""
-        labels = Counter(one[1:3] for one in self.expected)
+        labels = Counter(one.deed for one in self.expected)
         kinds = Counter((one.node, kind_of_label(one.label)) for one in self.expected)
         routine = {kind for (_, kind), times in kinds.items() if times > ROUTINE_TIMES}
         rare = (one for one in self.expected if kind_of_label(one.label) not in routine)
-        single = [one for one in rare if labels[one[1:3]] == 1]
+        single = [one for one in rare if labels[one.deed] == 1]
         if not any(one.value for one in single):
             return single
-        takers, asked = Counter(kind for _, kind in kinds), {one.node for one in self.requests[-1:]}
-        own = [one for one in single if one.node in asked and takers[kind_of_label(one.label)] == 1]
+        takers = Counter(kind for _, kind in kinds)
+        unshared = (one for one in single if takers[kind_of_label(one.label)] == 1)
+        own = [one for one in unshared if one.node == self.client]
         return [one for one in single if one.value or one in own]
 
     @cached_property
@@ -212,25 +264,67 @@ class Outlook:
         final = (one for one in self.steps if one.is_final and one.label not in usual)
         return [one for one in final if one.includes(goal) or one.value == goal.value != ""]
 
+    def is_unshared(self, goal: Step) -> bool:
+        """Whether only one node usually takes the step."""
+        return sum(one.label == goal.label for one in self.goals) == 1
+
     def is_anyones(self, goal: Step) -> bool:
         """Whether a peer may take the step instead, as the next leader may commit an entry."""
-        run, seqs = self.usual.run, range(goal.seq, -1, -1)
+        run = self.usual.run
+        seqs = range(goal.seq, -1, -1)
         besides = (run.beside(seq) for seq in seqs if run.events[seq].node == goal.node)
         lasts = next((one["status"]["lasts"] for one in besides if one.get("status")), None)
-        is_single = goal.value and sum(one.label == goal.label for one in self.goals) == 1
-        return bool(is_single) and (lasts == Lasting.HOLDING or not in_plural(goal.label))
+        is_single = bool(goal.value) and self.is_unshared(goal)
+        return is_single and (lasts == Lasting.HOLDING or not in_plural(goal.label))
 
     def misses(self, goal: Step, instead: list[Step]) -> bool:
         """Whether a goal without a like step is surely not reached. A node may also get there
         under another label, as when it catches up or takes two steps at once.
         """
-        pair = (one.run.events[: one.end] for one in (self, self.usual))
-        real, usual = (dict(f for e in one if e.node == goal.node for f in e.state) for one in pair)
+        real = self.final_state(goal.node)
+        usual = self.usual.final_state(goal.node)
         fields = dict(self.usual.run.events[goal.seq].state)
         may_have = self.is_anyones(goal) or all(real.get(name) == usual[name] for name in fields)
         is_similar = any(goal.label.partition(" ")[0] in one.label for one in instead)
+        is_answered = goal.node == self.client and bool(instead) and not self.problem
         is_stopped = bool(self.problem and not instead)
-        return self.is_settled and (is_stopped or not (may_have or is_similar))
+        return self.is_settled and (is_stopped or not (may_have or is_similar or is_answered))
+
+    def final_state(self, node: str) -> dict[str, Hashable]:
+        """The node's fields at the end."""
+        own = (one for one in self.run.events[: self.end] if one.node == node)
+        return dict(field for one in own for field in one.state)
+
+    @cached_property
+    def decisions(self) -> dict[str, tuple[Hashable, int]]:
+        """The last decision of each node since the first tick, with its event."""
+        found = {}
+        for seq in self.seqs_since(self.first_tick):
+            event = self.run.events[seq]
+            if (value := dict(event.state).get("decision")) not in BLANK:
+                found[str(event.node)] = value, seq
+        return found
+
+    @cached_property
+    def verdicts(self) -> dict[str, int]:
+        """The event of the last verdict on each property."""
+        events = self.events("property-violated", "property-satisfied", "property-pending")
+        return {dict(one.more)["property"]: seq for seq, one in events}
+
+    def offices(self, seqs: range) -> list[Step]:
+        """The holdings whose name is a noun, such as “leader”."""
+        return [one for one in self.holdings(seqs) if is_office(one.value)]
+
+    def holdings(self, seqs: range) -> list[Step]:
+        """The steps in which a node takes a status that others may want, which is their value."""
+        found = []
+        for seq in seqs:
+            event = self.run.events[seq]
+            status = self.run.beside(seq).get("status")
+            if status and status["lasts"] == Lasting.HOLDING and status["since"] == event.at:
+                name = status["name"]
+                found.append(Step(seq, str(event.node), f"becomes {name}", name))
+        return found
 
     def holders(self, value: str, count: int) -> dict[object, int]:
         """The rows of state views that have the value after `count` events, and since which."""
@@ -244,6 +338,12 @@ class Outlook:
         return next(((seq, one[key]) for seq, one in besides if key in one), (0, None))
 
     @cached_property
+    def situation(self) -> str:
+        """The protocol's sentence at the end."""
+        situation = self.latest("situation")[1]
+        return situation["text"] if situation else ""
+
+    @cached_property
     def problem(self) -> str:
         """The situation at the end, if it is a problem."""
         situation = self.latest("situation")[1]
@@ -252,16 +352,19 @@ class Outlook:
 
 def _request(run: Run, seq: int) -> Step:
     """In its protocol's words, if they are one plain clause; else by the request's title."""
-    news, event = run.beside(seq), run.events[seq]
-    node, details, places = event.node or "", dict(event.more), run.scenario.protocol.places
+    news = run.beside(seq)
+    node = run.events[seq].node or ""
+    details = dict(run.events[seq].more)
     marks = (one for one in news.get("marks", ()) if one["seq"] == seq and one["state"] == FINAL)
     label = next(filter(in_plural, (*(one["label"] for one in marks), news.get("note") or "")), "")
     if " " in label and "," not in label:
         return Step(seq, node, label)
-    title = request_label(places, node, details["request"])
+    title = request_label(run.scenario.protocol.places, node, details["request"])
     values = "".join(f" “{value}”" for value in details["args"].values())
-    general = f"is told to {title[:1].lower()}{title[1:]}{':' * bool(values)}"
-    return Step(seq, node, (label if label and "," not in label else general) + values)
+    if label and "," not in label:
+        return Step(seq, node, label + values)
+    general = f"is told to {title[:1].lower()}{title[1:]}"
+    return Step(seq, node, f"{general}:{values}" if values else general)
 
 
 def _steps_at(run: Run, seq: int) -> Iterator[Step]:
