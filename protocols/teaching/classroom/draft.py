@@ -12,8 +12,6 @@ YES: Final = "Yes"
 NO: Final = "No"
 OWN_SUBJECT: Final = re.compile(r"(the \w+|\w) (.+)")
 """a label that is not about its node: “the snapshot adds up”, “b is chosen”"""
-LABEL_DETAIL: Final = re.compile(r"(?: with all |: ).*")
-"""the end of a label that says how the step came about, and so hints at the answer"""
 
 
 class Reason(NamedTuple):
@@ -46,6 +44,6 @@ def asked(who: str, label: str) -> str:
     subject, words = own.groups() if own and in_plural(own[2]) else (who, label)
     if words.startswith("is "):
         return f"is {subject} {words.removeprefix('is ')}"
-    verb = LABEL_DETAIL.sub("", in_plural(words)).replace("their", "its")
+    verb = in_plural(words).replace("their", "its").partition(" with all ")[0]
     helper = "will" if verb.startswith(("have ", "no longer ")) else "does"
     return f"{helper} {subject} {verb}" if verb else f"does {who} get to “{label}”"

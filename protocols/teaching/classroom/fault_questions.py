@@ -16,7 +16,7 @@ from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.guesses import in_plural, kind_of_label
 from protocols.teaching.classroom import general_questions as general
-from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, asked
+from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
 from protocols.teaching.classroom.outlook import BLANK, Outlook, Step
 from protocols.teaching.classroom.reasons import (
     arrival,
@@ -51,10 +51,16 @@ def after_faults(ahead: Outlook) -> Drafts:
         if not ahead.is_anyones(ahead.open_goals[0]):
             yield from general.result_of(ahead, ahead.requests[-1:])
         yield from _survival(ahead, ahead.open_goals[0])
-    yield from _fate(ahead)
-    yield from _schedule(ahead)
-    yield from _succession(ahead)
-    yield from _guarantee(ahead)
+    kinds = (_succession, _fate) if _is_stored_everywhere(ahead) else (_fate, _succession)
+    for kind in (*kinds, _schedule, _guarantee):
+        yield from kind(ahead)
+
+
+def _is_stored_everywhere(ahead: Outlook) -> bool:
+    """Whether the class sees the value of the latest request at every working node."""
+    if not (ahead.open_goals and ahead.count):
+        return False
+    return {*ahead.working} <= ahead.holders(ahead.open_goals[-1].value, ahead.count).keys()
 
 
 def _double_count(ahead: Outlook) -> Drafts:
@@ -216,20 +222,27 @@ def _survival(ahead: Outlook, goal: Step) -> Drafts:
     if not (ahead.requests and ahead.count and ahead.is_settled and goal.node in ahead.victims):
         return
     arguments = ahead.arguments(ahead.requests[-1])
-    if len(arguments) != 1 or goal.node not in ahead.holders(goal.value, ahead.count):
+    seen = ahead.holders(goal.value, ahead.count)
+    if len(arguments) != 1 or goal.node not in seen:
         return
     holders = ahead.holders(goal.value, ahead.end)
     others = [one for one in ahead.peers(goal.node) if one not in ahead.victims]
     keepers = [one for one in others if one in holders]
     is_lost = not keepers and not ahead.like(goal)
-    if not others or not (is_lost or keepers == others):
+    if all(one in seen for one in others) or not (is_lost or keepers == others):
         return
     kept = "Yes, the other nodes keep it"
     lost = "No, they end up without it"
     right, where = (lost, "missing at") if is_lost else (kept, "at")
     fact = f"In the end, {goal.value} is {where} {ahead.named(*others)}."
-    reason = from_account(ahead, fact=fact)
-    reason = reason._replace(seq=max(reason.seq, *(holders.get(one, 0) for one in others)))
+    since = max(holders.get(one, 0) for one in others)
+    successor = min(ahead.offices(range(ahead.count, ahead.end)), default=None)
+    if successor and keepers and since < successor.seq and not ahead.problem:
+        stored = f"{goal.value} reaches {ahead.named(*others)} by tick {ahead.tick_of(since)}."
+        reason = Reason(f"{stored} Then {ahead.told(successor)} and keeps it.", successor.seq)
+    else:
+        reason = from_account(ahead, fact=fact)
+        reason = reason._replace(seq=max(reason.seq, since))
     [(name, value)] = arguments.items()
     yield Draft("survival", f"Does {name} {value} survive?", (kept, lost), right, reason)
 
@@ -264,7 +277,8 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         noes = [SOME, NONE]
     else:
         who = "any node" if ahead.is_anyones(goal) else ahead.named(goal.node)
-        said = f"{capitalised(asked(who, goal.label))}?"
+        deed = goal.label.partition(": ")[0]  # the rest says how, which hints at the answer
+        said = f"{capitalised(asked(who, deed))}?"
         yes = YES
         noes = [NO]
     early, late, late_tick = _timings(ahead, goal, yes)

@@ -13,8 +13,8 @@ from protocols.story.words.account import step_clause
 from protocols.teaching.classroom.draft import Reason
 from protocols.teaching.classroom.outlook import Outlook, Step
 
-REASON_MAX: Final = 300
-"""characters at which a reason takes no further reaction"""
+REASON_MAX: Final = 200
+"""characters at which a reason takes no further detail: it is read on a projector"""
 
 
 def why_step(ahead: Outlook, seq: int, unlabelled: str = "") -> str:
@@ -39,7 +39,11 @@ def from_account(ahead: Outlook, steps: Sequence[Step] = (), fact: str = "") -> 
     is_decided = any(one.seq >= ahead.count for one in steps)
     last = max(told) if is_decided else ahead.end - 1
     fact = fact.strip()
-    ending = f"{ahead.problem} {fact}" if ahead.problem else f"{fact} {ahead.group.saved}"
+    # Without steps, the fact is the answer. Beside steps, it is a detail.
+    answer, detail = ("", fact) if steps else (fact, "")
+    ending = f"{ahead.problem} {answer}".strip() or ahead.group.saved
+    if len(" ".join([*told.values(), ending])) > REASON_MAX:
+        told |= {one.seq: f"{ahead.told(one)}." for one in steps[1:]}
     for seq, sentence in _developments(ahead):
         if seq > last or ahead.tick_of(seq) < ahead.now:
             continue
@@ -47,6 +51,8 @@ def from_account(ahead: Outlook, steps: Sequence[Step] = (), fact: str = "") -> 
         is_new_tick = all(ahead.tick_of(one) != ahead.tick_of(seq) for one in told)
         if fits and is_new_tick:
             told[seq] = sentence
+    if len(" ".join([*told.values(), ending, detail])) < REASON_MAX:
+        ending = f"{ending} {detail}"
     lines = [f"Tick {ahead.tick_of(seq)}: {told[seq]}" for seq in sorted(told)]
     ticks = [ahead.tick_of(seq) for seq in told]
     if not is_decided:
@@ -70,8 +76,8 @@ def _developments(ahead: Outlook) -> Iterator[tuple[int, str]]:
 
 
 def good_end(ahead: Outlook) -> str:
-    """The situation at the end, unless the account has a sentence of its own about it."""
-    return "" if ahead.problem or ahead.group.saved else ahead.situation
+    """What saved the run, or else its situation at the end. Empty beside a problem."""
+    return "" if ahead.problem else ahead.group.saved or ahead.situation
 
 
 def fate_of_hit(ahead: Outlook) -> str:

@@ -148,6 +148,11 @@ def test_the_first_question_has_a_clear_answer_that_is_not_obvious(slug, fault, 
     assert right(asked) == answer
 
 
+def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
+    asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=crash:s1@24&do=crash:s2@24")
+    assert (asked.name, right(asked)) == ("succession", "No")
+
+
 def test_a_step_under_another_label_is_not_called_missing():
     # B3 “appends records b and c”, and without the partition it “appends record c”.
     player = Player("kafka").wait(60)
