@@ -77,10 +77,10 @@ class Cost(NamedTuple):
     def link(self) -> str:
         """Opens the run after the tick at which counting ends. Its title and notes say so."""
         purpose = "replace the leader" if self.crashed else "commit one command"
-        end = "the new leader may propose" if self.crashed else "what is sent now does not count"
+        later = "what the new leader proposes" if self.crashed else "what is sent now"
         notes = {
             str(self.first_tick): "Counting begins. Client messages and heartbeats do not count.",
-            str(self.last_tick): f"Counting ends: {end}.",
+            str(self.last_tick): f"Counting ends: {later} does not count.",
         }
         ticks = f"ticks {self.first_tick} to {self.last_tick}"
         title = f"{self.subject}: {self.messages} messages {purpose} in {ticks}"

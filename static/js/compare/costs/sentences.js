@@ -61,7 +61,7 @@ export function costsOf(rows, f) {
     cost("Messages for one command", [sizes(rows, command), ...pipelined].join(" "), "messages", command),
     cost(
       "Messages to replace a leader",
-      "Until the new leader may propose. Waiting for timeouts does not count.",
+      "From the first timeout until the new leader may propose. The wait for that timeout is left out.",
       "messages",
       { workload: "leader", f },
     ),
@@ -81,10 +81,10 @@ function sizes(rows, choice) {
 }
 
 /** What the marks at the end of a run mean. @param {Row} row @param {Run} run @param {string} workload */
-export function outcome(row, { nodes, reached, size, ending }, workload) {
+export function outcome(row, { nodes, reached, size, ending, delays }, workload) {
   if (ending) return ending;
   const who = nodes.find(({ id }) => id === reached[0])?.title;
-  if (workload === "leader") return `${who} may now propose.`;
+  if (workload === "leader") return `${who} may propose from delay ${delays}.`;
   if (reached.length === 1) return `${who} commits first.`;
   return `${reached.length === size ? "All " : ""}${plural(reached.length, row.node)} commit.`;
 }
