@@ -155,7 +155,7 @@ def test_the_host_sees_the_votes_and_students_are_not_told_to_press_play(profile
     phone.page.get_by_role("radio").first.check()
     reveal = host.page.locator('#question [data-key="reveal"]')
     expect(reveal).to_be_in_viewport(ratio=0.99)
-    expect(host.page.locator(".question-count")).to_contain_text("1 of 1")
+    expect(host.page.locator("#question")).to_contain_text("1 of 1")
     reveal.click()
     expect(host.page.locator(".histogram")).to_be_in_viewport(ratio=0.99)
     go_on(host, "Next step")
