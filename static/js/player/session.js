@@ -49,6 +49,18 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  */
 
 /**
+ * @typedef {object} Hold
+ * @property {(added: string[]) => string[] | null} act the interventions to send, if the run halts after them
+ * @property {(added: string[]) => boolean} staysPaused after a request, so that a fault can meet its messages in flight
+ * @property {(text: string) => boolean} change whether the run halts when it is changed to this one
+ * @property {(text: string) => void} open another run; the hold stays only if that has a held fault and no new change
+ * @property {(whole: Trace, isLatest: boolean) => Trace | null} visible null: the stage stays as it is for now
+ * @property {() => boolean} isAwaited the changed run has yet to come, so the room must not be told of it
+ * @property {() => boolean} isReached by the playhead
+ * @property {() => void} release plays on to the consequence
+ * @property {(held: import("../wire.js").RoomHold | null) => void} take that of the room
+ */
+/**
  * @typedef {object} Stand
  * @property {Parts} parts
  * @property {Wanted | null} wanted where the playhead is to go as the events arrive
@@ -63,7 +75,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {ReturnType<typeof createConsequence>} consequence
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {ReturnType<typeof createLongRun>} long
- * @property {import("../room/hold.js").Hold} [hold] halts a teacher's run at a fault
+ * @property {Hold} [hold] halts a teacher's run at a fault
  * @property {() => void} draw
  */
 /** @typedef {Pick<FrameTrace, "keep">} Beginning of another list of events */
@@ -118,7 +130,7 @@ export function createSession(parts, fragment) {
       rerun(session, text);
     },
     redraw: session.draw,
-    holdWith: (/** @type {Stand["hold"]} */ hold) => (session.hold = hold),
+    holdWith: (/** @type {Hold} */ hold) => (session.hold = hold),
     showConsequence: (/** @type {string[]} */ added) => {
       session.consequence.expect(added, true);
       session.consequence.follow();

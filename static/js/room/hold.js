@@ -8,19 +8,7 @@ import { interventionsOf } from "../text/run-names.js";
 import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
-/** @typedef {import("../wire.js").RoomHold} RoomHold */
-/**
- * @typedef {object} Hold
- * @property {(added: string[]) => string[] | null} act the interventions to send, if the run halts after them
- * @property {(added: string[]) => boolean} staysPaused after a request, so that a fault can meet its messages in flight
- * @property {(text: string) => boolean} change whether the run halts when it is changed to this one
- * @property {(text: string) => void} open another run; the hold stays only if that has a held fault and no new change
- * @property {(whole: Trace, isLatest: boolean) => Trace | null} visible null: the stage stays as it is for now
- * @property {() => boolean} isAwaited the changed run has yet to come, so the room must not be told of it
- * @property {() => boolean} isReached by the playhead
- * @property {() => void} release plays on to the consequence
- * @property {(held: RoomHold | null) => void} take that of the room
- */
+/** @typedef {import("../player/session.js").Hold} Hold */
 
 const REPAIR = /^(recover:|wipe:|heal@|clock:[^:]+:100@|traitor:[^:]+:person@)/;
 
