@@ -26,7 +26,7 @@
 /** @typedef {import("./lead-and-follow.js").Stage & {diagram: {update: (patch: any) => void, turn: () => void},
  *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void, closePanel: () => void,
  *   own: Pick<ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>, "retry" | "rest" | "extend">,
- *   open: (text: string) => void, history: import("../stage/parts.js").Parts["history"],
+ *   open: (text: string) => void, history: ReturnType<typeof import("../player/undo-history.js").createHistory>,
  *   select: (selection: null) => void, branches: ReturnType<typeof import("../branches/start.js").createBranches>,
  *   broke: (fault: import("../connection/stage-socket.js").ServerFault) => void}} Stage */
 
