@@ -46,8 +46,8 @@ ROW = Row(
         "leaders, a commit then needs several working leaders in a row.",
     ),
     catch=Catch(
-        "Chained, with votes to the next leader, it needs 4 working leaders in a row, so f crashes "
-        "can stall it. The paper's basic version does not stall.",
+        "Chained HotStuff with rotating leaders can stall after f crashes if votes go to the next "
+        "leader. The paper's basic version does not stall.",
         _every_fourth_crashed(4, 1),
     ),
     claims={"progress": _progress},
