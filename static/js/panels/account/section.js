@@ -71,6 +71,8 @@ export function createAccountSection(store, hands) {
     if (account !== drawn[0]) frameAfter(showNewest, 0);
     drawn = next;
     set(byId("account"), { "data-empty": account.lines.length === 0 });
+    const hasOnlyNotes = account.lines.length > 0 && account.lines.every(({ sort }) => sort === "note");
+    setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Your faults");
     drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });
   });
   store.watch(["trace", "account", "watchEnd", "hidesSituation"], () => drawOtherChanges(store, act));
