@@ -19,6 +19,7 @@ class Reason(NamedTuple):
 
     text: str
     seq: int
+    is_problem: bool = False  # the text begins with the lasting problem
 
 
 class Draft(NamedTuple):

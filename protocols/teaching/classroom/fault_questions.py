@@ -18,15 +18,10 @@ from protocols.story.facts.guesses import in_plural, kind_of_label
 from protocols.teaching.classroom import general_questions as general
 from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
 from protocols.teaching.classroom.outlook import BLANK, Outlook, Step
-from protocols.teaching.classroom.reasons import (
-    arrival,
-    fate_of_hit,
-    from_account,
-    good_end,
-    what_lacked,
-    what_sufficed,
-    why_late,
-)
+from protocols.teaching.classroom.reasons import from_account, kind_of, why_then
+
+SLIP_TICKS: Final = 2
+"""by which a step may move without a class being able to foresee it"""
 
 ONCE: Final = "Exactly once"
 REPEATEDLY: Final = "More than once"
@@ -35,9 +30,13 @@ SOME: Final = "Only some of them"
 NONE: Final = "None of them"
 DIFFERENT: Final = "Different values"
 UNDECIDED: Final = "Not all of them decide"
+FINE: Final = "It carries on, or has finished its work"
+BLOCKED: Final = "Some node is left waiting"
+HARMED: Final = "Nodes disagree or data is lost"
+OUTCOMES: Final = {"Waiting": BLOCKED, "Stuck": BLOCKED, "Lost": HARMED, "Inconsistent": HARMED}
 TIMINGS: Final[dict[type, tuple[str, str]]] = {
     do.Drop: ("without delay", "but it takes longer"),
-    do.Delay: ("before the late message arrives", "but it takes until the late message arrives"),
+    do.Delay: ("before the late message arrives", "but it takes longer than that"),
     do.Pause: ("during the pause", "but it takes until after the pause"),
 }
 
@@ -46,13 +45,14 @@ def after_faults(ahead: Outlook) -> Drafts:
     """First about the latest request, then about whether the system goes on."""
     yield from _double_count(ahead)
     yield from _decision(ahead)
+    yield from _other_ending(ahead)
     yield from _how_often(ahead)
     if len(ahead.open_goals) == 1:
         if not ahead.is_anyones(ahead.open_goals[0]):
             yield from general.result_of(ahead, ahead.requests[-1:])
         yield from _survival(ahead, ahead.open_goals[0])
     kinds = (_succession, _fate) if _is_stored_everywhere(ahead) else (_fate, _succession)
-    for kind in (*kinds, _schedule, _guarantee):
+    for kind in (*kinds, _progress, _guarantee, _second_handling, _outcome):
         yield from kind(ahead)
 
 
@@ -68,10 +68,11 @@ def _double_count(ahead: Outlook) -> Drafts:
     if len(ahead.arrivals) != 2:
         return
     copy = ahead.arrivals[1]
-    caused = {one.message for _, one in ahead.events("message-sent") if one.cause == copy.name}
+    caused = {one.message for one in ahead.sent_on(copy)}
     answers = [one for _, one in ahead.deliveries if one.message in caused]
     for second in (copy, *answers):
-        alike = [one for _, one in ahead.deliveries if arrival(one) == arrival(second)]
+        near = (one for _, one in ahead.deliveries if abs(one.at - second.at) <= SLIP_TICKS)
+        alike = [one for one in near if one.node == second.node and kind_of(one) == kind_of(second)]
         same = [one for one in alike if one.sender == second.sender]
         counted = [one for one in same if one.state]
         is_collected = len(same) == 2 and len(alike) > len(same) and len(counted) == 1
@@ -124,7 +125,8 @@ def _decision(ahead: Outlook) -> Drafts:
         told = [*own[-1:], step]
     is_too_late = ahead.group.rows[-1].is_late
     fact = "The late message misses its round, so it counts as lost." if is_too_late else ""
-    reason = from_account(ahead, told, fact or fate_of_hit(ahead))
+    is_agreed = not is_open and len(by_value) == 1
+    reason = from_account(ahead, told, fact, is_success=is_agreed)
     reason = reason._replace(seq=max([reason.seq, *(one.seq for one in steps)]))
     said = f"What {'do' if are_many else 'does'} {ahead.named(*nodes)} decide?"
     is_obvious = is_open and _is_out_of_reach(ahead, {*nodes})
@@ -144,6 +146,20 @@ def _values_to_offer(ahead: Outlook, node: str) -> list[str]:
     return [text(one) for one in sorted(values, key=order)] if len(values) > 1 else []
 
 
+def _other_ending(ahead: Outlook) -> Drafts:
+    """Without requests: all nodes end with another verb than usual, as “abort” for “commit”."""
+    goals = [one for one in ahead.open_goals if one.node not in ahead.victims]
+    nodes = [one.node for one in goals if one.label == goals[-1].label]
+    steps = [one for one in ahead.unusual if one.node in nodes]
+    if ahead.requests or len(nodes) < 2 or sorted(nodes) != sorted(one.node for one in steps):
+        return
+    verbs = sorted({in_plural(one.label) for one in (goals[-1], *steps)})
+    if len(verbs) == 2 and all(map(str.isalpha, verbs)):
+        said = f"What do {ahead.named(*nodes)} do?"
+        reason = from_account(ahead, steps[-1:])
+        yield Draft("ending", said, [*verbs, "Neither"], in_plural(steps[0].label), reason)
+
+
 def _nearest(ahead: Outlook, steps: list[Step]) -> list[Step]:
     """Those at the receiver of the faulty message, or else all."""
     return [one for one in steps if ahead.hit and one.node == ahead.hit.receiver] or steps
@@ -158,13 +174,19 @@ def _repeatable_by_message(ahead: Outlook, hit: Event) -> Step | None:
     """The goal that a missing answer reports, or that a copy or a late call asks for."""
     is_copy = isinstance(ahead.last_fault, do.Copy)
     served = _served_goals(ahead)
-    reported = [one for one in served if one.node == hit.sender and ahead.usual.at(one) <= hit.at]
-    is_answer = hit.receiver not in ahead.peers(str(hit.sender))
-    if reported and is_answer and not is_copy and ahead.group.reactions:
+    servers = ahead.peers(str(hit.sender))
+    reported = [one for one in served if one.node in servers and ahead.usual.at(one) <= hit.at]
+    calls = [one for _, one in ahead.deliveries if one.sender == hit.receiver]
+    asked_for = {kind_of(one) for one in calls if ahead.first_tick <= one.at <= hit.at}
+    is_asked_again = any(one.at > hit.at and kind_of(one) in asked_for for one in calls)
+    crosses_roles = hit.receiver not in servers
+    if reported and crosses_roles and is_asked_again and not is_copy and ahead.group.reactions:
         return reported[-1]
-    if hit.receiver == ahead.client or not (is_copy or _is_only_way(ahead)):
+    may_be_resent = ahead.arrivals and crosses_roles and ahead.group.reactions
+    if hit.receiver == ahead.client or not (is_copy or may_be_resent):
         return None
-    goals = ahead.open_goals
+    is_passed_on = any(map(ahead.sent_on, ahead.arrivals))
+    goals = [one for one in ahead.open_goals if is_passed_on or one.node == hit.receiver]
     direct = [one for one in goals if ahead.usual.run.events[one.seq].message == hit.message]
     return next(iter(direct or _nearest(ahead, [one for one in goals if one in served])), None)
 
@@ -174,10 +196,11 @@ def _repeatable_by_outage(ahead: Outlook) -> Step | None:
     goals = [one for one in _served_goals(ahead) if ahead.is_unshared(one)]
     if not {*ahead.open_goals} <= {*goals} or not (ahead.group.reactions or ahead.group.episodes):
         return None
-    taken = {(one.deed, ahead.at(one)) for one in ahead.steps}
-    on_time = [one for one in goals if (one.deed, ahead.usual.at(one)) in taken]
+    goals = [one for one in goals if one.node in ahead.victims] or goals
+    on_time = [one for one in goals if ahead.is_on_time(one)]
     held_up = [one for one in goals if one not in on_time]
-    if on_time and (isinstance(ahead.last_fault, do.Crash) or not held_up):
+    is_unconfirmed = not held_up and ahead.victims & {ahead.client, *(one.node for one in goals)}
+    if on_time and (isinstance(ahead.last_fault, do.Crash) or is_unconfirmed):
         return on_time[-1]
     return next(iter(held_up), None)
 
@@ -193,28 +216,39 @@ def _how_often(ahead: Outlook) -> Drafts:
     able = ahead.peers(goal.node) if ahead.is_unshared(goal) else [goal.node]
     who = "any node" if len(able) > 1 else ahead.named(goal.node)
     taken = [one for one in ahead.like(goal) if one.node in able]
-    if not taken:
+    if not taken or any(one.node in able and one not in taken for one in ahead.unusual):
+        return  # a repetition may have another label
+    # One event may take the step for both copies, and then has only the label of the second time.
+    is_relabelled = taken[0].label != goal.label
+    if is_relabelled and not (ahead.problem and sum(bool(one.state) for one in ahead.arrivals) > 1):
         return
-    call = ahead.run.events[taken[0].seq]
-    again = [
-        Step(seq, goal.node, f"gets {one.body.kind} again")
-        for seq, one in ahead.deliveries
-        if seq > taken[0].seq and one.body
-        if (one.sender, one.node, one.body) == (call.sender, goal.node, call.body)
-    ]
-    # One event may take the step twice, and then has only the label of the second time.
-    is_repeated = len(taken) > 1 or taken[0].label == f"{goal.label} again"
-    if is_repeated:
+    if len(taken) > 1 or is_relabelled:
+        right = REPEATEDLY
         reason = from_account(ahead, taken[:2])
-    elif again:
-        reason = from_account(ahead, [*taken, again[0]], "It does not take the step a second time.")
+    elif any(one.seq == taken[0].seq for one in ahead.group.reactions):
+        right = ONCE
+        reason = from_account(ahead, taken, "That is the only time.", is_success=True)
     else:
-        once = f"{ahead.told(taken[0])} only once, at tick {call.at}."
-        reason = from_account(ahead, fact=f"{once} {fate_of_hit(ahead) or good_end(ahead)}")
+        right = ONCE
+        once = f"{ahead.told(taken[0])} only once, at tick {ahead.at(taken[0])}."
+        why = ahead.group.saved or _why_not_again(ahead, taken[0])
+        reason = from_account(ahead, fact=f"{once} {why}", is_success=True)
         reason = reason._replace(seq=max(reason.seq, taken[0].seq))
     said = f"For this request, how often {asked(who, goal.label)}?"
-    options = ("Never", ONCE, REPEATEDLY) if goal in ahead.open_goals else (ONCE, REPEATEDLY)
-    yield Draft("often", said, options, REPEATEDLY if is_repeated else ONCE, reason)
+    yield Draft("often", said, (ONCE, REPEATEDLY), right, reason)
+
+
+def _why_not_again(ahead: Outlook, step: Step) -> str:
+    """The last message on the way to the step that arrives twice, or else the good end."""
+    for call in ahead.causes(step.seq):
+        same = [
+            one for _, one in ahead.deliveries if (one.node, one.body) == (call.node, call.body)
+        ]
+        if call in same[:-1] and call.at >= ahead.first_tick:
+            why = f": {same[-1].why}" if same[-1].why not in (call.why, "", None) else ""
+            receiver = ahead.named(str(call.node))
+            return f"A second {kind_of(call)} to {receiver} does not repeat it{why}."
+    return "" if ahead.problem else ahead.situation
 
 
 def _survival(ahead: Outlook, goal: Step) -> Drafts:
@@ -248,21 +282,25 @@ def _survival(ahead: Outlook, goal: Step) -> Drafts:
 
 
 def _fate(ahead: Outlook) -> Drafts:
-    """Whether the latest request gets to its last usual step, if possible not at an absent node."""
+    """Whether the latest request gets to its last usual step, where the faults may change that."""
     goals = [one for one in ahead.open_goals if one.node in ahead.working or ahead.is_anyones(one)]
     spared = [one for one in goals if one.node not in ahead.victims]
-    is_cut_off = len(ahead.victims) == 1 and ahead.faults[-1].until is None
-    is_absent = is_cut_off or isinstance(ahead.last_fault, do.Pause)
-    choices = (spared, goals) if is_absent else (_nearest(ahead, goals), spared)
-    for choice in filter(None, choices):
-        if draft := _fate_of(ahead, [one for one in choice if one.label == choice[-1].label]):
-            yield draft
-            return
+    changed = [one for one in goals if not ahead.is_on_time(one)]
+    own = [one for one in goals if one.node == ahead.client]
+    if ahead.hit:
+        choices = [_nearest(ahead, goals), goals]
+    elif any(one in spared for one in changed):
+        choices = [spared, goals, own]
+    else:
+        choices = [changed, own, spared or goals]
+    drafts = filter(None, (_fate_of(ahead, one) for one in choices if one))
+    yield from sorted(drafts, key=lambda one: one.is_obvious)[:1]
 
 
 def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
-    """The goals are one step at several nodes. None if the run gives no clear answer."""
+    """About the last goal, at all nodes that share it. None if the run gives no clear answer."""
     goal = goals[-1]
+    goals = [one for one in goals if one.label == goal.label]
     nodes = [one.node for one in goals]
     able = ahead.peers(goal.node) if ahead.is_anyones(goal) else nodes
     firsts = {one.node: one for one in reversed(ahead.like(goal)) if one.node in able}
@@ -281,6 +319,9 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         said = f"{capitalised(asked(who, deed))}?"
         yes = YES
         noes = [NO]
+    earlier = (one for one in ahead.steps_since(ahead.now) if ahead.at(one) < ahead.first_tick)
+    if any(one.label == goal.label for one in earlier):
+        said = f"{said.removesuffix('?')} after tick {ahead.first_tick}?"
     early, late, late_tick = _timings(ahead, goal, yes)
     if len(taken) < len(nodes):
         rest = {*able} - firsts.keys()
@@ -289,59 +330,52 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         if not all(ahead.misses(one, instead) for one in missed):
             return None
         right = SOME if taken else noes[-1]
-        fact = f"Only {ahead.named(*firsts)} got that far." if taken else what_lacked(ahead, goal)
+        fact = f"Only {ahead.named(*firsts)} got that far." if taken else ""
         reason = from_account(ahead, instead[:1], fact)
         is_obvious = not instead and _is_out_of_reach(ahead, rest)
     else:
         step = taken[-1]
+        slip = ahead.at(step) - ahead.usual.at(goal)
+        if slip > 0 and (slip <= SLIP_TICKS or 0 < late_tick - ahead.at(step) <= SLIP_TICKS):
+            early = late = yes
         right = late if ahead.at(step) >= late_tick else early
-        is_held_up = ahead.at(step) > ahead.usual.at(goal)
-        fact = why_late(ahead, goal, step) if is_held_up else what_sufficed(ahead, step)
-        reason = from_account(ahead, [step], fact)
-        is_obvious = _is_foregone(ahead, step) if is_held_up else _is_beside_the_point(ahead)
+        reason = why_then(ahead, goal, step)
+        is_obvious = _is_foregone(ahead, step) if slip > 0 else _is_bystander(ahead, goal)
     return Draft("fate", said, [early, late, *noes], right, reason, is_obvious)
 
 
 def _timings(ahead: Outlook, goal: Step, yes: str) -> tuple[str, str, int]:
     """The options for an early and a late success, which may be equal, and the first late tick."""
     kind: type = type(ahead.last_fault)
-    if kind not in TIMINGS or (goal.node in ahead.victims and not ahead.is_anyones(goal)):
-        return yes, yes, 0
     due = ahead.usual.at(goal)
     end = ahead.end_of(ahead.faults[-1])
+    is_absent = goal.node in ahead.victims and not ahead.is_anyones(goal)
+    if kind not in TIMINGS or is_absent or (kind is do.Pause and end <= due):
+        return yes, yes, 0
     early, late = TIMINGS[kind if end > due else do.Drop]
     return f"{yes}, {early}", f"{yes}, {late}", max(end, due + 1)
 
 
 def _is_foregone(ahead: Outlook, step: Step) -> bool:
-    """Whether the step is late only because the message that asks for it is."""
-    if not (ahead.arrivals and isinstance(ahead.last_fault, do.Delay)):
-        return False
-    if ahead.faults[-1].onset.tick < ahead.first_tick:
-        return False
-    late = ahead.arrivals[0]
-    is_direct = step.node == late.node != ahead.client and ahead.at(step) == late.at
-    return is_direct or (_is_only_way(ahead) and ahead.at(step) >= late.at)
+    """Whether the step is late only because its node is paused, or the one call for it is late."""
+    if isinstance(ahead.last_fault, do.Pause):
+        return step.node in ahead.victims
+    is_direct = ahead.run.events[step.seq] in ahead.arrivals and step.node != ahead.client
+    return is_direct and ahead.first_tick <= ahead.now
 
 
-def _is_beside_the_point(ahead: Outlook) -> bool:
-    """Whether nobody expects the fault to hold up the request: a copy, or a call for an old one."""
-    hit = ahead.hit
-    if hit is None:
-        return False
-    is_call = hit.receiver != ahead.client and not ahead.has_peers(str(hit.receiver))
-    return (is_call and hit.at < ahead.first_tick) or isinstance(ahead.last_fault, do.Copy)
-
-
-def _is_only_way(ahead: Outlook) -> bool:
-    """Whether the latest fault delays the only message that carries the request on."""
-    hit = ahead.hit
-    if not (hit and isinstance(ahead.last_fault, do.Delay) and ahead.open_goals):
-        return False
-    sent = (one for _, one in ahead.events("message-sent") if one.at == hit.at)
-    is_single = sum(type(one.body) is type(hit.body) for one in sent) == 1
-    causes = (one for goal in ahead.open_goals for one in ahead.usual.causes(goal.seq))
-    return is_single and any(one.message == hit.message for one in causes)
+def _is_bystander(ahead: Outlook, goal: Step) -> bool:
+    """Whether nobody expects the faults to hold up the goal: they have no more part in it."""
+    if hit := ahead.hit:
+        is_old = hit.at < ahead.first_tick
+        cause = next((one for _, one in ahead.deliveries if one.name == hit.cause), hit)
+        is_closed = cause.sender == hit.receiver or not ahead.has_peers(str(hit.receiver))
+        is_unrelated = is_old and (is_closed or goal.node == hit.sender)
+        return is_unrelated or isinstance(ahead.last_fault, do.Copy)
+    ticks = range(max(ahead.now, ahead.first_tick + 1), ahead.usual.at(goal) + 1)
+    senders = {one.sender for _, one in ahead.usual.deliveries if one.at in ticks}
+    able = ahead.peers(goal.node) if ahead.is_anyones(goal) else []
+    return ahead.victims.isdisjoint({*senders, *able})
 
 
 def _is_out_of_reach(ahead: Outlook, nodes: set[str]) -> bool:
@@ -356,50 +390,39 @@ def _is_out_of_reach(ahead: Outlook, nodes: set[str]) -> bool:
     return not all(map(ahead.has_peers, ahead.victims - {ahead.client}))
 
 
-def _schedule(ahead: Outlook) -> Drafts:
-    """In a protocol that never rests: the first step that the faults disturb, or the next one."""
+def _progress(ahead: Outlook) -> Drafts:
+    """In a protocol that never rests: whether a node keeps up, or else whether it goes on."""
     usual = ahead.usual
     nodes = {*ahead.working} - ahead.victims
     halfway = (ahead.now + ahead.last_tick) // 2
-    goals = [one for one in ahead.expected if one.node in nodes and usual.at(one) > ahead.now]
-    goals = _nearest(ahead, goals)
-    if ahead.requests or not (goals and ahead.is_settled and usual.at(goals[-1]) > halfway):
+    # Messages that are under way when a node fails may bring one more step, which shows nothing.
+    since = ahead.now if ahead.hit else ahead.now + SLIP_TICKS + 1
+    seen = {one.deed for one in ahead.steps if one.seq < ahead.count}
+    goals = [one for one in ahead.expected if one.node in nodes and usual.at(one) >= since]
+    goals = _nearest(ahead, [one for one in goals if one.deed not in seen])
+    is_endless = goals and ahead.is_settled and usual.at(goals[-1]) > halfway
+    if ahead.requests or not is_endless or isinstance(ahead.last_fault, do.Copy):
         return
-    ticks = {one.deed: ahead.at(one) for one in ahead.coming}
-    early = [one for one in goals if usual.at(one) <= halfway]
-    disturbed = [one for one in early if ticks.get(one.deed) != usual.at(one)]
-    for goal in (*disturbed[:1], goals[0]):
-        if draft := _on_schedule(ahead, goal):
-            yield draft
-            return
-
-
-def _on_schedule(ahead: Outlook, goal: Step) -> Draft | None:
-    """None if the node takes a step under another label at that tick, which may be as good."""
+    goal = goals[0]
     who = ahead.named(goal.node)
-    due = ahead.usual.at(goal)
-    slowed = f"No, but {who} goes on later"
-    stopped = f"No, and {who} gets no further"
-    own = [one for one in ahead.coming if one.node == goal.node and one.is_final]
     kinds = {kind_of_label(one.label) for one in ahead.expected}
-    progress = [one for one in own if one.value or kind_of_label(one.label) in kinds]
-    later = [one for one in progress if ahead.at(one) >= due]
-    step = next((one for one in own if one.label == goal.label), None)
-    if step and ahead.at(step) <= due:
-        right = YES
-        reason = from_account(ahead, [step], what_sufficed(ahead, step))
-    elif later and ahead.at(later[0]) > due:
-        right = slowed
-        reason = from_account(ahead, later[:1], what_lacked(ahead, goal))
-    elif ahead.problem and not later:
-        right = stopped
-        reason = from_account(ahead)
+    own = [s for s in ahead.coming if s.node == goal.node and s.is_final and ahead.at(s) >= since]
+    steps = [one for one in own if one.value or kind_of_label(one.label) in kinds]
+    end = ahead.end_of(ahead.faults[-1])
+    if ahead.hit:
+        end = max(end, usual.at(goal) + SLIP_TICKS + 1)
+        when = "before the late message arrives" if ahead.arrivals else "without a break"
+    elif usual.at(goal) + SLIP_TICKS < end:
+        when = "while the fault lasts"
     else:
-        return None
-    said = f"{capitalised(asked(who, goal.label))} by tick {due}, as it would without faults?"
-    return Draft(
-        "schedule", said, (YES, slowed, stopped), right, reason, _is_beside_the_point(ahead)
-    )
+        when = "in the long run"
+        end = ahead.last_tick
+        steps = steps if steps and ahead.at(steps[-1]) > halfway else []
+    goes_on = bool(steps) and ahead.at(steps[0]) < end
+    if steps or ahead.problem:
+        said = f"Does {who} keep making progress (such as “{goal.label}”) {when}?"
+        reason = from_account(ahead, steps[:1], is_success=goes_on)
+        yield Draft("progress", said, (YES, NO), YES if goes_on else NO, reason)
 
 
 def _succession(ahead: Outlook) -> Drafts:
@@ -417,20 +440,51 @@ def _succession(ahead: Outlook) -> Drafts:
 
 
 def _guarantee(ahead: Outlook) -> Drafts:
-    """A property that is violated, or else the first one that may concern the faulty message.
+    """A property that is violated, or else the first one, if nodes only elect or watch each other.
 
     Nodes that have no task but to notice a crash are asked about liveness, and others about safety.
     """
     only_watches = not ahead.expected and isinstance(ahead.last_fault, do.Crash)
     claims = [one for one in ahead.protocol.properties if one.nature is Nature.SAFETY]
-    if ahead.hit:
-        words = {ahead.hit.receiver, "twice"}
-        claims.sort(key=lambda one: words.isdisjoint(one.sentence.split()))
     if only_watches:
         claims = [one for one in ahead.protocol.properties if one not in claims] + claims
     drafts = [draft for one in claims for draft in general.verdict_on(ahead, one)]
+    is_election = ahead.offices(range(ahead.count)) and all(map(ahead.has_peers, ahead.working))
+    has_no_task = not any(one.value or not is_election for one in ahead.goals)
     if failed := [one for one in drafts if one.right == NO and one.reason.text]:
         yield failed[0]
-    elif held := [one for one in drafts if one.right == YES]:
-        fact = f"{fate_of_hit(ahead)} {good_end(ahead)}"
-        yield held[0]._replace(reason=from_account(ahead, fact=fact))
+    elif has_no_task and not (ahead.problem or isinstance(ahead.last_fault, do.Copy)):
+        reason = from_account(ahead, fact=ahead.group.saved or ahead.situation)
+        is_untested = bool(ahead.hit) and not ahead.group.reactions
+        held = [one for one in drafts if one.right == YES]
+        yield from (one._replace(reason=reason, is_obvious=is_untested) for one in held[:1])
+
+
+def _second_handling(ahead: Outlook) -> Drafts:
+    """Whether the receiver of a copy does again what it does for the original."""
+    if len(ahead.arrivals) != 2 or ahead.arrivals[1].at <= ahead.now:
+        return
+    first, copy = ahead.arrivals
+    who = ahead.named(str(copy.node))
+    if sent := ahead.sent_on(first):
+        kind = kind_of(sent[0])
+        said = f"The original makes {who} send {kind}. Does the copy make it send another?"
+        is_repeated = kind in map(kind_of, ahead.sent_on(copy))
+    else:
+        said = f"Does the {kind_of(copy)} message take effect twice at {who}?"
+        is_repeated = bool(copy.state) and dict(copy.state).keys() == dict(first.state).keys()
+    if is_repeated or not copy.state:
+        effect = "handles the copy too" if is_repeated else "learns nothing new from the copy"
+        why = f": {copy.why}" if copy.why and (is_repeated or copy.why != first.why) else ""
+        reason = from_account(ahead, fact=f"{capitalised(who)} {effect}{why}.")
+        yield Draft("copy", said, (YES, NO), YES if is_repeated else NO, reason)
+
+
+def _outcome(ahead: Outlook) -> Drafts:
+    """Whether a problem lasts. A violated property has a question of its own."""
+    right = OUTCOMES.get(ahead.word) if ahead.word else FINE
+    if right and ahead.is_settled:
+        reason = from_account(ahead, fact="" if ahead.problem else ahead.situation)
+        is_obvious = ahead.word == "Waiting" or not (ahead.group.episodes or ahead.group.reactions)
+        said = "Where does the system stand in the end?"
+        yield Draft("outcome", said, (FINE, BLOCKED, HARMED), right, reason, is_obvious)

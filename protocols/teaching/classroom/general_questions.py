@@ -83,7 +83,7 @@ def result_of(ahead: Outlook, requests: list[Step]) -> Drafts:
         marks = (one for seq in range(ahead.end) for one in ahead.run.beside(seq).get("marks", ()))
         values = {one["text"] for one in marks if one["label"].endswith(f" {one['text']}")}
         options = [*sorted(values | {step.value}), "Nothing"]
-        reason = Reason(ahead.problem or why_step(ahead, step.seq), step.seq)
+        reason = Reason(ahead.problem or why_step(ahead, step.seq), step.seq, bool(ahead.problem))
         said = f"What {asked(ahead.named(step.node), verb)}?"
         yield Draft("result", said, options, step.value, reason)
         return
@@ -93,7 +93,7 @@ def _harm(ahead: Outlook) -> Drafts:
     """A loss or an inconsistency that violates no property, and that the class has not seen."""
     since, situation = ahead.latest("situation")
     if ahead.problem and since >= ahead.count and (said := HARMS.get(situation["word"])):
-        yield Draft("harm", said, (YES, NO), YES, Reason(ahead.problem, since))
+        yield Draft("harm", said, (YES, NO), YES, Reason(ahead.problem, since, is_problem=True))
 
 
 def _last_step(ahead: Outlook) -> Drafts:
@@ -146,7 +146,8 @@ def verdict_on(ahead: Outlook, claim: Property) -> Drafts:
     if is_met:
         reason = Reason("", seq or ahead.end - 1)
     elif is_safety and seq is not None:
-        reason = Reason(str(dict(ahead.run.events[seq].more)["reason"]), seq)
+        violation = str(dict(ahead.run.events[seq].more)["reason"])
+        reason = Reason(violation, seq, violation == ahead.problem)
     else:
         reason = why_never(ahead)
     ask = "Does this stay true" if is_safety else "Does this come true"

@@ -114,6 +114,10 @@ class Outlook:
                 event = earlier
                 yield event
 
+    def sent_on(self, event: Event) -> list[Event]:
+        """The messages that its node sends because of this event."""
+        return [one for _, one in self.events("message-sent") if one.cause == event.name]
+
     def told(self, step: Step) -> str:
         """The step as a sentence without its full stop."""
         who = capitalised(self.named(step.node))
@@ -144,7 +148,7 @@ class Outlook:
         parts = [part for one in self.faults for part in one.parts]
         cuts = (one.groups for one in parts if isinstance(one, do.Cut | do.Hold))
         sides = (min(cut, key=lambda side: (len(side), self.client not in side)) for cut in cuts)
-        return {one.node for one in parts if hasattr(one, "node")}.union(*sides)
+        return {getattr(one, "node", "") for one in parts}.union(*sides) - {""}
 
     @cached_property
     def is_settled(self) -> bool:
@@ -230,6 +234,10 @@ class Outlook:
         """The decisive steps of the usual run."""
         return [one for one in self.usual.steps_since(self.first_tick) if one.is_final]
 
+    def is_on_time(self, goal: Step) -> bool:
+        """Whether this step of the usual run is also taken here, at the same tick."""
+        return any(s.deed == goal.deed and self.at(s) == self.usual.at(goal) for s in self.steps)
+
     @cached_property
     def unusual(self) -> list[Step]:
         """The coming decisive steps with a label that the usual run does not have."""
@@ -279,8 +287,14 @@ class Outlook:
 
     def misses(self, goal: Step, instead: list[Step]) -> bool:
         """Whether a goal without a like step is surely not reached. A node may also get there
-        under another label, as when it catches up or takes two steps at once.
+        under another label, as when it catches up, takes two steps at once or gets an office.
         """
+        if not self.is_anyones(goal):
+            seqs = self.seqs_since(self.first_tick)
+            if goal.node not in {one.node for one in self.run.events[seqs.start :] if one.state}:
+                return self.is_settled
+            if any(one.node == goal.node for one in self.offices(seqs)):
+                return False
         real = self.final_state(goal.node)
         usual = self.usual.final_state(goal.node)
         fields = dict(self.usual.run.events[goal.seq].state)
@@ -344,10 +358,15 @@ class Outlook:
         return situation["text"] if situation else ""
 
     @cached_property
+    def word(self) -> str:
+        """The kind of problem at the end, if there is one: “Stuck”."""
+        situation = self.latest("situation")[1]
+        return situation["word"] if situation else ""
+
+    @property
     def problem(self) -> str:
         """The situation at the end, if it is a problem."""
-        situation = self.latest("situation")[1]
-        return situation["text"] if situation and situation["word"] else ""
+        return self.situation if self.word else ""
 
 
 def _request(run: Run, seq: int) -> Step:

@@ -10,7 +10,6 @@ from protocols.kernel.authoring.strategy import title_of
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.wording import capitalised
-from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import sides_of
 from protocols.run import Run, count_after_tick
 from protocols.story.facts.fault_moments import fault_moments
@@ -77,10 +76,7 @@ def offers(run: Run, count: int) -> list[Offer]:
         return found
     due = max([ahead.now, *map(ahead.usual.at, ahead.open_goals)])
     button = ahead.latest("button", count_after_tick(run, due))[1]
-    is_delay = isinstance(ahead.last_fault, do.Delay)
-    # A late message that leaves nothing to ask about its own request may still hold up the next.
-    lacks_topic = all(_is_general(one) or (is_delay and one.is_obvious) for one in found)
-    if button and (lacks_topic or _is_spared(ahead, due)):
+    if button and _needs_request(ahead, found):
         requested = _offers_with(ahead, _next_request(ahead, button["do"]), due + 1)
         found = [one for one in requested if not _is_general(one)] + found
     specific = next((one for one in found if not _is_general(one)), None)
@@ -89,6 +85,14 @@ def offers(run: Run, count: int) -> list[Offer]:
     repair_tick = max(ahead.now, ahead.faults[-1].onset.tick) + REPAIR_TICKS
     repaired = _offers_with(base, repairs, repair_tick)
     return sorted(found + repaired, key=lambda one: (one.is_obvious, _is_general(one)))
+
+
+def _needs_request(ahead: Outlook, found: list[Offer]) -> bool:
+    """Whether the latest request leaves nothing to ask. One that has stopped needs a repair."""
+    if not ahead.open_goals and ahead.victims and ahead.faults[-1].until is None:
+        return True
+    is_stopped = ahead.open_goals and not any(map(ahead.like, ahead.open_goals))
+    return all(_is_general(one) or (one.is_obvious and not is_stopped) for one in found)
 
 
 def _next_request(ahead: Outlook, requests: list[str]) -> list[str]:
@@ -100,24 +104,7 @@ def _next_request(ahead: Outlook, requests: list[str]) -> list[str]:
 
 
 def _is_general(offer: Offer) -> bool:
-    return offer.question.name.startswith("property.")
-
-
-def _is_spared(ahead: Outlook, due: int) -> bool:
-    """Whether the faulty nodes have no more part in the request that usually ends at that tick."""
-    until = ahead.faults[-1].until
-    if not ahead.victims or (until is not None and until <= due):
-        return False
-    goals = ahead.open_goals
-    if goals and not any(map(ahead.like, goals)):
-        return False
-    sent = ahead.usual.events("message-sent")
-    involved = {one.node for _, one in sent if ahead.now <= one.at < due}
-    finishers = {one.node for one in goals if one.label == goals[-1].label}
-    involved |= finishers.intersection(ahead.working) or finishers
-    if goals:
-        involved.add(ahead.client)
-    return ahead.victims.isdisjoint(involved)
+    return offer.question.name.partition(".")[0] in ("property", "copy", "outcome")
 
 
 def _offers(ahead: Outlook) -> list[Offer]:
@@ -199,11 +186,10 @@ def _offer(ahead: Outlook, draft: Draft) -> Offer | None:
     others = sorted(set(fitting) - sure, key=lambda label: (keyed(*about, label), label))
     kept = sure | set(others[: OPTIONS_MAX - len(sure)])
     shown = tuple(one for one in fitting if one in kept)
-    asked = Question(draft.name, said, shown, shown.index(draft.right), *draft.reason)
-    return Offer(asked, ahead.run, premise, _verdict(ahead, asked), draft.is_obvious)
-
-
-def _verdict(ahead: Outlook, asked: Question) -> str:
-    if ahead.problem and asked.because.startswith(ahead.problem):
-        return str(ahead.latest("situation")[1]["word"])
-    return "Survived" if ahead.faults and asked.answer == 0 and ahead.group.is_survived else ""
+    because, seq, is_problem = draft.reason
+    asked = Question(draft.name, said, shown, shown.index(draft.right), because, seq)
+    is_survived = ahead.faults and asked.answer == 0 and ahead.group.is_survived
+    good_word = "Survived" if is_survived else ""
+    return Offer(
+        asked, ahead.run, premise, ahead.word if is_problem else good_word, draft.is_obvious
+    )

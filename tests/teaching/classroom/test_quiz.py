@@ -135,7 +135,12 @@ def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, questio
     [
         ("raft-membership", "cut:s1,s4/s2,s3@48", "commit 1a at index 2?", "Yes"),
         ("ricart-agrawala", "cut:0/1,2@43", "heals at tick 68. Does Node 0 enter?", "No"),
-        ("primary-backup", "pause:p@45-59", "confirmed to a client”?", "Yes"),
+        ("primary-backup", "pause:p@45-59", "in the end?", "Nodes disagree or data is lost"),
+        ("three-phase-commit", "cut:c,p1,p2/p3@67", "Does Site 3 commit transaction 2?", "Yes"),
+        ("tendermint", "copy:1~0.Proposal", "Does the copy make it send another?", "No"),
+        ("sentinel", "cut:c1,r2,r3,s1,s2/r1,s3@84", "become the master?", "Yes"),
+        ("mysticeti", "crash:a@49", "in the long run?", "Yes"),
+        ("two-phase-commit", "crash:p1@49", "log the decision to commit?", "Yes"),
         ("payments", "copy:gateway~p1.Charge.2", "charge the card?", "More than once"),
         ("three-phase-commit", "copy:p2~c.Ack.2", "count the Ack from Site 2 twice?", "No"),
     ],
@@ -146,6 +151,11 @@ def test_the_first_question_has_a_clear_answer_that_is_not_obvious(slug, fault, 
     asked = at_last_fault(player.scenario.extended(player.now + AHEAD_TICKS).add(fault).text)
     assert asked.text.endswith(question)
     assert right(asked) == answer
+
+
+def test_the_class_of_the_tutorial_chooses_between_commit_and_abort():
+    asked = at_last_fault("two-phase-commit/?live=1&until=100&do=crash:p3@1")
+    assert (asked.options, right(asked)) == (("abort", "commit", "Neither"), "abort")
 
 
 def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
