@@ -91,6 +91,9 @@ def _needs_request(ahead: Outlook, found: list[Offer]) -> bool:
     """Whether the latest request leaves nothing to ask. One that has stopped needs a repair."""
     if not ahead.open_goals and ahead.victims and ahead.faults[-1].until is None:
         return True
+    was_overdue = all(ahead.usual.at(one) < ahead.faults[-1].onset.tick for one in ahead.open_goals)
+    if was_overdue and found and found[0].question.name == "fate":
+        return True  # an earlier fault has held it up
     is_stopped = ahead.open_goals and not any(map(ahead.like, ahead.open_goals))
     return all(_is_general(one) or (one.is_obvious and not is_stopped) for one in found)
 

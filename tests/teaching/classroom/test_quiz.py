@@ -161,6 +161,9 @@ def test_the_class_of_the_tutorial_chooses_between_commit_and_abort():
 def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
     asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=crash:s1@24&do=crash:s2@24")
     assert (asked.name, right(asked)) == ("succession", "No")
+    asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=crash:s2@24&do=crash:s3@24")
+    assert asked.text.endswith("Does any node commit 2b at index 2?")
+    assert right(asked) == "No"
 
 
 def test_a_step_under_another_label_is_not_called_missing():
