@@ -88,6 +88,9 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
 def test_all_who_follow_see_the_map_when_the_host_does(profile: Profile):
     lesson = begin(profile, "Raft")
     host, screen = lesson.host.page, lesson.screen(**STILL).page
+    host.locator("[data-menu=protocol-menu]").click()
+    host.keyboard.press("m")  # no shortcut while the menu is open
+    host.keyboard.press("Escape")
     host.keyboard.press("m")
     host.keyboard.press("Shift+ArrowRight")
     expect(screen.locator("#map .countdown:visible")).to_have_count(5)

@@ -200,6 +200,7 @@ export function enterRoom(stage, inRoom) {
     // The page was left while the dialog “Traitor game” was open.
     if (leader && first && state.rules && !state.lobby) socket.command({ rules: false });
     if (leader && state.revision === 0) begin(state);
+    else if (first && hasPressedPlay(state)) leadFrom(state);
     else if (first || !leader) changed(state, null);
     else keepUp(state);
     runSwitch?.seated();
@@ -211,9 +212,21 @@ export function enterRoom(stage, inRoom) {
     socket.command({ lobby: true });
     if (/[#&]game\b/.test(fragment)) socket.command({ rules: true });
     stage.store.set({ spoilers: false });
+    leadFrom(state);
+    skipStart();
+  }
+
+  /** Tells the room how this stage differs from it. @param {RoomState} state */
+  function leadFrom(state) {
     leader?.known(shownIn(state));
     leader?.look();
-    skipStart();
+  }
+
+  /** The stage works before the room has answered. Following the room would then pause it again.
+   * @param {RoomState} state */
+  function hasPressedPlay({ scenario, playhead, held, question, lesson: tour }) {
+    const shown = stage.store.get();
+    return leads() && shown.playing && shown.scenario === scenario && !(playhead.playing || held || question || tour);
   }
 
   /** Before its nodes have started, a new or changed run shows nothing. A tour chooses its own moments. */
@@ -234,6 +247,9 @@ export function enterRoom(stage, inRoom) {
     const stepped = shownByServer(changes);
     if (stepped) stage.select(null);
     if (stepped && state.lesson?.since !== place.state?.lesson?.since) stage.branches.opening(state.scenario);
+    // A game's run is no change of the run before it, and no original of the run after it.
+    const leavesGame = (played && !isPlayed(state)) || changes?.some(({ kind }) => kind === "endgame");
+    if (leavesGame && !place.exploring) stage.branches.opening(state.scenario);
     const answered = place.state?.question && !state.question && !state.lesson && !place.game;
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
     const gatheredBefore = place.state?.gathered;

@@ -1,4 +1,5 @@
 // What the screens of a class show during a hold: the faults in place of the situation, and the teacher's two buttons.
+import { accountAt } from "../run/account.js";
 import { plural } from "../text/format.js";
 import { button, byId, el, icon, set, show } from "../ui/dom.js";
 import { causesFault } from "./hold-position.js";
@@ -7,14 +8,23 @@ import { causesFault } from "./hold-position.js";
 const PREMISE_MAX_CHARACTERS = 120;
 const NOTE = "The verdict is held back.";
 
-/** Names as many of the held changes as fit. @param {import("../store.js").State} state */
+/** Some protocols have no restart. @param {import("../wire.js").AccountLine} line */
+const lasts = ({ repair, changes }) => repair !== null || (changes.length === 1 && changes[0].startsWith("crash:"));
+
+/** Names the earlier faults that still last and the held changes, as many as fit.
+ * @param {import("../store.js").State} state */
 function premiseOf({ held, account, trace, count }) {
   if (!held || count < held.count) return "";
   const clauseOf = (/** @type {string} */ change) =>
     account.lines.find(({ changes }) => changes.includes(change))?.text ??
     trace.header?.do.find(({ text }) => text === change)?.sentence;
+  // The account in the store has its repairs only where they are offered.
+  const { lines } = accountAt(trace, count);
+  const lasting = lines
+    .filter((line) => line.seq < count && lasts(line) && !line.changes.some((one) => held.changes.includes(one)))
+    .map(({ text }) => text);
   const sentencesOf = (/** @type {string[]} */ changes) =>
-    [...new Set(changes.flatMap((one) => clauseOf(one) ?? []))].map((clause) => `${clause}.`);
+    [...new Set([...lasting, ...changes.flatMap((one) => clauseOf(one) ?? [])])].map((clause) => `${clause}.`);
   const all = sentencesOf(held.changes).join(" ");
   if (all.length <= PREMISE_MAX_CHARACTERS) return all;
   const faults = sentencesOf(held.changes.filter(causesFault));

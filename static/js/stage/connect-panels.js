@@ -109,7 +109,8 @@ export function connectPanels(parts, selection, options) {
     const help = createHelp(bindings);
     listenToKeys(document, bindings, {
       single: help.single,
-      busy: (key) => presenting.ignores(key) || document.querySelector("dialog[open]") !== null,
+      busy: (key) =>
+        presenting.ignores(key) || document.querySelector("dialog[open], #protocol-menu:not([hidden])") !== null,
     });
   }
 

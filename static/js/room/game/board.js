@@ -39,7 +39,7 @@ export function createBoard(lead) {
    * @param {string} progress how many have accused or voted */
   function draw(game, trace, progress) {
     setText(stand, game.unmasked ? endingOf(game).headline : headlineText(game));
-    fill(body, ...(game.unmasked ? result(game, trace) : [
+    fill(body, ...(game.unmasked ? result(game, trace, Boolean(lead)) : [
       el("p", {}, lead || game.over ? progress : LATE),
       (Boolean(lead) || game.players.length <= 8) && cast(game),
       lead && game.open && game.lies && peekButton(game, () => draw(game, trace, progress)),
@@ -136,14 +136,14 @@ function nudging(players) {
   };
 }
 
-/** @param {Game} game @param {import("../../types.js").Trace} trace */
-function result(game, trace) {
+/** @param {Game} game @param {import("../../types.js").Trace} trace @param {boolean} isHost */
+function result(game, trace, isHost) {
   const { roles, reason } = endingOf(game);
   return [
     el("p", {}, el("strong", {}, roles), ` ${reason}`),
     el("p", {}, outcomeText(trace)),
     game.lies && suspectList(game),
     lieList(trace),
-    el("p", { class: "muted" }, slipsWords(game.players)),
+    isHost && el("p", { class: "muted" }, slipsWords(game.players)),
   ];
 }

@@ -26,6 +26,7 @@ export function createCard(send, accuse) {
   /** @type {Words} */
   let words = [];
   let drawn = "";
+  let move = "";
   let asked = "";
   let sent = "";
   let said = "";
@@ -36,9 +37,12 @@ export function createCard(send, accuse) {
     secret.setTraitor(part.traitor);
     show(secret.root, game.lies);
     show(winning, game.lies && game.scored);
-    const key = JSON.stringify([game.number, part.at, part.tries, part.mine]);
+    // The choices of a refused move stay, so that only the wrong one needs changing.
+    const nextMove = JSON.stringify([game.number, part.node, part.at, part.mine, part.asks]);
+    if (nextMove !== move) [words, move] = [emptyAnswer(part), nextMove];
+    const key = `${move} ${part.tries}`;
     if (key !== asked) name.scrollIntoView({ block: "nearest" });
-    if (key !== asked) [words, asked, sent] = [emptyAnswer(part), key, ""];
+    if (key !== asked) [asked, sent] = [key, ""];
     setText(stand, standOn(game, part, sent === key));
     const now = JSON.stringify([part, phaseOf(game), sent === key]);
     if (now === drawn) return;
@@ -62,7 +66,7 @@ export function createCard(send, accuse) {
         && el("p", { class: "small" }, "What goes to whom? Where you choose nothing, nothing is sent."),
       ...part.asks.map((one, at) => question(one, at, words, put)),
       part.rule && el("p", { class: "game-rule" }, part.rule),
-      button({ class: "button button-main game-send", "data-key": "send",
+      button({ class: `button game-send${isComplete(words) ? " button-main" : ""}`, "data-key": "send",
         disabled: !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
       () => answer(part), part.asks.some(({ to }) => to.length > 0) ? "Send" : "Decide"),
     ] : []));
