@@ -56,7 +56,7 @@ def why_start_phase(me: Member) -> Explanation:
 
 
 def why_win(me: Member) -> Explanation:
-    why = f"number {me.number} has travelled round the whole ring, so it is the highest one left"
+    why = f"number {me.number} has passed every node that answers, so it is the highest one left"
     return Explanation(why, HOME, f"{me.title} receives its own number and becomes the leader.")
 
 

@@ -1,7 +1,7 @@
 """The kinds of question about what faults put at stake.
 
 Their words and options come from the past and from the run without the faults, so they do not hint
-at the answer.
+at the answer. Only another ending, and a violated property, are taken from the continued run.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from protocols.story.facts.guesses import in_plural, kind_of_label
 from protocols.teaching.classroom import general_questions as general
 from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
 from protocols.teaching.classroom.outlook import BLANK, Outlook, Step
-from protocols.teaching.classroom.reasons import from_account, kind_of, why_then
+from protocols.teaching.classroom.reasons import from_account, kind_of, what_was_missed, why_then
 
 SLIP_TICKS: Final = 2
 """by which a step may move without a class being able to foresee it"""
@@ -36,7 +36,7 @@ HARMED: Final = "Nodes disagree or data is lost"
 OUTCOMES: Final = {"Waiting": BLOCKED, "Stuck": BLOCKED, "Lost": HARMED, "Inconsistent": HARMED}
 TIMINGS: Final[dict[type, tuple[str, str]]] = {
     do.Drop: ("without delay", "but it takes longer"),
-    do.Delay: ("before the late message arrives", "but it takes longer than that"),
+    do.Delay: ("before the late message arrives", "but not before it arrives"),
     do.Pause: ("during the pause", "but it takes until after the pause"),
 }
 
@@ -129,7 +129,8 @@ def _decision(ahead: Outlook) -> Drafts:
     reason = from_account(ahead, told, fact, is_success=is_agreed)
     reason = reason._replace(seq=max([reason.seq, *(one.seq for one in steps)]))
     said = f"What {'do' if are_many else 'does'} {ahead.named(*nodes)} decide?"
-    is_obvious = is_open and _is_out_of_reach(ahead, {*nodes})
+    is_harmless_copy = is_agreed and isinstance(ahead.last_fault, do.Copy) and not ahead.unusual
+    is_obvious = is_harmless_copy or (is_open and _is_out_of_reach(ahead, {*nodes}))
     yield Draft(f"{nodes[0]}.decision", said, options, right, reason, is_obvious)
 
 
@@ -182,8 +183,9 @@ def _repeatable_by_message(ahead: Outlook, hit: Event) -> Step | None:
     crosses_roles = hit.receiver not in servers
     if reported and crosses_roles and is_asked_again and not is_copy and ahead.group.reactions:
         return reported[-1]
-    may_be_resent = ahead.arrivals and crosses_roles and ahead.group.reactions
-    if hit.receiver == ahead.client or not (is_copy or may_be_resent):
+    later = (one for _, one in ahead.events("message-sent") if one.at > hit.at)
+    is_resent = ahead.arrivals and crosses_roles and kind_of(hit) in map(kind_of, later)
+    if hit.receiver == ahead.client or not (is_copy or (is_resent and ahead.group.reactions)):
         return None
     is_passed_on = any(map(ahead.sent_on, ahead.arrivals))
     goals = [one for one in ahead.open_goals if is_passed_on or one.node == hit.receiver]
@@ -199,7 +201,8 @@ def _repeatable_by_outage(ahead: Outlook) -> Step | None:
     goals = [one for one in goals if one.node in ahead.victims] or goals
     on_time = [one for one in goals if ahead.is_on_time(one)]
     held_up = [one for one in goals if one not in on_time]
-    is_unconfirmed = not held_up and ahead.victims & {ahead.client, *(one.node for one in goals)}
+    is_involved = ahead.victims & {ahead.client, *(one.node for one in goals)}
+    is_unconfirmed = not held_up and is_involved and ahead.group.reactions
     if on_time and (isinstance(ahead.last_fault, do.Crash) or is_unconfirmed):
         return on_time[-1]
     return next(iter(held_up), None)
@@ -331,16 +334,22 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
             return None
         right = SOME if taken else noes[-1]
         fact = f"Only {ahead.named(*firsts)} got that far." if taken else ""
+        if not (instead or ahead.problem):
+            fact = f"{fact} {what_was_missed(ahead, rest)}".strip()
         reason = from_account(ahead, instead[:1], fact)
         is_obvious = not instead and _is_out_of_reach(ahead, rest)
     else:
         step = taken[-1]
         slip = ahead.at(step) - ahead.usual.at(goal)
-        if slip > 0 and (slip <= SLIP_TICKS or 0 < late_tick - ahead.at(step) <= SLIP_TICKS):
+        is_foregone = slip > 0 and _is_foregone(ahead, step)
+        is_close = slip > 0 and (slip <= SLIP_TICKS or 0 < late_tick - ahead.at(step) <= SLIP_TICKS)
+        if is_foregone or is_close:
             early = late = yes
         right = late if ahead.at(step) >= late_tick else early
         reason = why_then(ahead, goal, step)
-        is_obvious = _is_foregone(ahead, step) if slip > 0 else _is_bystander(ahead, goal)
+        is_untouched = slip <= 0 and _is_bystander(ahead, goal)
+        # Beside a violation, it matters little that the request ends.
+        is_obvious = is_foregone or is_untouched or ahead.word == "Broken"
     return Draft("fate", said, [early, late, *noes], right, reason, is_obvious)
 
 
@@ -373,9 +382,10 @@ def _is_bystander(ahead: Outlook, goal: Step) -> bool:
         is_unrelated = is_old and (is_closed or goal.node == hit.sender)
         return is_unrelated or isinstance(ahead.last_fault, do.Copy)
     ticks = range(max(ahead.now, ahead.first_tick + 1), ahead.usual.at(goal) + 1)
+    if isinstance(ahead.last_fault, do.Pause) and ahead.first_tick < ahead.now:
+        ticks = ticks[1:]  # what a node has sent before its pause still arrives
     senders = {one.sender for _, one in ahead.usual.deliveries if one.at in ticks}
-    able = ahead.peers(goal.node) if ahead.is_anyones(goal) else []
-    return ahead.victims.isdisjoint({*senders, *able})
+    return ahead.victims.isdisjoint({*senders, goal.node} if ahead.is_anyones(goal) else senders)
 
 
 def _is_out_of_reach(ahead: Outlook, nodes: set[str]) -> bool:
@@ -411,7 +421,8 @@ def _progress(ahead: Outlook) -> Drafts:
     end = ahead.end_of(ahead.faults[-1])
     if ahead.hit:
         end = max(end, usual.at(goal) + SLIP_TICKS + 1)
-        when = "before the late message arrives" if ahead.arrivals else "without a break"
+        is_by_arrival = ahead.arrivals and ahead.arrivals[0].at == end
+        when = "before the late message arrives" if is_by_arrival else f"before tick {end}"
     elif usual.at(goal) + SLIP_TICKS < end:
         when = "while the fault lasts"
     else:
@@ -420,7 +431,12 @@ def _progress(ahead: Outlook) -> Drafts:
         steps = steps if steps and ahead.at(steps[-1]) > halfway else []
     goes_on = bool(steps) and ahead.at(steps[0]) < end
     if steps or ahead.problem:
-        said = f"Does {who} keep making progress (such as “{goal.label}”) {when}?"
+        # The faults may prevent the usual next step itself, so the example is a past one.
+        kind = kind_of_label(goal.label)
+        earlier = (one for one in ahead.steps if one.node == goal.node and one.seq < ahead.count)
+        past = [one for one in earlier if kind_of_label(one.label) == kind]
+        example = f" (like the earlier “{past[-1].label}”)" if past else ""
+        said = f"Does {who} make more progress{example} {when}?"
         reason = from_account(ahead, steps[:1], is_success=goes_on)
         yield Draft("progress", said, (YES, NO), YES if goes_on else NO, reason)
 
@@ -467,14 +483,15 @@ def _second_handling(ahead: Outlook) -> Drafts:
     first, copy = ahead.arrivals
     who = ahead.named(str(copy.node))
     if sent := ahead.sent_on(first):
-        kind = kind_of(sent[0])
+        kind = kind_of(sent[-1])  # a link's acknowledgement comes first
         said = f"The original makes {who} send {kind}. Does the copy make it send another?"
         is_repeated = kind in map(kind_of, ahead.sent_on(copy))
     else:
         said = f"Does the {kind_of(copy)} message take effect twice at {who}?"
         is_repeated = bool(copy.state) and dict(copy.state).keys() == dict(first.state).keys()
-    if is_repeated or not copy.state:
-        effect = "handles the copy too" if is_repeated else "learns nothing new from the copy"
+    if is_repeated or sent or not copy.state:
+        ignores = "sends none for the copy" if sent else "learns nothing new from the copy"
+        effect = "handles the copy too" if is_repeated else ignores
         why = f": {copy.why}" if copy.why and (is_repeated or copy.why != first.why) else ""
         reason = from_account(ahead, fact=f"{capitalised(who)} {effect}{why}.")
         yield Draft("copy", said, (YES, NO), YES if is_repeated else NO, reason)
@@ -483,7 +500,10 @@ def _second_handling(ahead: Outlook) -> Drafts:
 def _outcome(ahead: Outlook) -> Drafts:
     """Whether a problem lasts. A violated property has a question of its own."""
     right = OUTCOMES.get(ahead.word) if ahead.word else FINE
-    if right and ahead.is_settled:
+    lasting = (part for one in ahead.faults if one.until is None for part in one.parts)
+    # While a majority carries on, the nodes behind a partition wait: two options would be right.
+    is_ambiguous = right == FINE and any(isinstance(one, do.Cut | do.Hold) for one in lasting)
+    if right and ahead.is_settled and not is_ambiguous:
         reason = from_account(ahead, fact="" if ahead.problem else ahead.situation)
         is_obvious = ahead.word == "Waiting" or not (ahead.group.episodes or ahead.group.reactions)
         said = "Where does the system stand in the end?"

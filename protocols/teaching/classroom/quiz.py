@@ -99,15 +99,21 @@ def _needs_request(ahead: Outlook, found: list[Offer]) -> bool:
 
 
 def _next_request(ahead: Outlook, requests: list[str]) -> list[str]:
-    """One that follows the faulty message if that is still needed, or else one at its receiver."""
-    if hit := ahead.hit:
-        node = hit.sender if ahead.open_goals else hit.receiver
-        requests = [one for one in requests if one.startswith(f"request:{node}:")] or requests
-    return requests[:1]
+    """One that follows the faulty message if that is still needed, or else one at its receiver.
+    Without such a message, one at a node without a fault.
+    """
+    nodes = {one: one.split(":")[1] for one in requests}
+    hit = ahead.hit
+    wanted = hit and (hit.sender if ahead.open_goals else hit.receiver)
+    near = [one for one in requests if nodes[one] == wanted]
+    spared = [one for one in requests if nodes[one] not in ahead.victims]
+    return (near or spared or requests)[:1]
 
 
 def _is_general(offer: Offer) -> bool:
-    return offer.question.name.partition(".")[0] in ("property", "copy", "outcome")
+    kind = offer.question.name.partition(".")[0]
+    is_kept_property = kind == "property" and offer.question.answer == 0
+    return is_kept_property or kind in ("copy", "outcome")
 
 
 def _offers(ahead: Outlook) -> list[Offer]:

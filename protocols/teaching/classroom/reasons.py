@@ -87,6 +87,17 @@ def why_then(ahead: Outlook, goal: Step, step: Step) -> Reason:
     return from_account(ahead, [step], fact, is_success=True)
 
 
+def what_was_missed(ahead: Outlook, nodes: set[str]) -> str:
+    """The last message to these nodes, if it is lost."""
+    events = ahead.events("message-dropped", "message-delivered")
+    theirs = [one for _, one in events if one.receiver in nodes and one.at >= ahead.now]
+    if not theirs or theirs[-1].kind != "message-dropped":
+        return ""
+    last = theirs[-1]
+    receiver = ahead.named(str(last.receiver))
+    return f"{kind_of(last)} to {receiver} is lost at tick {last.at}, and nothing arrives later."
+
+
 def kind_of(event: Event) -> str:
     """The name of the event's kind of message."""
     return event.body.kind if event.body else "message"

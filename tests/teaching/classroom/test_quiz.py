@@ -139,6 +139,9 @@ def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, questio
         ("three-phase-commit", "cut:c,p1,p2/p3@67", "Does Site 3 commit transaction 2?", "Yes"),
         ("tendermint", "copy:1~0.Proposal", "Does the copy make it send another?", "No"),
         ("sentinel", "cut:c1,r2,r3,s1,s2/r1,s3@84", "become the master?", "Yes"),
+        ("peterson-ring", "cut:1,2,4/3@76", "the highest number is elected”?", "No"),
+        ("raft", "pause:s4@49-62", "commit 1b at index 2?", "Yes, during the pause"),
+        ("paxos", "copy:p2~a3.Accept", "Does the copy make it send another?", "Yes"),
         ("mysticeti", "crash:a@49", "in the long run?", "Yes"),
         ("two-phase-commit", "crash:p1@49", "log the decision to commit?", "Yes"),
         ("payments", "copy:gateway~p1.Charge.2", "charge the card?", "More than once"),
@@ -156,6 +159,12 @@ def test_the_first_question_has_a_clear_answer_that_is_not_obvious(slug, fault, 
 def test_the_class_of_the_tutorial_chooses_between_commit_and_abort():
     asked = at_last_fault("two-phase-commit/?live=1&until=100&do=crash:p3@1")
     assert (asked.options, right(asked)) == (("abort", "commit", "Neither"), "abort")
+
+
+def test_the_reason_for_a_node_that_stays_behind_names_the_lost_message():
+    asked = at_last_fault("reliable-broadcast/?live=1&until=103&do=crash:2@3")
+    assert right(asked) == "No"
+    assert asked.because == "Ready to Node 2 is lost at tick 3, and nothing arrives later."
 
 
 def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
