@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{vb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{Ab as o}from"./shared-72bdcfc6.content-hash.js";o(document);

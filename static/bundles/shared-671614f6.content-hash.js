@@ -1,0 +1,2 @@
+//# allFunctionsCalledOnLoad
+import{t as n,y as r}from"./shared-72bdcfc6.content-hash.js";var d=640;async function l(o,t,a){let e=r("img",{src:await i(await o),alt:a,width:d}),s=n("pages")?t:r("a",{href:t},`${a} (open in Parley)`);return new Blob([r("p",{},e).outerHTML,r("p",{},s).outerHTML],{type:"text/html"})}function i(o){return new Promise((t,a)=>{let e=new FileReader;e.addEventListener("load",()=>t(String(e.result))),e.addEventListener("error",()=>a(e.error)),e.readAsDataURL(o)})}export{l as a,i as b};
