@@ -331,7 +331,7 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         instead = [one for one in ahead.unusual if one.node in rest]
         missed = [one for one in goals if one.node in rest]
         if not all(ahead.misses(one, instead) for one in missed):
-            return None
+            return _held_back(ahead, goal) if len(able) == 1 else None
         right = SOME if taken else noes[-1]
         fact = f"Only {ahead.named(*firsts)} got that far." if taken else ""
         if not (instead or ahead.problem):
@@ -351,6 +351,18 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         # Beside a violation, it matters little that the request ends.
         is_obvious = is_foregone or is_untouched or ahead.word == "Broken"
     return Draft("fate", said, [early, late, *noes], right, reason, is_obvious)
+
+
+def _held_back(ahead: Outlook, goal: Step) -> Draft | None:
+    """Whether a node waits for a late message, where it then takes several steps as one."""
+    if not isinstance(ahead.last_fault, do.Delay):
+        return None
+    end = ahead.end_of(ahead.faults[-1])
+    steps = [one for one in ahead.coming if one.node == goal.node and ahead.at(one) < end]
+    if ahead.usual.at(goal) >= end or not steps or any(one.is_final for one in steps):
+        return None
+    said = f"{asked(ahead.named(goal.node), goal.label)} before the late message arrives?"
+    return Draft("wait", capitalised(said), (YES, NO), NO, from_account(ahead, steps[:1]))
 
 
 def _timings(ahead: Outlook, goal: Step, yes: str) -> tuple[str, str, int]:

@@ -142,6 +142,7 @@ def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, questio
         ("peterson-ring", "cut:1,2,4/3@76", "the highest number is elected”?", "No"),
         ("raft", "pause:s4@49-62", "commit 1b at index 2?", "Yes, during the pause"),
         ("paxos", "copy:p2~a3.Accept", "Does the copy make it send another?", "Yes"),
+        ("causal-broadcast", "delay:2~1.Post:20", "before the late message arrives?", "No"),
         ("mysticeti", "crash:a@49", "in the long run?", "Yes"),
         ("two-phase-commit", "crash:p1@49", "log the decision to commit?", "Yes"),
         ("payments", "copy:gateway~p1.Charge.2", "charge the card?", "More than once"),
