@@ -264,6 +264,9 @@ class Outlook:
         """Those that the class has not seen."""
         seen = ((goal, s) for goal in self.goals for s in self.like(goal) if s.seq < self.count)
         done = {goal for goal, one in seen if one.node == goal.node or self.is_anyones(goal)}
+        # `steps` has none of a traitor, not even those from before it turned.
+        of_traitors = (one for one in self.goals if one.node not in self._honest)
+        done |= {one for one in of_traitors if self.usual.at(one) < self.now}
         return [one for one in self.goals if one not in done]
 
     def like(self, goal: Step) -> list[Step]:

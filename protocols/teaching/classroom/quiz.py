@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.strategy import title_of
+from protocols.kernel.authoring.strategy import person, title_of
 from protocols.kernel.common.errors import Refused
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.wording import capitalised
@@ -138,7 +138,10 @@ def _offers_with(ahead: Outlook, changes: Sequence[str], tick: int) -> list[Offe
 def _lies(ahead: Outlook) -> Iterator[str]:
     """To whom a twin talks, and what a traitor is going to send, or else its strategy."""
     messages = [one for one in ahead.events("message-sent") if one[0] >= ahead.count]
-    for node, event in {str(one.node): one for _, one in ahead.events("node-turned")}.items():
+    turns = [one for _, one in ahead.events("node-turned")]
+    # A traitor stops lying by taking the strategy `person`, which must not hide the one before.
+    turns.sort(key=lambda one: dict(one.more).get("strategy") != person.__name__)
+    for node, event in {str(one.node): one for one in turns}.items():
         sends = [(seq, one) for seq, one in messages if one.node == node]
         who = capitalised(ahead.named(node))
         sent = defaultdict[str, list[str]](list)

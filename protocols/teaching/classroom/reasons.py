@@ -90,7 +90,7 @@ def why_then(ahead: Outlook, goal: Step, step: Step) -> Reason:
 def what_was_missed(ahead: Outlook, nodes: set[str]) -> str:
     """The last message to these nodes, if it is lost."""
     events = ahead.events("message-dropped", "message-delivered")
-    theirs = [one for _, one in events if one.receiver in nodes and one.at >= ahead.now]
+    theirs = [one for _, one in events if one.receiver in nodes and one.at >= ahead.first_tick]
     if not theirs or theirs[-1].kind != "message-dropped":
         return ""
     last = theirs[-1]

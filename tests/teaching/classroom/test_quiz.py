@@ -163,9 +163,18 @@ def test_the_class_of_the_tutorial_chooses_between_commit_and_abort():
 
 
 def test_the_reason_for_a_node_that_stays_behind_names_the_lost_message():
-    asked = at_last_fault("reliable-broadcast/?live=1&until=103&do=crash:2@3")
+    asked = at_last_fault("reliable-broadcast/?live=1&until=103&do=crash:2@3&do=recover:2@28")
     assert right(asked) == "No"
     assert asked.because == "Ready to Node 2 is lost at tick 3, and nothing arrives later."
+
+
+def test_an_idle_traitor_gets_a_request_to_lie_about():
+    fault = "traitor:0:mislead@38"
+    run = Run(Player("pbft").scenario.extended(138).add(fault)).finish()
+    offered = offers(run, run.world.effective[fault].event + 1)
+    assert offered[0].question.text.endswith("Does the Client accept result 2?")
+    assert any("stops lying" in one.premise for one in offered)
+    assert all("Sends conflicting numbers" in one.premise for one in offered)
 
 
 def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
