@@ -9,18 +9,18 @@ from protocols.frontends.stage.digests import PrefixDigests
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
 from protocols.frontends.stage.stream import (
-    AccountProgress,
     Frame,
     RunStream,
     StartedRun,
     account_part,
+    fault_rows,
     final_report,
+    is_tick_whole,
 )
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
 
 __all__ = [
     "LIVE_EVENTS_MAX",
-    "AccountProgress",
     "Claim",
     "Frame",
     "Held",
@@ -32,6 +32,8 @@ __all__ = [
     "StartedRun",
     "account_part",
     "branch_or_start",
+    "fault_rows",
     "final_report",
+    "is_tick_whole",
     "record",
 ]

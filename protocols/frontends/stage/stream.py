@@ -15,7 +15,7 @@ from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.run import Run, account_of, annotations_of, omit_layouts
-from protocols.story.report.account import is_full
+from protocols.story.report.account import is_full, line_json
 from protocols.story.report.protocol_json import header
 
 FIRST_EVENTS: Final = 64
@@ -90,6 +90,28 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
         return AccountProgress(None, explained, explaining=False)
     part = account_of(run, sent).part(explained, last, max_events)
     return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
+
+
+def is_tick_whole(run: Run, count: int) -> bool:
+    """Whether the run is simulated to the end of the tick that has the last of so many events."""
+    events = run.events
+    return run.done or not count or (count < len(events) and events[count - 1].at < events[-1].at)
+
+
+def fault_rows(run: Run, explained: int, sent: int, max_events: int) -> AccountProgress:
+    """In place of `account_part`: the faults among the first `sent` events, without results."""
+    if not sent:
+        return AccountProgress(None, explained, explaining=False)
+    tick = run.events[sent - 1].at
+    if max_events and is_tick_whole(run, sent):
+        account = account_of(run, sent)
+        if account.part(tick, tick, max_events)["last"] == tick:
+            rows = [one for one in account.at(tick).lines if one.number and one.seq < sent]
+            lines = [line_json(one._replace(detail="", find_harm=False)) for one in rows]
+            change = {"tick": 0, "title": "", "keep": 0, "lines": lines, "causes": []}
+            part = {"first": 0, "last": tick, "changes": [change]}
+            return AccountProgress(part, tick + 1, explaining=False)
+    return AccountProgress(None, 0, explaining=True)
 
 
 class RunStream:

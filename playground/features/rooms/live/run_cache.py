@@ -13,14 +13,14 @@ from collections import OrderedDict
 from typing import Final, NamedTuple
 
 from playground.features.rooms.live.live_room import Waker
-from playground.features.rooms.live.run_frames import FrameWriter, Progress, RunFrame, is_tick_whole
+from playground.features.rooms.live.run_frames import FrameWriter, Progress, RunFrame
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.masked_run import masked_run
 from playground.features.rooms.model.live_text import continues, live_until
 from playground.infrastructure.simulator.shared_runs import report_broken, start_run
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, parse
-from protocols.frontends.stage import Held, PrefixDigests, branch_or_start
+from protocols.frontends.stage import Held, PrefixDigests, branch_or_start, is_tick_whole
 
 DIGESTS_MAX: Final = 1_000
 """digests kept of one run"""

@@ -13,16 +13,14 @@ from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
 from protocols.frontends.stage import (
-    AccountProgress,
     Frame,
     Held,
     PrefixDigests,
     RunDiff,
     account_part,
+    fault_rows,
     final_report,
 )
-from protocols.run import account_of
-from protocols.story.report.account import line_json
 
 
 class Progress(NamedTuple):
@@ -49,28 +47,6 @@ class RunFrame(NamedTuple):
     explaining: bool
 
 
-def is_tick_whole(run: Run, count: int) -> bool:
-    """Whether the run is simulated to the end of the tick that has the last of so many events."""
-    events = run.events
-    return run.done or not count or (count < len(events) and events[count - 1].at < events[-1].at)
-
-
-def _fault_rows(run: Run, explained: int, sent: int, max_events: int) -> AccountProgress:
-    """In place of `account_part`: the faults among the first `sent` events, without results."""
-    if not sent:
-        return AccountProgress(None, explained, explaining=False)
-    tick = run.events[sent - 1].at
-    if max_events and is_tick_whole(run, sent):
-        account = account_of(run, sent)
-        if account.part(tick, tick, max_events)["last"] == tick:
-            rows = [one for one in account.at(tick).lines if one.number and one.seq < sent]
-            lines = [line_json(one._replace(detail="", find_harm=False)) for one in rows]
-            change = {"tick": 0, "title": "", "keep": 0, "lines": lines, "causes": []}
-            part = {"first": 0, "last": tick, "changes": [change]}
-            return AccountProgress(part, tick + 1, explaining=False)
-    return AccountProgress(None, 0, explaining=True)
-
-
 class FrameWriter:
     """Writes the frames that lead from a list of events, or from nothing, to a run."""
 
@@ -79,7 +55,7 @@ class FrameWriter:
     ) -> None:
         self.run = run
         self.diff = RunDiff(base, run, unjudged_from=held_since)
-        self.account = account_part if held_since is None else _fault_rows
+        self.account = account_part if held_since is None else fault_rows
         self.digests = digests
 
     def write(self, progress: Progress, count: int, paused: bool = False) -> RunFrame | None:
