@@ -9,7 +9,8 @@ const PASTED_WIDTH_PX = 640;
 export async function pastedHtml(picture, link, title) {
   const image = el("img", { src: await dataAddressOf(await picture), alt: title, width: PASTED_WIDTH_PX });
   const below = lacks("pages") ? link : el("a", { href: link }, `${title} (open in Parley)`);
-  return new Blob([el("p", {}, image).outerHTML, el("p", {}, below).outerHTML], { type: "text/html" });
+  const paragraphs = [image, below].map((part) => new XMLSerializer().serializeToString(el("p", {}, part)));
+  return new Blob(paragraphs, { type: "text/html" });
 }
 
 /** @param {Blob} file @returns {Promise<string>} */
