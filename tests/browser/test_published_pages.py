@@ -80,7 +80,8 @@ def test_a_teachers_lesson_with_an_own_protocol(folder_page, folder):
         choose(page, "#tour-download")
     assert "for the teacher" not in download.value.path().read_text("utf-8")
     page.get_by_role("heading", level=1).click()
-    expect(page.locator("#tour-menu .drop-item:visible")).to_have_text(
+    expect(page.locator("#tour-steps .drop-item:visible")).to_have_count(4)
+    expect(page.locator("#tour-menu .drop-item:not(#tour-steps *):visible")).to_have_text(
         ["Start again", "Download as Markdown", "Leave the tour and keep this run", "All tours"]
     )
 
