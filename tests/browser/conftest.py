@@ -32,6 +32,8 @@ from tests.support.serving import Site, once
 PATIENCE_MS = 10_000
 PYTHON_START_MS = 60_000
 COLOUR_RULES = ["color-contrast", "link-in-text-block"]
+# axe leaves out some rules of these levels by default, such as the experimental ones.
+WCAG_AA_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22a", "wcag22aa"]
 
 expect.set_options(timeout=PATIENCE_MS)
 
@@ -208,6 +210,7 @@ def ruler(browser: Browser, shared_site: Site, ears: Watch) -> Page:
 @pytest.fixture
 def accessible(request: pytest.FixtureRequest) -> Callable[..., None]:
     """`accessible(page)`: no rule of axe is violated in the page as it stands, or in a part.
+    The rules are axe's defaults and all that it has for WCAG 2.2 A and AA.
 
     `colours=True`: only those rules that another colour scheme could break; so it is in the dark
     half of a test that runs in the light, too."""
@@ -218,7 +221,12 @@ def accessible(request: pytest.FixtureRequest) -> Callable[..., None]:
     def check(page: Page, part: str | None = None, *, colours: bool = dark) -> None:
         if not page.evaluate("'axe' in window"):
             page.evaluate(axe.axe_script)
-        options = {"resultTypes": ["violations"]} | ({"runOnly": COLOUR_RULES} if colours else {})
+        options: dict[str, Any] = {"resultTypes": ["violations"]}
+        if colours:
+            options["runOnly"] = COLOUR_RULES
+        else:
+            rules = page.evaluate("tags => axe.getRules(tags).map(one => one.ruleId)", WCAG_AA_TAGS)
+            options["rules"] = {rule: {"enabled": True} for rule in rules}
         found = AxeResults(
             page.evaluate("([part, how]) => axe.run(part ?? document, how)", [part, options])
         )
