@@ -14,12 +14,12 @@ import { recordingKey, textOf } from "../standalone/recording.js";
  */
 
 /** The fields of a challenge and of the embed's faults. */
-const CHANGES = /(?<=[#&])(?:goal|with|locked|faults)\b[^&]*/g;
-const DIGEST = /(?<=[#&])b=[^&]*/g;
+const CHANGES = /([#&])(?:goal|with|locked|faults)\b[^&]*/g;
+const DIGEST = /([#&])b=[^&]*/g;
 
 /** @param {SavedRun} saved @returns {SavedRun} */
 export const onlyRecorded = (saved) =>
-  withWholeRun({ ...saved, description: withRecordedPresets(saved), fragment: saved.fragment.replace(CHANGES, "") });
+  withWholeRun({ ...saved, description: withRecordedPresets(saved), fragment: saved.fragment.replace(CHANGES, "$1") });
 
 /** A preset's hint asks for a change, so it stays only with a suggested change that is recorded.
  * @param {SavedRun} saved */
@@ -38,5 +38,5 @@ function withWholeRun(saved) {
   const recording = saved.recordings[recordingKey(saved.scenario)];
   const end = recording.ends.at(-1);
   if (!end || recording.ends.length === 1 || readOther(saved.fragment, saved.scenario)) return saved;
-  return { ...saved, scenario: textOf({ recording, end }), fragment: saved.fragment.replace(DIGEST, "") };
+  return { ...saved, scenario: textOf({ recording, end }), fragment: saved.fragment.replace(DIGEST, "$1") };
 }

@@ -89,7 +89,8 @@ export function withNotes(address, written) {
 function encoded(text) {
   const escaped = (/** @type {string} */ sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`;
   return encodeURIComponent(text)
-    .replace(/[!'()*_~]|[.-](?=[.-]|$)|(?<=%25)[\dA-Fa-f](?=[\dA-Fa-f])/g, escaped)
+    .replace(/[!'()*_~]|[.-](?=[.-]|$)/g, escaped)
+    .replace(/%25([\dA-F])(?=[\dA-F])/gi, (_, digit) => `%25${escaped(digit)}`)
     .replaceAll("%20", "+");
 }
 

@@ -17,7 +17,7 @@ export function fragmentOf({ search, hash }) {
   const fields = splitFields(`${inQuery}&${hash.slice(1)}`, ENCODINGS_MAX).filter(Boolean);
   const last = fields.pop();
   if (!last) return "";
-  return `#${[...fields, TEXT_FIELD.test(last) ? last.replace(/(?<=[\p{L}\p{N}])[^\p{L}\p{N}]+$/u, "") : last].join("&")}`;
+  return `#${[...fields, TEXT_FIELD.test(last) ? last.replace(/([\p{L}\p{N}])[^\p{L}\p{N}]+$/u, "$1") : last].join("&")}`;
 }
 
 /** For a page whose script reads its own query. @param {string} search with its ? */

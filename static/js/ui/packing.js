@@ -1,14 +1,37 @@
-// gzip and base64, in which pages without a server carry their runs and Python.
+// Compression and base64, in which links carry texts, and pages without a server their runs and Python.
+
+/** @typedef {"gzip" | "deflate-raw"} Format */
 
 /** `String.fromCharCode` takes only so many arguments. */
 const PIECE_BYTES = 8_192;
 
+/** @param {Format} format */
+export const compressor = (format) =>
+  "CompressionStream" in globalThis ? new CompressionStream(format) : fallbackStream(format, "compress");
+
+/** @param {Format} format */
+export const decompressor = (format) =>
+  "DecompressionStream" in globalThis ? new DecompressionStream(format) : fallbackStream(format, "decompress");
+
+/** @param {Format} format @param {"compress" | "decompress"} direction @returns {TransformStream} */
+function fallbackStream(format, direction) {
+  /** @type {{push: (piece: Uint8Array, isLast?: boolean) => void}} */
+  let coder;
+  return new TransformStream({
+    async start(output) {
+      const { CODERS } = await import("./packing-fallback.js");
+      coder = new CODERS[format][direction]((piece) => output.enqueue(piece));
+    },
+    transform: (piece) => coder.push(piece),
+    flush: () => coder.push(new Uint8Array(), true),
+  });
+}
+
 /** Read it with `.json()` or `.blob()`, which reject if the data is damaged. @param {BlobPart} packed */
-export const gunzipped = (packed) =>
-  new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip")));
+export const gunzipped = (packed) => new Response(new Blob([packed]).stream().pipeThrough(decompressor("gzip")));
 
 /** @param {string} text */
-export const gzipped = (text) => new Blob([text]).stream().pipeThrough(new CompressionStream("gzip"));
+export const gzipped = (text) => new Blob([text]).stream().pipeThrough(compressor("gzip"));
 
 /** Throws if it is not base64. Not `fetch` of a data address, which a host's policy may forbid. @param {string} base64 */
 export function fromBase64(base64) {
