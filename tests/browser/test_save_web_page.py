@@ -185,7 +185,7 @@ def test_a_published_folder_shares_and_saves_without_a_server(folder_page, folde
     open_share(page, "Picture")
     picture = saved(page, "Save PNG")[1]
     assert link.startswith(folder.url + "two-phase-commit/?") and link.encode() in picture
-    page.evaluate("delete Navigator.prototype.clipboard")
+    page.evaluate("delete Navigator.prototype.clipboard; document.execCommand = () => false")
     open_share(page, "Embed")
     page.get_by_role("button", name="Copy code").click()
     expect(page.locator("textarea:focus")).to_have_value(re.compile(f'"{folder.url}embed/two-'))

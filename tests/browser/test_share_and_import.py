@@ -138,6 +138,14 @@ def test_on_plain_http_it_copies_the_link_and_offers_the_picture(page, watch, ac
     accessible(page, ".share-offer")
     page.keyboard.press("Escape")
 
+    open_share(page, "Link")
+    short = page.get_by_role("button", name="short link")
+    short.click()
+    expect(short).to_have_text("Copied")
+    expect(short).to_be_focused()
+    assert "/s/" in page.evaluate("kept.readText()")
+    page.keyboard.press("Escape")
+
     page.evaluate("document.execCommand = () => false")
     page.route("**/run.png?*", lambda route: route.abort())
     page.get_by_role("button", name="Copy picture and link").click()
@@ -215,6 +223,7 @@ def test_free_play_has_a_slide_and_a_storyboard_of_the_run_so_far(page):
 def test_without_a_clipboard_or_a_server_the_dialog_says_what_to_do(page, watch):
     watch.allow("ERR_FAILED")
     page.add_init_script("delete Navigator.prototype.clipboard")
+    page.add_init_script("document.execCommand = () => false")
     open_dialog(page)
     expect(page.locator(".share-status")).to_contain_text("Press Ctrl+C")
     expect(page.locator("#share-link")).to_be_focused()
@@ -223,6 +232,9 @@ def test_without_a_clipboard_or_a_server_the_dialog_says_what_to_do(page, watch)
     open_share(page, "File")
     page.get_by_role("button", name="Mermaid").click()
     expect(page.locator("textarea:focus")).to_have_value(re.compile("sequenceDiagram"))
+    page.evaluate("delete document.execCommand")  # as if only the first click had ended too early
+    page.get_by_role("button", name="Copy now").click()
+    expect(page.get_by_role("button", name="Copied")).to_be_focused()
     open_share(page, "Link")
     page.route("**/s/", lambda route: route.abort())
     page.get_by_role("button", name="short link").click()

@@ -98,7 +98,7 @@ function createFault(notice, toast) {
 
 /** @param {string} line @param {Toast} toast */
 async function taken(line, toast) {
-  if (await copyText(line)) toast("Copied.");
+  toast(await copyText(line) ? "Copied." : "Select the command to copy it.");
 }
 
 /** @param {import("../ui/toast.js").Toast} toast @param {() => void} retry */

@@ -3,6 +3,7 @@ import { encodedSourceIn } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, set, show } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { linkCopied } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
 import { publicLink } from "../ui/public-link.js";
@@ -39,7 +40,7 @@ export function offerLinks(link, toast) {
 /** For a browser that refuses to copy. @param {string} address */
 function showLink(address) {
   const field = /** @type {HTMLInputElement} */ (el("input", { class: "field link", readonly: true, value: address, "aria-label": "Link" }));
-  const dialog = openModal({ "aria-label": "Link" }, el("h2", {}, "Press Ctrl+C"), field,
+  const dialog = openModal({ "aria-label": "Link" }, el("h2", {}, howToCopy("link")), field,
     button({ class: "button" }, () => dialog.close(), "Close"));
   field.select();
 }

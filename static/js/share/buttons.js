@@ -1,6 +1,7 @@
 // The buttons of the share dialog, which copy or save something and then say what they did.
-import { copyWhenLoaded } from "../ui/clipboard.js";
+import { copyText, copyWhenLoaded } from "../ui/clipboard.js";
 import { button, el, fill, set } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { saveAs } from "../ui/save-file.js";
 import { withProgress } from "./progress.js";
 
@@ -47,9 +48,20 @@ export function createButtons(notice, closed) {
   async function copy(text) {
     const content = text.then((loaded) => new Blob([loaded], { type: "text/plain" }));
     const [copied] = await Promise.all([copyWhenLoaded({ "text/plain": content }), content]);
-    if (copied) return "Copied";
-    const field = /** @type {HTMLTextAreaElement} */ (el("textarea", { class: "field link", readonly: true, rows: 3 }, await text));
-    fill(notice, el("label", {}, "Your browser does not let this page copy. Press Ctrl+C.", field));
+    return copied ? "Copied" : copyOrOffer(await text);
+  }
+
+  /** The click may have ended while the text was loading. Then a second click can still copy it. @param {string} text */
+  async function copyOrOffer(text, offersButton = true) {
+    if (await copyText(text)) return "Copied";
+    const field = /** @type {HTMLTextAreaElement} */ (el("textarea", { class: "field link", readonly: true, rows: 3 }, text));
+    const again = button({ class: "button", "aria-live": "polite" }, async () => {
+      if (!await copyOrOffer(text, false)) return;
+      again.textContent = "Copied";
+      label.firstChild?.replaceWith("The copied text");
+    }, "Copy now");
+    const label = el("label", {}, `Nothing was copied yet. ${howToCopy("text")}`, field);
+    fill(notice, label, offersButton && again);
     field.focus();
     field.select();
     return "";

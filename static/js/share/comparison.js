@@ -1,6 +1,7 @@
 // The Share button of the table and of two protocols side by side. It copies the link, and offers the page as a picture.
 import { copyText, copyWhenLoaded } from "../ui/clipboard.js";
 import { button, byId, el, fill, icon } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { linkCopied, reachWarning } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
 import { pageAsSvg } from "../ui/page-as-svg.js";
@@ -69,8 +70,10 @@ function openDialog({ title, link, fileName }, draw, part, isCopied) {
       fill(notice, `Picture and link copied. ${reachWarning(link)}`);
       return "Copied";
     }
-    field.select();
-    fill(notice, "Your browser does not let this page copy. Save the picture, and copy the link above.");
+    const hasLink = await copyText(link);
+    if (!hasLink) field.select();
+    const outcome = hasLink ? linkCopied(link) : howToCopy("link");
+    fill(notice, `${outcome} Your browser does not let this page copy pictures: use “Save PNG”.`);
     return "";
   });
   copy.classList.add("button-main");

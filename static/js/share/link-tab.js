@@ -2,6 +2,7 @@
 import { request } from "../connection/request.js";
 import { writeNotes } from "../text/link-notes.js";
 import { button, el, fill, set, setText, show } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { reachOf, reachWarning } from "../ui/link-reach.js";
 import { lacks } from "../ui/site.js";
 import { pathOf, previewAddress, shortLinkWith } from "./addresses.js";
@@ -89,8 +90,7 @@ function linkFoot(shared, copied) {
   );
   field.addEventListener("focus", () => field.select());
   const status = el("strong", { class: "share-status", role: "status" });
-  const hasKeys = !matchMedia("(pointer: coarse)").matches;
-  if (!lacks("pages")) say(copied, hasKeys ? "Press Ctrl+C to copy the link." : "");
+  if (!lacks("pages")) say(copied, howToCopy("link"));
   const main = action("Copy", `Copy the ${subject}`, () => copyLink(Promise.resolve(field.value)));
   main.classList.add("button-main");
   const short =

@@ -2,6 +2,7 @@
 import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, byId, el, icon, show } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { reachWarning } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
 import { saveAs } from "../ui/save-file.js";
@@ -44,7 +45,8 @@ async function copyLinkAndOffer(picture, link, { title, hint, fileName }) {
   const field = /** @type {HTMLInputElement} */ (
     el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link" })
   );
-  const heading = el("h2", { id: "copied-title" });
+  const outcome = isCopied ? "Link copied, without the picture" : `Nothing was copied. ${howToCopy("link")}`;
+  const heading = el("h2", { id: "copied-title" }, outcome);
   const preview = imageOrReason(title, "Drawing…");
   const save = button(
     { class: "button button-main", hidden: true },
@@ -61,9 +63,6 @@ async function copyLinkAndOffer(picture, link, { title, hint, fileName }) {
   );
   field.focus();
   field.select();
-  // On plain HTTP, only this deprecated command reaches the clipboard.
-  const hasLink = isCopied || dialog.ownerDocument.execCommand("copy");
-  heading.textContent = hasLink ? "Link copied, without the picture" : "Nothing was copied. Copy the link here.";
   void preview.load(
     picture.then((file) => {
       show(save, true);
