@@ -1,6 +1,10 @@
 // A WebSocket that reconnects by itself. It keeps each command until the server acknowledges it,
 // and sends it again after a reconnect. Commands are idempotent, so a server that crashes costs
 // time and nothing else.
+//
+// A connection can be dead without closing. So it is pinged when the page wakes, when an answer is late, and when it
+// has been quiet. If the ping stays unanswered, a second connection starts, and the first one to answer is kept.
+import { onWake } from "../ui/page-visibility.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {{id: string, [command: string]: any}} Command */
@@ -17,8 +21,10 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(frame: any) => void} onFrame
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
  *   onLink how it stands; a loss with how long until the next try, in ms, and the code of the close
- * @property {(silent: boolean) => void} [onSilence] with it, a command that is not answered in `ANSWER_MS` starts
- *   a second connection; told false if the first one answers after all
+ * @property {(silent: boolean) => void} [onSilence] an answer is overdue; false: it has come on the same connection.
+ *   Without it, no second connection is made, and the first is closed when a ping stays unanswered for `PONG_MS`
+ * @property {(checking: boolean) => void} [onChecking] the page has woken; false: the same connection still works
+ * @property {number} [pongMs] how long a ping may take while a command waits; `PONG_MS` by default
  * @property {(frame: any) => boolean} [isFollowed] whether another frame is expected after this one
  * @property {(code: number) => boolean} [final] closed so, nobody is to knock again
  * @property {() => number} [random]
@@ -31,8 +37,9 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} sent
  * @property {number} attempt
  * @property {number} heard when the server last said anything
- * @property {number | null} pinged when a ping was sent, if nothing has been heard since
- * @property {ReturnType<typeof setTimeout> | undefined} timer
+ * @property {string} wakePing the id of the ping that was sent on waking, until it is answered
+ * @property {number} replaced how many connections in a row were replaced before they had answered everything
+ * @property {ReturnType<typeof setTimeout> | undefined} timer of the next attempt to connect
  * @property {ReturnType<typeof setTimeout> | undefined} deadline of the answer that is expected
  * @property {boolean} silent the deadline has passed
  * @property {Wire | null} spare the second connection
@@ -46,7 +53,14 @@ const FULL_MS = 5_000;
 const RESTART_MS = 1_000;
 const QUIET_MS = 12_000;
 const PONG_MS = 8_000;
-const ANSWER_MS = 2_000;
+/** A command that is unanswered for so long is followed by a ping. */
+const ANSWER_MS = 1_000;
+const WAKE_PONG_MS = 500;
+/** The network may return later than the page, so the first new connection after waking gets little time. */
+const WAKE_SPARE_MS = 1_500;
+const SPARE_MS = 15_000;
+const SPARE_PAUSE_MS = 2_000;
+const PING_PREFIX = "ping:";
 
 /** How long to wait before the n-th try: doubling, with jitter so that a class does not stampede.
  * @param {number} attempt @param {number} random in [0, 1) @param {number} code of the close */
@@ -69,10 +83,12 @@ export function withCommand(pending, next) {
 export function createReconnectingSocket(options) {
   /** @type {Client} */
   const client = {
-    options, wire: null, pending: [], sent: 0, attempt: 0, heard: Date.now(), pinged: null, timer: undefined,
-    deadline: undefined, silent: false, spare: null,
+    options, wire: null, pending: [], sent: 0, attempt: 0, heard: Date.now(), wakePing: "", timer: undefined,
+    deadline: undefined, silent: false, spare: null, replaced: 0,
   };
   const heartbeat = setInterval(() => watch(client), BEAT_MS);
+  const listening = new AbortController();
+  onWake(() => wake(client), listening.signal);
   if (!options.idle) connect(client);
   return {
     client,
@@ -83,7 +99,7 @@ export function createReconnectingSocket(options) {
       client.attempt = 0;
       for (const one of client.pending) transmit(client, one);
     },
-    retry: () => (client.silent ? connectSpare(client) : connect(client)),
+    retry: () => (client.silent ? overdue(client) : connect(client)),
     /** Comes back at once: something is wrong with what was heard. */
     again: () => lose(client),
     /** Until the next `retry` there is nothing to say, so nothing is missing either. */
@@ -94,6 +110,7 @@ export function createReconnectingSocket(options) {
     },
     close: () => {
       clearInterval(heartbeat);
+      listening.abort();
       hangUp(client);
     },
   };
@@ -119,37 +136,85 @@ function transmit(client, next) {
   const { wire } = client;
   if (wire?.readyState !== OPEN) return;
   wire.send(JSON.stringify(next));
-  if (!next.ping) expectAnswer(client);
+  if (next.id) expectAnswer(client);
 }
 
-/** After sleep or a change of network, a connection can be dead without closing. Half-way to the deadline a
- * ping tells that from a command that only takes long. @param {Client} client */
+/** Returns the ping's id. @param {Client} client */
+function ping(client, wire = client.wire) {
+  client.sent += 1;
+  const id = PING_PREFIX + client.sent;
+  if (wire?.readyState === OPEN) wire.send(JSON.stringify({ id, ping: true }));
+  return id;
+}
+
+/** @param {Client} client @param {number} ms @param {(client: Client) => void} act */
+function setDeadline(client, ms, act) {
+  clearTimeout(client.deadline);
+  client.deadline = setTimeout(() => act(client), ms);
+}
+
+/** The ping tells a dead connection from a command that only takes long. On a slow network its answer may wait behind
+ * a large frame. So the deadline doubles with each replaced connection, until that frame fits. @param {Client} client */
 function expectAnswer(client) {
-  if (!client.options.onSilence || client.deadline !== undefined || client.wire?.readyState !== OPEN) return;
-  client.deadline = setTimeout(() => {
-    client.deadline = setTimeout(() => connectSpare(client), ANSWER_MS / 2);
-    transmit(client, numbered(client, { ping: true }));
-  }, ANSWER_MS / 2);
+  const { onSilence, pongMs = PONG_MS } = client.options;
+  if (!onSilence || client.deadline !== undefined || client.wire?.readyState !== OPEN) return;
+  setDeadline(client, ANSWER_MS, () => {
+    setDeadline(client, pongMs * 2 ** client.replaced, overdue);
+    ping(client);
+  });
+}
+
+/** A connection that rests, or was closed for good, stays closed. @param {Client} client */
+function wake(client) {
+  client.attempt = 0;
+  if (client.wire?.readyState === OPEN) {
+    stopExpecting(client);
+    client.wakePing = ping(client);
+    expectWakePong(client);
+    client.options.onChecking?.(true);
+  } else if (client.wire) {
+    // A second handshake with the same server would wait for this one (RFC 6455, 4.1).
+    setDeadline(client, WAKE_PONG_MS, () => {
+      hangUp(client);
+      connect(client);
+    });
+  } else if (client.timer !== undefined) connect(client);
+}
+
+/** @param {Client} client */
+function expectWakePong(client) {
+  if (client.options.onSilence) setDeadline(client, WAKE_PONG_MS, () => connectSpare(client, WAKE_SPARE_MS));
+  else setDeadline(client, PONG_MS, overdue);
+}
+
+/** @param {Client} client */
+function overdue(client) {
+  const { options, silent } = client;
+  if (!options.onSilence) return lose(client);
+  client.silent = true;
+  connectSpare(client, SPARE_MS);
+  if (!silent) options.onSilence(true);
 }
 
 /** The connection on which the server speaks first is kept. A slow server answers on the old one, and so
- * does not have to simulate the run again. @param {Client} client */
-function connectSpare(client) {
-  if (!client.silent) client.options.onSilence?.(true);
+ * does not have to simulate the run again. @param {Client} client @param {number} ms until the next one is tried */
+function connectSpare(client, ms) {
   stopExpecting(client);
   const spare = client.options.connect();
-  Object.assign(client, { silent: true, spare });
+  client.spare = spare;
+  setDeadline(client, ms, overdue);
+  // A room sends nothing unasked. Opening proves too little, because a full server opens and then closes.
+  if (client.options.door) spare.addEventListener("open", () => ping(client, spare));
   spare.addEventListener("message", () => {
     if (client.spare !== spare) return;
     client.spare = null;
+    client.replaced += 1;
     hangUp(client);
     adopt(client, spare);
     opened(client);
   });
   spare.addEventListener("close", () => {
-    if (client.spare !== spare) return;
-    client.spare = null;
-    client.deadline = setTimeout(() => connectSpare(client), ANSWER_MS);
+    if (client.spare === spare) setDeadline(client, client.silent ? SPARE_PAUSE_MS : WAKE_PONG_MS, overdue);
   });
 }
 
@@ -157,7 +222,7 @@ function connectSpare(client) {
 function stopExpecting(client) {
   const { spare } = client;
   clearTimeout(client.deadline);
-  Object.assign(client, { deadline: undefined, silent: false, spare: null });
+  Object.assign(client, { deadline: undefined, spare: null });
   spare?.close();
 }
 
@@ -186,7 +251,7 @@ function adopt(client, wire) {
 function opened(client) {
   const { options } = client;
   client.heard = Date.now();
-  client.pinged = null;
+  stopExpecting(client);
   options.onLink("open");
   client.pending = options.greet(client.pending, numbered);
   const first = options.door ? client.pending.slice(0, 1) : client.pending;
@@ -196,8 +261,7 @@ function opened(client) {
 /** @param {Client} client @param {number} code */
 function closed(client, code) {
   const { options } = client;
-  client.wire = null;
-  stopExpecting(client);
+  hangUp(client);
   const wait = backoff(client.attempt, (options.random ?? Math.random)(), code);
   options.onLink("lost", { wait, code });
   if (options.final?.(code)) return;
@@ -209,12 +273,20 @@ function closed(client, code) {
 function hear(client, data) {
   const { options, silent } = client;
   const frame = JSON.parse(data);
-  client.heard = Date.now();
-  client.pinged = null;
+  const answered = (frame.pong ?? frame.refusal)?.id;
+  Object.assign(client, { heard: Date.now(), silent: false });
   stopExpecting(client);
   if (silent) options.onSilence?.(false);
-  options.onFrame(frame);
-  if (client.pending.length > 0 || options.isFollowed?.(frame)) expectAnswer(client);
+  // A room refuses a ping that comes before the join. That is an answer too, and no error to show.
+  if (!(frame.refusal && answered?.startsWith(PING_PREFIX))) options.onFrame(frame);
+  if (answered && answered === client.wakePing) {
+    client.wakePing = "";
+    options.onChecking?.(false);
+  }
+  // Any other frame may have arrived before the page was suspended.
+  if (client.wakePing) expectWakePong(client);
+  else if (client.pending.length > 0 || options.isFollowed?.(frame)) expectAnswer(client);
+  else client.replaced = 0;
 }
 
 /** @param {Client} client @param {string} id */
@@ -224,32 +296,23 @@ function settle(client, id) {
   return found;
 }
 
-/** Pings a quiet connection, and closes it only if the ping stays unanswered. Silence alone proves
- * nothing: a hidden page may run this only once a minute.
+/** Pings a quiet connection. Silence alone proves nothing: a hidden page may run this only once a minute.
  * @param {Client} client */
 function watch(client) {
-  if (client.wire?.readyState !== OPEN) return;
-  const now = Date.now();
-  if (client.pinged !== null) {
-    if (now - client.pinged >= PONG_MS) lose(client);
-  } else if (now - client.heard > QUIET_MS) {
-    client.pinged = now;
-    transmit(client, numbered(client, { ping: true }));
-  }
+  const isQuiet = client.wire?.readyState === OPEN && Date.now() - client.heard > QUIET_MS;
+  if (!isQuiet || client.deadline !== undefined) return;
+  setDeadline(client, PONG_MS, overdue);
+  ping(client);
 }
 
 /** @param {Client} client */
-function lose(client) {
-  const old = client.wire;
-  closed(client, 1006);
-  old?.close();
-}
+const lose = (client) => closed(client, 1006);
 
 /** @param {Client} client */
 function hangUp(client) {
+  const { wire } = client;
   clearTimeout(client.timer);
   stopExpecting(client);
-  const old = client.wire;
-  client.wire = null;
-  old?.close();
+  Object.assign(client, { wire: null, timer: undefined, silent: false, wakePing: "" });
+  wire?.close();
 }

@@ -29,6 +29,9 @@ import { openConnection } from "./transport.js";
 
 export { backoff, withCommand as queued } from "./reconnecting-socket.js";
 
+/** Short, because the server answers pings while it simulates. A room answers them only between commands. */
+const PONG_MS = 1_000;
+
 /** @param {string} origin */
 const stageWire = (origin) => openConnection(origin, "");
 
@@ -41,7 +44,7 @@ export function createStageSocket(options) {
     connect: () => (options.connect ?? stageWire)(options.origin),
     onFrame: (frame) => hearStage(options, line, frame), onLink: options.onLink,
     onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
-    random: options.random, idle: options.idle,
+    random: options.random, idle: options.idle, pongMs: PONG_MS,
     greet: (pending, number) => (pending[0] && "open" in pending[0] ? pending
       : [number(line.client, openCommand(options.opening())), ...pending]),
   });

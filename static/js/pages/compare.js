@@ -236,7 +236,6 @@ function returnTo(state) {
 }
 
 window.addEventListener("popstate", ({ state }) => returnTo(state));
-window.addEventListener("online", retry);
 byId("notices").addEventListener("click", ({ target }) => {
   const close = /** @type {Element} */ (target).closest("[data-dismiss]");
   close?.closest(".notice")?.remove();

@@ -27,6 +27,7 @@ import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
 import { continues, joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
+import { onWake } from "../ui/page-visibility.js";
 
 /** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("../wire.js").RoomChange} RoomChange */
@@ -95,7 +96,8 @@ export function enterRoom(stage, inRoom) {
     onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
-    onLink: (link) => put({ link }),
+    onLink: (link) => put({ link, checking: false }),
+    onChecking: checks,
     onSecret: (kind, fresh) => {
       keys.put({ [kind === "host" ? "secret" : kind]: fresh });
       if (kind === "projector") put({});
@@ -189,6 +191,7 @@ export function enterRoom(stage, inRoom) {
   /** @param {Me} me @param {RoomState} state */
   function welcomed(me, state) {
     const first = place.me === null;
+    const skipsChanges = state.revision !== place.state?.revision;
     keys.seated(me.token);
     if (reloadsFor(state)) return;
     if (!sameHold(state.held, place.state?.held)) takeHold(state.held);
@@ -201,7 +204,7 @@ export function enterRoom(stage, inRoom) {
     if (leader && first && state.rules && !state.lobby) socket.command({ rules: false });
     if (leader && state.revision === 0) begin(state);
     else if (first && hasPressedPlay(state)) leadFrom(state);
-    else if (first || !leader) changed(state, null);
+    else if (skipsChanges || !leader) changed(state, null);
     else keepUp(state);
     runSwitch?.seated();
   }
@@ -279,9 +282,16 @@ export function enterRoom(stage, inRoom) {
   }
 
   /** A hidden tab does not play, but the class has played on. */
-  function becameVisible() {
-    socket.retry();
-    if (leads() && place.state && playsAlong(stage.store.get(), place.state)) follower.catchUp(place.state);
+  function woke() {
+    if (page.hidden || place.over || !leads()) return;
+    if (place.state && playsAlong(stage.store.get(), place.state)) follower.catchUp(place.state);
+  }
+
+  /** A class that plays on sends no change, so a page that was suspended must move its playhead itself.
+   * @param {boolean} checking */
+  function checks(checking) {
+    put({ checking });
+    if (!checking && follows() && place.state?.playhead.playing) follower.follow(place.state);
   }
 
   /** The server renders a page for one protocol, and a lesson may go on to another one.
@@ -317,8 +327,7 @@ export function enterRoom(stage, inRoom) {
   keepPlayheadInSight(stage, follows);
   if (mode === "screen") extendRunForHost({ stage, place, socket });
   if (mode !== "host") watchForStall(stage.store, (stalled) => put({ stalled }));
-  page.defaultView?.addEventListener("online", socket.retry);
-  page.addEventListener("visibilitychange", () => !page.hidden && !place.over && becameVisible());
+  onWake(woke);
   if (leader) stage.store.watch(["trace"], () => queueMicrotask(skipStart));
   stage.store.watch(["scenario"], ({ scenario }) => put({ shown: scenario }));
 }

@@ -2,7 +2,7 @@
 // the same seat again.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
 import { openConnection } from "../connection/transport.js";
-import { foldRoom } from "./state.js";
+import { foldRoom, isPlayed } from "./state.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Command} Command */
@@ -34,7 +34,8 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(refusal: Refusal, command: Command | undefined) => void} onRefusal
  * @property {(code: number, refusal: Refusal | null) => void} onOut for good
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
- *   onLink
+ *   onLink "open" only once the changes that were missed have arrived
+ * @property {(checking: boolean) => void} [onChecking] the page has woken; false: the same connection still works
  * @property {() => number} [random]
  */
 /**
@@ -43,6 +44,9 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {import("../connection/reconnecting-socket.js").Line} line
  * @property {RoomState | null} state
  * @property {number} epoch
+ * @property {number | null} awaited the revision that brings this page up to date; Infinity before the welcome, and
+ *   null once it has arrived
+ * @property {"none" | "current" | "outdated"} game what the page was last told of a game
  * @property {number} clock how far the server's clock is ahead of ours, in milliseconds
  * @property {number} told the last revision that the server knows we have
  * @property {number} seenEvery after how many changes the server wants to be told; from its welcome
@@ -68,26 +72,27 @@ export function createRoomSocket(options) {
     name: `${random().toString(36).slice(2, 10)}-`,
     door: true, random,
     greet: (pending, number) => {
-      Object.assign(room, { frames: 0, unsaid: 0 });
+      Object.assign(room, { frames: 0, unsaid: 0, awaited: Infinity });
       return [number(line.client, { join: joining(room) }),
         ...pending.filter((one) => !("join" in one))];
     },
     onFrame: (frame) => hear(room, frame),
     onLink: (link, loss) => {
-      options.onLink(link, loss);
+      options.onLink(link === "open" ? "connecting" : link, loss);
       if (loss && FINAL.has(loss.code)) options.onOut(loss.code, room.refused);
     },
+    onSilence: (silent) => room.awaited === null && options.onLink(silent ? "lost" : "open"),
+    onChecking: options.onChecking,
     final: (code) => FINAL.has(code),
   });
   /** @type {Room} */
   const room = {
     options, line, state: null, epoch: 0, clock: 0, told: 0, frames: 0, unsaid: 0, soon: undefined,
-    refused: null, seenEvery: Infinity,
+    refused: null, seenEvery: Infinity, awaited: Infinity, game: "none",
   };
   return {
     command: (/** @type {What} */ what) => line.command(what),
     now: () => Date.now() + room.clock,
-    retry: line.retry,
     close: () => {
       clearTimeout(room.soon);
       line.close();
@@ -105,10 +110,12 @@ function hear(room, frame) {
   if (frame.welcome) welcomed(room, frame.welcome);
   if (frame.changes) changed(room, frame.changes.changes);
   if (frame.resync) resynced(room, frame.resync);
+  noteUpToDate(room);
+  if (frame.pong) room.clock = frame.pong.now - Date.now();
   if (frame.trace) traced(room, frame.trace);
   if (frame.error) options.onFault(frame.error);
   if (frame.role) options.onRole(frame.role.role);
-  if ("game" in frame) options.onGame(frame.game);
+  if ("game" in frame) takeGame(room, frame.game);
   if (frame.ack) line.settle(frame.ack.id);
   if (frame.crowd) options.onCrowd(frame.crowd);
   if (frame.people) {
@@ -128,11 +135,30 @@ function hear(room, frame) {
   if (frame.refusal) refused(room, frame.refusal);
 }
 
+/** @param {Room} room */
+function noteUpToDate(room) {
+  const { state, awaited } = room;
+  if (awaited === null || !state || state.revision < awaited) return;
+  room.awaited = null;
+  // A new connection is told of a game, but not that there is none any more.
+  if (room.game === "outdated" && !isPlayed(state)) takeGame(room, null);
+  room.options.onLink("open");
+}
+
+/** @param {Room} room @param {import("../wire.js").RoomGame | null} game */
+function takeGame(room, game) {
+  room.game = game ? "current" : "none";
+  room.options.onGame(game);
+}
+
 /** A server of the version before does not say who created the room: there its host may delete it.
  * @param {Room} room @param {any} frame */
-function welcomed(room, { id, epoch, state, now, seat, name, role, token, projector, limits, creator = role === "host" }) {
+function welcomed(room, { id, epoch, revision, state, now, seat, name, role, token, projector, limits, creator = role === "host" }) {
+  if (room.game === "current" && revision !== room.state?.revision) room.game = "outdated";
+  room.awaited = revision;
   Object.assign(room, { epoch, clock: now - Date.now(), state: state ?? room.state, seenEvery: limits.seen_every });
   room.line.settle(id);
+  noteUpToDate(room);
   if (projector) room.options.onSecret("projector", projector);
   if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
   room.line.enter();
