@@ -3,7 +3,8 @@
 import { sameRun } from "../text/live-text.js";
 import { crowdWords, exploredRuns, lostWords, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
-import { button, byId, el, fill, focused, icon, setText } from "../ui/dom.js";
+import { button, byId, el, focused, icon, setText } from "../ui/dom.js";
+import { fillChanged } from "../ui/fill-changed.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("./types.js").Place} Place */
@@ -43,9 +44,9 @@ export function createRoomHeader(hands) {
     const [words, buttons] = [byId("room-say"), byId("room-hands")];
     const reached = buttons.contains(focused());
     setText(words, wordsOf(place));
-    fill(buttons, ...(place.over || !place.me ? overHands(place)
+    fillChanged(buttons, place.over || !place.me ? overHands(place)
       : place.mode === "host" ? hostHands(place, hands)
-        : place.mode === "viewer" ? viewerHands(place, hands) : []));
+        : place.mode === "viewer" ? viewerHands(place, hands) : []);
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !buttons.contains(focused())) words.focus();
     if (place.mode !== "host") return;

@@ -3,7 +3,7 @@
 import { joinedWords, peoplePresent } from "./audience-texts.js";
 import { gameRules } from "./game/rules.js";
 import { keptTraitorCount } from "./hosted-room.js";
-import { byId, dialogById, el, fill, set, setText, show } from "../ui/dom.js";
+import { byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
 /** The lobby has space for the names of so many of the latest students. */
 const NAMES_SHOWN = 6;
@@ -23,7 +23,8 @@ export function createLobby({ place, socket }, projectorLink) {
 
   function startGame() {
     const { seats } = place.crowd;
-    if (seats.length > 0) socket.command({ play: { seats, timeout: MOVE_SECONDS, traitors: keptTraitorCount() } });
+    const timeout = inputById("lobby-untimed").checked ? 0 : MOVE_SECONDS;
+    if (seats.length > 0) socket.command({ play: { seats, timeout, traitors: keptTraitorCount() } });
   }
 
   if (host) {

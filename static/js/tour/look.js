@@ -73,6 +73,8 @@ export function createLook({ store, diagram }, steps, redraw) {
     hideViolations(hidden.map(({ seq }) => String(seq)));
   }
 
+  // In a tour, this button shows the word “Diagram” while the view is open.
+  set(byId("view-toggle"), { "aria-label": "State view instead of the diagram" });
   byId("all-controls").addEventListener("click", () => {
     set(byId("all-controls"), { "aria-pressed": String(body.toggleAttribute("data-all-controls")) });
     redraw();

@@ -1,6 +1,7 @@
 // Draws one step of a tour in the side panel.
 import { drawLabelled, drawParagraphs, drawSpans, namesIn, plainText } from "../lesson/spans.js";
 import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";
+import { fillChanged } from "../ui/fill-changed.js";
 import { isOpen } from "./attempt.js";
 
 /** @typedef {import("./attempt.js").Step} Step */
@@ -33,7 +34,7 @@ const ROOM_ABOVE_PX = 3;
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
 export function drawStep(steps, number, { go, detour }) {
-  const { title, text, task } = steps[number - 1];
+  const { title, text, task, question } = steps[number - 1];
   const paragraphs = text.map((spans) => spans.map((span) => (span.text === task?.label ? { ...span, strong: true } : span)));
   byId("tour-bar").style.setProperty("--done", String(number / steps.length));
   setText(byId("tour-place"), `${number} of ${steps.length}`);
@@ -42,6 +43,7 @@ export function drawStep(steps, number, { go, detour }) {
     () => go(index + 1), `${index + 1}. ${step.title}`))));
   setText(byId("tour-heading"), title);
   fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour));
+  fill(byId("tour-question"), question && el("h3", { dir: "auto" }, ...drawSpans(question.text, detour)));
   set(byId("tour-back"), { "aria-disabled": String(number === 1) });
   byId("tour-reply").style.marginBottom = "";
   for (const id of ["tour-scroll", "side-panel"]) byId(id).scrollTop = 0;
@@ -49,11 +51,12 @@ export function drawStep(steps, number, { go, detour }) {
 
 /** @param {StepView} view @param {Actions} actions */
 export function drawAttempt(view, actions) {
-  const { isLast, embedded, step, attempt } = view;
+  const { number, isLast, embedded, step, attempt } = view;
   const open = isOpen(step, attempt);
-  fill(byId("tour-return"), ...runButtons(view, actions));
-  fill(byId("tour-activity"), ...step.question ? questionParts(step.question, attempt, actions) : [], ...helpParts(view, actions));
-  fill(byId("tour-reply"), ...replyParts(view, actions));
+  const options = step.question ? questionParts(step.question, attempt, actions) : [];
+  fillChanged(byId("tour-return"), runButtons(view, actions), number);
+  fillChanged(byId("tour-activity"), [...options, ...helpParts(view, actions)], number);
+  fillChanged(byId("tour-reply"), replyParts(view, actions), number);
   show(byId("tour-end"), isLast && !open);
   const following = isLast && !open && followingLink();
   const onward = following ? following.firstElementChild?.textContent ?? "" : "All tours";
@@ -76,7 +79,7 @@ export function scrollToLatest() {
   const origin = scroller.getBoundingClientRect().top - scroller.scrollTop + ROOM_ABOVE_PX;
   const topOf = (/** @type {Element} */ part) => part.getBoundingClientRect().top - origin;
   const least = topOf(reply) + ROOM_ABOVE_PX + reply.offsetHeight - scroller.clientHeight;
-  const tops = [...scroller.querySelectorAll("#tour-text > *, #tour-question, .tour-option")].map(topOf);
+  const tops = [...scroller.querySelectorAll("#tour-text > *, #tour-question:not(:empty), .tour-option")].map(topOf);
   const top = tops.find((one) => one >= least) ?? topOf(reply);
   reply.style.marginBottom = `${Math.max(top + scroller.clientHeight - scroller.scrollHeight, 0)}px`;
   scroller.scrollTop = top;
@@ -103,10 +106,9 @@ function runButtons({ number, step: { task, moment }, attempt, away }, { returnT
 }
 
 /** @param {Question} question @param {Attempt} attempt @param {Actions} actions */
-function questionParts({ text, options, right, outcome }, { choice, done }, { choose, detour }) {
+function questionParts({ options, right, outcome }, { choice, done }, { choose }) {
   const runAnswers = outcome || options.some(({ moment }) => moment);
   return [
-    el("p", { id: "tour-question", dir: "auto" }, ...drawSpans(text, detour)),
     el("div", { class: "tour-options", role: "group", "aria-labelledby": "tour-question" }, ...options.map((option, index) =>
       button({ class: "button tour-option", dir: "auto", "data-key": index, "aria-pressed": String(index === choice), "data-right": done && index === right }, () => choose(index),
         plainText(option.text), index === right ? done && el("small", {}, "✓ Answer") : index === choice && el("small", {}, "✗ Wrong")))),

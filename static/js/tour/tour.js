@@ -148,6 +148,8 @@ export function createTour(stage, tour, tab) {
     if (tour.embedded) tab.history.replaceState(null, "", address);
     else if (target !== number) tab.history.pushState(null, "", address);
     enter();
+    // In a low window the whole page scrolls. A frame must not move the page around it.
+    tab.scrollTo(0, 0);
   }
 
   function next() {

@@ -28,7 +28,7 @@ const LATE = "The game is on; your teacher can let you in.";
 
 /** @param {Lead | null} lead */
 export function createBoard(lead) {
-  const stand = el("p", { class: "game-say", role: "status", id: "game-title" });
+  const stand = el("div", { class: "game-say", role: "status", id: "game-title", tabindex: -1 });
   const body = el("div", { class: "game-board" });
   const foot = el("div", { class: "game-foot" });
   const root = el("div", { class: "game-board" }, stand, foot, body);

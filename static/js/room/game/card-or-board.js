@@ -11,6 +11,7 @@ import { votedWords } from "../polls/status-texts.js";
 import { fitText } from "../../ui/fit-text.js";
 import { showOnProjector } from "../projector/slide.js";
 import { byId, el, set } from "../../ui/dom.js";
+import { removePanel } from "../remove-panel.js";
 
 /**
  * @typedef {import("../types.js").Parts} Parts
@@ -23,7 +24,7 @@ const VOTE_SECONDS = 30;
 /** @param {Parts} parts */
 export function createGame({ stage, place, socket, reins }) {
   const page = byId("stage").ownerDocument;
-  const clock = el("p", { class: "game-clock" });
+  const clock = el("p", { class: "game-clock", role: "timer" });
   const root = el("section", { id: "game", class: "game", "aria-labelledby": "game-title" });
   const host = place.mode === "host";
   const board = createBoard(host ? {
@@ -90,12 +91,14 @@ export function createGame({ stage, place, socket, reins }) {
     set(page.body, { "data-playing": fillsPage });
     if (phase && (fillsPage || phase !== drawnPhase)) stage.openTab("tab-class");
     drawnPhase = phase;
-    if (!game || !phase) return root.remove();
+    if (!game || !phase) return removePanel(root);
     if (!root.isConnected) byId("class-panel").prepend(root);
     const content = drawContent(game);
     if (root.firstChild === content) return;
     root.replaceChildren(content, clock);
     byId("class-panel").scrollTo(0, 0);
+    // A live region that arrives with its text is not read aloud.
+    if (!host) byId("game-title").focus();
   }
 
   /** @param {Game} game @returns {HTMLElement} the ballot, the card or the board */

@@ -6,7 +6,7 @@ import {
   withSameForAll,
 } from "./text.js";
 import { isWitness, QUOTED } from "./vote-text.js";
-import { button, el, fill, setText, show } from "../../ui/dom.js";
+import { button, el, fill, focused, setText, show } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Part} Part */
@@ -17,7 +17,7 @@ import { button, el, fill, setText, show } from "../../ui/dom.js";
 export function createCard(send, accuse) {
   const name = el("h2", { id: "game-title", tabindex: -1 });
   const secret = createSecretCard();
-  const stand = el("p", { class: "game-say", role: "status" });
+  const stand = el("div", { class: "game-say", role: "status" });
   const told = el("div", { class: "game-told", role: "alert" });
   const heard = el("div", {});
   const form = el("div", { class: "game-asks" });
@@ -47,11 +47,13 @@ export function createCard(send, accuse) {
     const now = JSON.stringify([part, phaseOf(game), sent === key]);
     if (now === drawn) return;
     drawn = now;
+    const hadFocus = root.contains(focused());
     const accusing = phaseOf(game) === "accuse";
     tell(accusing ? [] : reasons(part));
     fill(heard, knowledge(part));
     if (accusing) fill(form, !part.accuses && isWitness(game, part.node) && accusation(game, part, accuse));
     else ask(part);
+    if (hadFocus && !root.contains(focused())) name.focus();
   }
 
   /** @param {Part} part */
@@ -134,7 +136,7 @@ function remembered(knows) {
   const list = el("dl", { class: "game-knows" }, ...knows.flatMap(([field = "", value]) =>
     [el("dt", {}, field.replaceAll("_", " ")), el("dd", {}, value)]));
   return el("details", { class: "small" },
-    el("summary", {}, "What you remember"), list);
+    el("summary", { "data-key": "remembered" }, "What you remember"), list);
 }
 
 /** @param {Ask} asked @param {number} at @param {Words} words @param {(words: Words) => void} put */

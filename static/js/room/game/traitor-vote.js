@@ -1,7 +1,8 @@
 // The options of the vote on the traitor: a list for the host and the projector, a ballot for students.
 import { QUOTED, voteOptions } from "./vote-text.js";
 import { letter, votesWords } from "../polls/status-texts.js";
-import { button, el, fill, setText } from "../../ui/dom.js";
+import { button, el, setText } from "../../ui/dom.js";
+import { fillChanged } from "../../ui/fill-changed.js";
 
 /** @typedef {import("./text.js").Game} Game */
 
@@ -18,7 +19,7 @@ export const suspectList = (game) => el("ol", { class: "choices game-votes" },
 export function createBallot({ place, socket }) {
   const status = el("p", { role: "status" });
   const options = el("div", { class: "game-ask", role: "group", "aria-labelledby": "game-title" });
-  const root = el("div", { class: "game-card" }, el("h2", { id: "game-title" }, "Who is the traitor?"),
+  const root = el("div", { class: "game-card" }, el("h2", { id: "game-title", tabindex: -1 }, "Who is the traitor?"),
     el("p", { class: "small muted" }, QUOTED), status, options);
   let requestedFor = 0;
   let votedAt = 0;
@@ -39,10 +40,11 @@ export function createBallot({ place, socket }) {
     const all = voteOptions(game);
     const chosen = ballot?.question === game.question ? all[ballot.chosen[0] ?? -1] : undefined;
     setText(status, chosen ? `Your vote: ${chosen.title}. You can change it.` : "Vote now.");
-    fill(options, ...all.map((option, index) => button(
+    fillChanged(options, all.map((option, index) => button(
       { class: "button game-option game-ballot", "data-key": `vote ${index}`, "aria-pressed": String(option === chosen) },
       () => vote(game.question, index),
-      el("span", {}, el("strong", {}, `${letter(index)} ${option.title}`), " ", el("small", {}, option.statement)))));
+      el("span", {}, el("strong", {}, `${letter(index)} ${option.title}`), " ", el("small", {}, option.statement)))),
+    game.question);
   }
   return { root, draw };
 }

@@ -13,6 +13,8 @@ import { namesIn } from "../../lesson/spans.js";
 import { chooseView } from "../../lesson/step-look.js";
 import { joinUntil } from "../../text/live-text.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
+import { fillChanged } from "../../ui/fill-changed.js";
+import { removePanel } from "../remove-panel.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
 
@@ -25,8 +27,8 @@ export function createLesson(parts, fragment) {
   const controls = place.mode === "viewer" ? createStudentTask(parts, currentPage) : host;
   const mark = createMarks(byId("diagram"));
   const head = el("p", { class: "over" });
-  const title = el("h2", { id: "lesson-title", dir: "auto", "aria-live": "polite" });
-  const content = el("div");
+  const title = el("h2", { id: "lesson-title", dir: "auto", tabindex: -1, "aria-live": "polite" });
+  const content = el("div", { "aria-live": "polite" });
   const root = el("section", { id: "lesson", class: "lesson-step", "aria-labelledby": "lesson-title" },
     head, title, content, controls?.root);
   let requested = "";
@@ -102,21 +104,24 @@ export function createLesson(parts, fragment) {
 
   /** @param {Page} page @param {HTMLElement | null} clock */
   function drawPanel(page, clock) {
-    if (!root.isConnected) byId("class-panel").prepend(...(host ? [host.navigation] : []), root);
+    const isNew = !root.isConnected;
+    if (isNew) byId("class-panel").prepend(...(host ? [host.navigation] : []), root);
     fill(head, place.state?.found ? "One of you found this" : stepLabel(page), clock);
     if (drawn !== JSON.stringify(page.position)) {
       drawn = JSON.stringify(page.position);
       setText(title, page.title);
-      fill(content, page.results ? resultsTable(page.results) : stepText(page));
+      fillChanged(content, [page.results ? resultsTable(page.results) : stepText(page)]);
       stage.openTab("tab-class");
       if (page.position.hints === 0) byId("class-panel").scrollTop = 0;
     }
     controls?.draw(page);
+    // A live region that arrives with its text is not read aloud.
+    if (isNew && !host && !place.state?.question) title.focus();
   }
 
   function clear() {
-    root.remove();
-    host?.navigation.remove();
+    removePanel(root);
+    if (host) removePanel(host.navigation);
     drawn = "";
     mark([]);
     observe(null);

@@ -3,7 +3,8 @@ import { isTaskOpen } from "./step-content.js";
 import { isSolved } from "../../exercises/progress.js";
 import { hasSettings, withSettings } from "../../lesson/settings.js";
 import { joinUntil, sameRun } from "../../text/live-text.js";
-import { button, el, fill, setText } from "../../ui/dom.js";
+import { button, el, setText } from "../../ui/dom.js";
+import { fillChanged } from "../../ui/fill-changed.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
 
@@ -69,14 +70,15 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     const allowed = Object.keys((open && task?.allowed) || {});
     stage.store.set({ hidesTwins: allowed.length > 0 && !allowed.includes("twin") });
     const parameters = task?.parameters ?? {};
-    fill(actions,
+    fillChanged(actions, [
       open && task && mayExplore() && !hasSettings(joinUntil(stage.store.get()), parameters)
         && button({ class: "button button-main", "data-key": "apply", dir: "auto" },
           () => openOwn(withSettings(joinUntil(stage.store.get()), parameters), true), task.button ?? ""),
       open && task && mayExplore() && !sameRun(place.shown, task.scenario)
         && button({ class: "button", "data-key": "again" }, () => openOwn(task.scenario), "Start again"),
       open && exercise && el("a", { class: "button button-main", "data-key": "exercise", target: "_blank",
-        href: `/exercises/${exercise.name}/` }, "Open the exercise"));
+        href: `/exercises/${exercise.name}/` }, "Open the exercise"),
+    ], since);
     if (verdict && verdict !== heard) {
       stage.select(null);
       stage.openTab("tab-class");

@@ -3,7 +3,8 @@
 import {
   heldVotes, letter, openVote, phaseTitle, premiseAndQuestion, stanceText, votedWords, votesWords,
 } from "./status-texts.js";
-import { byId, el, fill, setText } from "../../ui/dom.js";
+import { byId, el, fill, set, setText } from "../../ui/dom.js";
+import { removePanel } from "../remove-panel.js";
 
 /** @typedef {import("./status-texts.js").Question} Question */
 
@@ -44,7 +45,7 @@ export const reasonWords = ({ because, verdict }) => [
 export function createPollPanel(page, choose, reveal, footOf) {
   const parts = {
     head: el("p", { class: "over" }),
-    text: el("h2", { id: "question-text", dir: "auto", tabindex: -1, "aria-live": "polite" }),
+    text: el("h2", { id: "question-text", dir: "auto", tabindex: -1 }),
     stance: el("p", { class: "question-say", role: "status" }),
     count: el("p", { class: "question-count" }),
     body: el("div", { id: "question-body", class: "question-body" }),
@@ -54,18 +55,24 @@ export function createPollPanel(page, choose, reveal, footOf) {
     parts.head, parts.text, parts.stance, parts.count, parts.body, parts.foot);
   let drawn = "";
   let phase = "";
+  let number = 0;
 
   /** @param {Asked | null} asked */
   function draw(asked) {
     if (!asked) {
-      root.remove();
+      removePanel(root);
       drawn = phase = "";
+      number = 0;
       return;
     }
     if (!root.isConnected) byId("class-panel").append(root);
     const reached = root.contains(page.activeElement);
     const { question, voted, here, mode } = asked;
     const now = openVote(question.phase);
+    // A student's focus goes to a new question. The host's stays on the button that leads the class.
+    const takesFocus = mode === "viewer" && question.number !== number;
+    number = question.number;
+    set(parts.text, { "aria-live": mode !== "viewer" && "polite" });
     const newPhase = phase !== `${question.number} ${question.phase}`;
     if (newPhase) {
       phase = `${question.number} ${question.phase}`;
@@ -76,12 +83,14 @@ export function createPollPanel(page, choose, reveal, footOf) {
     fill(parts.head, phaseTitle(question.phase), asked.clock);
     setText(parts.stance, stanceText(question, asked));
     setText(parts.count, mode !== "viewer" && now ? votedWords(voted, here) : "");
-    const key = JSON.stringify([question, asked.chosen]);
+    // A vote does not replace the radio buttons, or a screen reader would read the question again at each arrow key.
+    const key = JSON.stringify([question, now ? asked.chosen.slice(0, now - 1) : asked.chosen]);
     if (key !== drawn) fill(parts.body, ...bodyOf(asked, choose));
+    for (const input of parts.body.querySelectorAll("input")) input.checked = Number(input.value) === asked.chosen[now - 1];
     if (key !== drawn && mode === "host" && question.phase === "reveal") parts.foot.scrollIntoView({ block: "nearest" });
     drawn = key;
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
-    if (reached && !root.contains(page.activeElement)) parts.text.focus();
+    if (takesFocus || (reached && !root.contains(page.activeElement))) parts.text.focus();
   }
   return { draw };
 }
@@ -166,6 +175,7 @@ function cell({ counts, total }, place, mine) {
   const share = total ? count / total : 0;
   return el("td", {}, shareBar(count, total),
     el("span", { class: "bar-says" }, el("b", {}, count),
+      el("span", { class: "visually-hidden" }, count === 1 ? " vote" : " votes"),
       el("span", { class: "percent" }, ` (${Math.round(share * 100)} %)`),
       mine && el("span", { class: "mine" }, "you")));
 }

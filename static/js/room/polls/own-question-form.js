@@ -1,6 +1,6 @@
 // The form in which the host writes a question with two to six options.
 import { letter } from "./status-texts.js";
-import { button, el, fill } from "../../ui/dom.js";
+import { button, el, fill, set } from "../../ui/dom.js";
 
 const LEAST = 2;
 const MOST = 6;
@@ -20,12 +20,22 @@ export function readQuestion({ text, options, right, because }) {
     answer: answer < 0 ? null : answer, because: because.trim() };
 }
 
+/** Why `readQuestion` refuses a form, and which option needs a change.
+ * @param {string} text @param {string[]} options */
+function mistakeIn(text, options) {
+  if (!text.trim()) return { option: null, sentence: "The question is empty. Write its text." };
+  const said = options.map((one) => one.trim());
+  const repeated = said.findIndex((one, place) => one !== "" && said.indexOf(one) < place);
+  const [option, fault] = repeated < 0 ? [said.indexOf(""), "is empty"] : [repeated, "repeats another option"];
+  return { option, sentence: `Option ${letter(option)} ${fault}. A question needs at least two different options.` };
+}
+
 /** @param {(question: Own) => void} ask */
 export function createOwnQuestion(ask) {
   const text = field({ id: "own-text", maxlength: LONGEST.text, class: "field own-text" });
   const because = field({ id: "own-because", maxlength: LONGEST.because, class: "field own-text" });
   const rows = el("div", { class: "own-options" });
-  const wrong = el("p", { class: "error", role: "alert" });
+  const wrong = el("p", { id: "own-error", class: "error", role: "alert" });
   const more = button({ class: "button button-small" }, () => add(true), "Add an option");
   const root = el("form", { class: "own" },
     el("label", { for: "own-text" }, "Question"), text,
@@ -42,11 +52,20 @@ export function createOwnQuestion(ask) {
       text: text.value, because: because.value, options: options.map(({ said }) => said.value),
       right: options.findIndex(({ right }) => right.checked),
     });
-    fill(wrong, question ? "" : "A question needs a text and at least two different options.");
-    if (!question) return;
+    for (const input of root.querySelectorAll("input")) set(input, { "aria-invalid": null, "aria-describedby": null });
+    if (!question) return showMistake();
+    fill(wrong);
     ask(question);
     clear();
   });
+
+  function showMistake() {
+    const { option, sentence } = mistakeIn(text.value, options.map(({ said }) => said.value));
+    const input = option === null ? text : options[option].said;
+    fill(wrong, sentence);
+    set(input, { "aria-invalid": "true", "aria-describedby": wrong.id });
+    input.focus();
+  }
 
   function clear() {
     text.value = because.value = "";

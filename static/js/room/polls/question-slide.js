@@ -1,7 +1,7 @@
 // A question on the projector: the options and their votes beside the diagram, and in the bottom line first the
 // premise and then the reason.
 import { reasonWords, shareBar, toneOf } from "./options-and-histogram.js";
-import { heldVotes, letter, openVote, premiseAndQuestion, stanceText, votedWords } from "./status-texts.js";
+import { heldVotes, letter, openVote, premiseAndQuestion, stanceText, votedWords, votesWords } from "./status-texts.js";
 import { drawLabelled, drawParagraphs, hasLayout, plainText } from "../../lesson/spans.js";
 import { el, icon } from "../../ui/dom.js";
 
@@ -56,7 +56,10 @@ function reasonLine(question) {
 function optionList({ options, answer, rounds }) {
   const held = heldVotes(rounds);
   const votesFor = (/** @type {number} */ place) =>
-    held.map(({ counts, total }) => el("span", {}, shareBar(counts[place], total), el("b", {}, counts[place])));
+    held.map(({ title, counts, total }) => {
+      const named = { role: "img", "aria-label": `${title}: ${votesWords(counts[place])} of ${total}` };
+      return el("span", named, shareBar(counts[place], total), el("b", {}, counts[place]));
+    });
   const rows = options.map((option, place) =>
     el(
       "li",
