@@ -15,7 +15,6 @@ import json
 import sys
 import traceback
 from collections.abc import Iterable, Sequence
-from shlex import join, quote
 from time import monotonic
 from typing import Any, Final
 
@@ -35,6 +34,14 @@ from protocols.frontends.cli.output_file import STANDARD_OUTPUT, check_writable,
 from protocols.frontends.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.scenario.link_text import escape_markup, split_link
+from protocols.operating_system.shell import (
+    command_line,
+    enable_colours,
+    expanded,
+    is_closed_pipe,
+    quoted,
+    tolerate_code_page,
+)
 from protocols.own_file.commands import create_files, run_command, with_file_loaded
 from protocols.own_file.loading import names_file, names_folder
 from protocols.own_file.prints import own_prints_on_standard_error
@@ -51,6 +58,7 @@ def main(
 ) -> int:
     """Runs the command; returns the exit status. `program` is what the user typed before it."""
     words = list(sys.argv[1:] if argv is None else argv)
+    tolerate_code_page()
     try:
         with own_prints_on_standard_error():
             return _obey(words, program, save)
@@ -58,13 +66,13 @@ def main(
         status = 4 if isinstance(refused.__cause__, ProtocolMistake) else 2
         return _complain(str(refused), status, program)
     except ProtocolMistake as mistake:
-        run = f"{run_command(program, words)} '{mistake.scenario}'"
-        again = run if mistake.scenario else f"{program} {join(words)}"
+        run = f"{run_command(program, words)} {quoted(mistake.scenario)}"
+        again = run if mistake.scenario else f"{program} {command_line(words)}"
         return _complain(f"{mistake.sentence} To see it again: {again}", 4, program)
     except ProtocolBug as bug:
         traceback.print_exception(bug)
         return _complain(
-            f"a bug of ours: {run_command(program, words)} '{bug.scenario}'", 4, program
+            f"a bug of ours: {run_command(program, words)} {quoted(bug.scenario)}", 4, program
         )
     except SystemExit as left:  # argparse, after --help
         return int(left.code or 0)
@@ -100,7 +108,7 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
     if command == "new":
         return _new(plain, program)
     if command == "lesson":
-        return _lesson(with_file_loaded(plain, needs_protocol=False))
+        return _lesson(with_file_loaded(expanded(plain), needs_protocol=False))
     if command == "check":
         return _check(options, plain, program)
     options.run_command = run_command(program, plain)
@@ -117,13 +125,13 @@ def _new(plain: list[str], program: str) -> int:
     if len(plain) != 1:
         said = f"“{plain[1][:40]}” is too much." if plain else "Which name?"
         raise protocols.Refused(said, how_to_write("new"))
-    protocol, test = (quote(str(path)) for path in create_files(plain[0]))
+    protocol, test = (quoted(str(path)) for path in create_files(plain[0]))
     serve = "./dev run" if program == PROGRAM else program
     lines = (
         f"Wrote {protocol} and {test}.",
         f"Open it in the browser:  {serve} {protocol}",
         f"Run it in the terminal:  {program} run {protocol}",
-        f"Test it:                 {quote(sys.executable)} {test}",
+        f"Test it:                 {quoted(sys.executable)} {test}",
     )
     _write(map(Row, lines))
     return 0
@@ -236,7 +244,10 @@ def _measure(options: argparse.Namespace, plain: list[str]) -> int:
     *_, last = lines
     found = last["measured" if options.sweep is None else "sweep"]
     if options.format == "svg":
-        _write([Row(chart_of(found, options.of))])
+        chart = chart_of(found, options.of)
+        if not _knows_letters(sys.stdout):  # `plain_letters` would turn ≤ into markup
+            chart = chart.encode("ascii", "xmlcharrefreplace").decode()
+        _write([Row(chart)])
         return 0
     writers = {"csv": comma_separated, "csv-semicolon": semicolon_separated}
     rows = writers.get(options.format, table)(found)
@@ -288,12 +299,14 @@ def _knows_letters(stream: Any) -> bool:
 
 def _write(rows: Iterable[Row]) -> bool:
     """Prints the rows. Returns False if the reader has closed the pipe, as `| head` does."""
-    letters, colour = _knows_letters(sys.stdout), sys.stdout.isatty()
+    letters, colour = _knows_letters(sys.stdout), enable_colours()
     lines = [_painted(row, letters, colour) for row in rows]
     try:
         sys.stdout.write("\n".join([*lines, ""]))
         sys.stdout.flush()
-    except BrokenPipeError:
+    except OSError as error:
+        if not is_closed_pipe(error):
+            raise
         sys.stdout = io.StringIO()  # or Python would try once more at its end, and complain
         return False
     return True

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 import sys
 from pathlib import Path
-from shlex import quote
 
 import protocols
 from protocols.kernel.common.source_modules import slug_of
+from protocols.operating_system.shell import quoted
 from protocols.own_file.loading import NOT_HELPERS, names_file, names_folder, use_file
 from protocols.own_file.packages import has_package
 from protocols.own_file.template import new_files
@@ -80,4 +80,4 @@ def create_files(name: str) -> list[Path]:
 
 def run_command(program: str, plain: list[str]) -> str:
     """The beginning of a command that runs a scenario again: `parley run my_lock.py`."""
-    return " ".join([program, "run", *map(quote, _files_among(plain))])
+    return " ".join([program, "run", *map(quoted, _files_among(plain))])

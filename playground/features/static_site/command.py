@@ -8,12 +8,12 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Sequence
 from pathlib import Path
-from shlex import quote
 from typing import Final
 
 from playground.features.static_site.folder import own_files, write_folder
 from protocols import Refused, errors, own_slugs, own_warnings, use_source
 from protocols.frontends.cli.progress import progress_line
+from protocols.operating_system.shell import expanded, is_windows, quoted
 from protocols.own_file.commands import run_command
 from protocols.own_file.loading import Source, existing_file, names_file, names_folder, read_source
 from protocols.own_file.watchdog import start_watchdog
@@ -30,12 +30,12 @@ def main(arguments: Sequence[str], program: str) -> int:
     """Runs the command with the words after `publish`; returns the exit status."""
     options = _parser(program).parse_args(arguments)
     try:
-        _publish(options.folder, options.files)
+        _publish(options.folder, expanded(options.files))
     except Refused as refused:
         is_mistake = isinstance(refused.__cause__, errors.ProtocolMistake)
         status, sentence = MISTAKE if is_mistake else REFUSED, str(refused)
     except errors.ProtocolMistake as mistake:
-        run = f" To see it again: {run_command(program, options.files)} '{mistake.scenario}'"
+        run = f" To see it again: {run_command(program, options.files)} {quoted(mistake.scenario)}"
         status, sentence = MISTAKE, mistake.sentence + (run if mistake.scenario else "")
     except OSError as error:
         place = error.filename2 or error.filename or options.folder
@@ -88,9 +88,10 @@ def _publish(name: str, words: list[str]) -> None:
             f"Warning: {path} is no longer needed. It stays, because it was changed.\n"
         )
     megabytes = sum(map(len, files.values())) / 1e6
+    python = quoted(sys.executable) if is_windows() else "python3"
     sys.stdout.write(
         f"Wrote {len(files)} files ({megabytes:.0f} MB) to {folder}. To see the site, run\n"
-        f"  python3 -m http.server --bind 127.0.0.1 --directory {quote(str(folder))}\n"
+        f"  {python} -m http.server --bind 127.0.0.1 --directory {quoted(str(folder))}\n"
         "and open http://127.0.0.1:8000/\n"
     )
 

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-import multiprocessing
 import os
 import signal
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, suppress
+from multiprocessing import get_context
 from multiprocessing.connection import Connection
 from typing import Any, Final
 
+from protocols import use_source
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.own_file.loading import Source, loaded_source
+from protocols.own_file.prints import own_prints_on_standard_error
 from protocols.own_file.watchdog import start_watchdog
 from protocols.search.analysis.search import Clock, Line
 from protocols.search.jobs import Find, Job, run_job
@@ -21,9 +24,6 @@ SUMMED: Final = ("walks", "moves", "rate")
 
 
 def usable_cores() -> int:
-    """1 where a process cannot be forked: only a fork knows the own protocol that is loaded."""
-    if not hasattr(os, "fork"):
-        return 1
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
     return min(cores or 1, PROCESSES_MAX)
 
@@ -69,17 +69,17 @@ class _Attempt:
     """The same search in another process."""
 
     def __init__(self, job: Job, clock: Clock, attempt: int) -> None:
-        context = multiprocessing.get_context("fork")
+        context = get_context("fork") if hasattr(os, "fork") else get_context("spawn")
         self._reader, writer = context.Pipe(duplex=False)
         self._line: Line | None = None
-        lines = run_job(job, clock, attempt)
-        self._process = context.Process(target=self._send, args=(lines, writer), daemon=True)
+        arguments = (job, clock, attempt, loaded_source(), self._reader, writer)
+        self._process = context.Process(target=_search, args=arguments, daemon=True)
         with writer:
             self._process.start()
 
     def latest(self) -> Line | None:
         """Does not wait. Raises the mistake in an author's file that this search has come upon."""
-        with suppress(EOFError):
+        with suppress(EOFError, BrokenPipeError):  # it has ended; Windows raises the second
             while self._reader.poll():
                 came = self._reader.recv()
                 if isinstance(came, ProtocolMistake):
@@ -92,14 +92,24 @@ class _Attempt:
         self._process.join()
         self._reader.close()
 
-    def _send(self, lines: Iterator[Line], writer: Connection) -> None:
-        signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process ends this one
-        self._reader.close()  # so that sending fails if the first process was killed
-        start_watchdog.cache_clear()  # a fork has none of the threads
-        start_watchdog()
-        with suppress(BrokenPipeError):
-            try:
-                for line in lines:
-                    writer.send(line)
-            except ProtocolMistake as mistake:
-                writer.send(mistake)
+
+def _search(
+    job: Job,
+    clock: Clock,
+    attempt: int,
+    source: Source | None,
+    reader: Connection,
+    writer: Connection,
+) -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process ends this one
+    reader.close()  # so that sending fails if the first process was killed
+    start_watchdog.cache_clear()  # a fork has none of the threads
+    start_watchdog()
+    with suppress(BrokenPipeError), own_prints_on_standard_error():
+        try:
+            if source and not loaded_source():  # a fork has it already
+                use_source(*source)
+            for line in run_job(job, clock, attempt):
+                writer.send(line)
+        except ProtocolMistake as mistake:
+            writer.send(mistake)

@@ -11,6 +11,7 @@ from shutil import copymode
 from typing import Final
 
 from protocols import Refused
+from protocols.operating_system.shell import is_closed_pipe, is_windows
 
 STANDARD_OUTPUT: Final = "-"
 
@@ -41,10 +42,13 @@ def write_output(content: bytes, output: str) -> None:
             _replace(path.resolve(), content)
         else:
             path.write_bytes(content)
-    except BrokenPipeError:
-        sys.stdout = io.StringIO()  # otherwise Python flushes again when it exits, and complains
+    except PermissionError as error:
+        hint = "If another program has the file open, close it there." if is_windows() else ""
+        raise _refusal(output, error.strerror, hint) from error
     except OSError as error:
-        raise _refusal(output, error.strerror) from error
+        if not is_closed_pipe(error):
+            raise _refusal(output, error.strerror) from error
+        sys.stdout = io.StringIO()  # otherwise Python flushes again when it exits, and complains
 
 
 def _is_replaceable(path: Path) -> bool:
@@ -66,5 +70,5 @@ def _replace(path: Path, content: bytes) -> None:
         draft.unlink(missing_ok=True)
 
 
-def _refusal(output: str, reason: str | None) -> Refused:
-    return Refused(f"Cannot write “{output}”: {reason}.")
+def _refusal(output: str, reason: str | None, hint: str = "") -> Refused:
+    return Refused(f"Cannot write “{output}”: {reason}.", hint)

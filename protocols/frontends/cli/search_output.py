@@ -9,6 +9,7 @@ from typing import Any
 import protocols
 from protocols.frontends.cli.text_pages import paragraph
 from protocols.kernel.authoring.mutation import NONE
+from protocols.operating_system.shell import quoted
 from protocols.pictures.text_canvas import Row
 from protocols.search.analysis.search import Attack, Line
 from protocols.search.guided.requests import declared_requests
@@ -19,7 +20,7 @@ def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:
     """The explanation of a violation, and the command that shows it, which begins with `run`."""
     for one in found["told"]:
         yield from paragraph(one["text"], width, 2)
-    yield Row(f"See it: {run} '{found['scenario']}'", "faint")
+    yield Row(f"See it: {run} {quoted(found['scenario'])}", "faint")
 
 
 def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -> Iterator[Row]:

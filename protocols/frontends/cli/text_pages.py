@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.scenario import lifelines
+from protocols.operating_system.shell import quoted
 from protocols.pictures.story import account_after
 from protocols.pictures.text_canvas import Row
 from protocols.run import Run
@@ -198,7 +199,7 @@ def summary(finished: Run, width: int, run: str) -> Rows:
         yield from paragraph(warning, width, 0, "warn")
     for one in report["ineffective"]:
         yield from paragraph(f"Had no effect: {one['text']} ({one['sentence']})", width, 0, "warn")
-    yield Row(f"To run it again: {run} '{scenario['text']}'", "faint")
+    yield Row(f"To run it again: {run} {quoted(scenario['text'])}", "faint")
     yield Row(f"Digest: {finished.digest()}", "faint")
 
 

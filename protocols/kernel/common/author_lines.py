@@ -17,8 +17,10 @@ from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 from protocols.kernel.common.source_modules import OWN_PACKAGE, OWN_SHARED, SourceModules
 
 ROOT: Final = __file__.rpartition("protocols")[0]
+SEPARATOR: Final = __file__.rpartition("protocols")[2][0]
+"""in the paths of this system"""
 CALLERS: Final = tuple(
-    f"{ROOT}protocols/{path}"
+    ROOT + f"protocols/{path}".replace("/", SEPARATOR)
     for path in (
         *("kernel/", "story/", "views/", "graphics/", "search/", "own_file/lint/"),
         *("__init__.py", "loader.py", "run.py", "measures.py"),
@@ -72,7 +74,7 @@ def is_own(frame: FrameType) -> bool:
 
 def shown(file: str) -> str:
     """The file's path, from the folder that holds `protocols/` on."""
-    return file.removeprefix(ROOT)
+    return file.removeprefix(ROOT).replace(SEPARATOR, "/")
 
 
 def file_of(thing: Any) -> str:
