@@ -211,7 +211,7 @@ def test_deliver_now_moves_an_arrival(opened: Callable[[str], Stage]):
     stage.grasp("0~1.Order", 0.3)
     stage.after(stage.action("deliver").click)
     made(stage, "deliver:0~1.Order@1")
-    expect(stage.arrow("0~1.Order")).to_have_accessible_name(re.compile("delivered at 1$"))
+    expect(stage.arrow("0~1.Order")).to_have_accessible_name(re.compile("delivered at tick 1$"))
 
 
 def test_the_sender_crashes_in_the_middle_of_a_broadcast(opened: Callable[[str], Stage]):

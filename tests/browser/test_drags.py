@@ -77,7 +77,7 @@ def test_a_head_drawn_down_its_receivers_lifeline_comes_later(opened: Callable[.
     expect(stage.page.locator(".dg-strip").first).to_be_visible()
     stage.after(stage.page.mouse.up)
     expect(said(stage)).to_be_hidden()
-    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at 9$"))
+    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at tick 9$"))
     assert any(one.startswith(f"delay:{HEAD}:") for one in stage.changes())
     stage.after(lambda: stage.page.keyboard.press("Control+z"))
     assert stage.digest() == before
@@ -183,7 +183,7 @@ def test_the_keys_do_what_the_hand_does(opened: Callable[..., Stage]):
     expect(at).to_be_focused()
     at.fill("9")
     stage.after(lambda: stage.page.keyboard.press("Enter"))
-    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at 9$"))
+    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at tick 9$"))
 
 
 def touch(page: Page) -> Callable[..., None]:

@@ -43,6 +43,6 @@ def test_the_map_does_not_call_a_crashed_leader_a_follower(page: Page):
     page.keyboard.press("End")
     page.locator("#view-map").click()
     server = page.locator('.mp-node[data-id="s1"]')
-    expect(server).to_have_accessible_name("S1, node s1, down, since tick 10")
+    expect(server).to_have_accessible_name("S1, down, since tick 10")
     server.click()
     expect(page.locator("#node")).to_contain_text("Persisted: log, term, voted for.")

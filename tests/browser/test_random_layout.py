@@ -54,7 +54,7 @@ PLANT = """() => {
     write("notice", body, middle(one("#play")), "background: white");
     write("first", paper, arrow, "");
     write("second", paper, arrow, "");
-    one('[aria-label*=", node s1"]').style.transform = "translateY(-9px)";
+    one('button[aria-label^="S1, "]').style.transform = "translateY(-9px)";
 }"""
 
 

@@ -95,7 +95,7 @@ def test_a_phone_shows_no_list_for_a_challenge_or_ones_own_run(person):
     for link in (f"/{RUN}#goal=election_safety&with=drop.1", "/coffee-shop/", "/raft/"):
         page.goto(link)
         expect(page.locator("#play")).to_be_visible()
-    page.locator('[aria-label*=", node s2"]').click()
+    page.locator('.dg-node[data-id="s2"]').click()
     page.get_by_role("button", name="Crash").first.click()
     expect(page).to_have_url(re.compile("do=crash:s2"))
     page.reload()

@@ -15,13 +15,19 @@ import { keyName } from "../ui/keyboard-layouts.js";
 
 const ARROWS = new Map([["ArrowDown", 1], ["ArrowRight", 1], ["ArrowUp", -1], ["ArrowLeft", -1]]);
 
+/** The newest actions of each list. A button may be older, and their fields depend on the playhead.
+ * @type {WeakMap<HTMLElement, Action[]>} */
+const newest = new WeakMap();
+
 /** @param {HTMLElement} root @param {Action[]} actions @param {Ways} ways
- * @param {string} [opened] the action whose fields are shown */
-export function drawActions(root, actions, ways, opened = "") {
+ * @param {string} [opened] the action whose fields are shown
+ * @param {typeof fill} [draw] `refill` keeps the buttons that are there */
+export function drawActions(root, actions, ways, opened = "", draw = fill) {
+  newest.set(root, actions);
   const possible = actions.filter(({ reason }) => !reason);
   const isRequest = (/** @type {Action} */ { id }) => id.startsWith("request-");
   const reasons = byReason(actions.filter((one) => !isRequest(one))).map(impossible);
-  fill(root,
+  draw(root,
     ...byReason(actions.filter(isRequest)).map(disabled),
     el("div", { class: "menu-items" }, ...possible.map((action) => buttonsOf(root, action, ways))),
     el("div", { class: "menu-form" }),
@@ -55,9 +61,10 @@ function folded(reasons, root, { settle }) {
 
 /** A quick action has a second button for its fields. @param {HTMLElement} root @param {Action} action @param {Ways} ways */
 function buttonsOf(root, action, ways) {
-  const [act, open] = [() => ways.choose(action, firstValues(action)), () => expand(root, action, ways)];
+  const now = () => newest.get(root)?.find(({ id }) => id === action.id) ?? action;
+  const [act, open] = [() => ways.choose(now(), firstValues(now())), () => expand(root, now(), ways)];
   if (!action.quick) return item(action, action.fields ? open : act);
-  return el("div", { class: "menu-pair", role: "group", "aria-label": action.label },
+  return el("div", { class: "menu-pair", role: "group", "aria-label": action.label, "data-key": `pair ${action.id}` },
     item({ ...action, key: undefined, fields: undefined }, act),
     item({ ...action, id: `${action.id}-options`, label: "Options", help: undefined }, open));
 }

@@ -167,19 +167,19 @@ export function drawPlates({ plates, measure }, places, labels) {
 
 /** @param {Frame} frame @param {View} view @param {Places} places @param {Flight[]} flights
  * @param {string|null} chosen */
-export function drawFlights({ lines, dots }, { description, count }, { em }, flights, chosen) {
+export function drawFlights({ lines, dots }, view, { em }, flights, chosen) {
   const look = (/** @type {Flight} */ flight) => ({ hue: hueOf(flight), chosen: flight.key === chosen, em });
   const keyOf = (/** @type {Flight} */ { key }) => key;
   reconcile(lines, flights, keyOf, makeLine, (group, flight) => shapeLine(group, flight, look(flight)));
   const tabbed = flights.find(({ key }) => key === chosen) ?? flights[0];
   reconcile(dots, flights, keyOf, makeDot, (element, flight) => {
     const { hue, chosen: picked } = look(flight);
-    const label = labelOf(flight.message, description);
+    const label = labelOf(flight.message, view.description);
     setAttributes(element, {
       "data-hue": hue, "data-lie": flight.message.lie, "data-stage": flight.stage,
       "data-weight": flight.message.look?.weight, "data-chosen": picked, title: label,
       tabindex: flight === tabbed ? 0 : -1,
-      "aria-label": messageName(flight.message, label, count).replace(/in flight.*$/, "in flight"),
+      "aria-label": messageName(flight.message, { ...view, spoilers: false }),
     });
   });
 }

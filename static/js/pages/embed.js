@@ -14,6 +14,7 @@ import { createLoadingNotice } from "../panels/loading-notice.js";
 import { followAccount } from "../panels/account/follow.js";
 import { createNewestFault } from "../panels/account/newest-fault.js";
 import { rowButton } from "../panels/account/row-button.js";
+import { createAnnouncements } from "../panels/announcements.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createClearFaults, createReplay } from "../panels/replay-and-clear.js";
@@ -129,6 +130,7 @@ createReplay(store, session, playback.crossFoldsUntil);
 // An embed has no Undo, so the author's faults stay.
 const { noteRepair } = createClearFaults(store, { replay, open: (text) => connected().open(text, false), say: toast }, () => original);
 createWayOut(store, { act, replay, open, noteRepair }, false);
+createAnnouncements(store);
 createRequestButton(store, act);
 if (!isCompact && !isDemo) createNewestFault(store, (row) => [row.repair && rowButton(store, act, row)]);
 if (description.drawn) {

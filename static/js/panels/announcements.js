@@ -1,32 +1,83 @@
-// What a screen reader hears while a run plays: changes, another tone of the situation and the outcome, but no routine events.
-// While the run is paused, only changes are announced: the caption is then a live region itself; see narration.js.
+// All that a screen reader hears of the run: changes, the situation with its way out, and the event of a step.
+// The caption is no live region, because it also shows passing sentences while a run is replaced or plays.
+import { sentencesAt } from "./narration.js";
 import { plainText } from "./situation.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { explainedAt } from "../run/latest-annotation.js";
-import { el } from "../ui/dom.js";
+import { sameRun } from "../text/live-text.js";
+import { byId, el } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").State} State */
 /** @typedef {import("../types.js").Header | null} Header */
+/** @typedef {{word: string, sentences: string[]}} Report the situation comes first */
 
-/** Sentences that stay in the live region, so that a screen reader can finish one when the next comes. */
-const SENTENCES_KEPT_MAX = 5;
+/** A paused run must stay as it is for so long. A playing one is looked at so often. */
+const SETTLED_MS = 300;
+/** During play, the least time between two situations: if a problem begins or ends, and otherwise. */
+const GAP_MS = { problem: 2_000, progress: 8_000 };
+/** A screen reader can finish a sentence in this time. Later, a reader of the page would find it outdated. */
+const KEPT_MS = 10_000;
 /** More changes at once, as after “Remove all”, are only counted. */
 const CHANGES_NAMED_MAX = 3;
 
-/** Adds a live region after the caption.
- * @param {import("../store.js").Store} store @param {HTMLElement} caption */
-export function createAnnouncements(store, caption) {
-  const region = el("div", { id: "announcements", class: "visually-hidden", role: "log" });
-  caption.parentElement?.after(region);
-  let before = store.get();
-  store.watch(["trace", "count"], (state) => {
-    const changes = changeSentences(before.trace.header, state.trace.header);
-    const sentences = state.playing ? [...changes, ...situationSentences(before, state)] : changes;
-    before = state;
-    region.append(...sentences.map((text) => el("p", {}, text)));
-    while (region.childElementCount > SENTENCES_KEPT_MAX) region.firstElementChild?.remove();
+/** Adds a live region after the caption. @param {import("../store.js").Store} store */
+export function createAnnouncements(store) {
+  const region = el("div", { id: "announcements", class: "visually-hidden", role: "log", "aria-label": "Recent news" });
+  byId("narration").parentElement?.after(region);
+  let { header } = store.get().trace;
+  /** @type {Report} */
+  let told = { word: "", sentences: [] };
+  let toldAtMs = -Infinity;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+
+  /** @param {string[]} sentences */
+  function say(sentences) {
+    if (sentences.length === 0) return;
+    const line = region.appendChild(el("p", {}, sentences.join(" ")));
+    setTimeout(() => line.remove(), KEPT_MS);
+  }
+
+  function tellSituation() {
+    timer = undefined;
+    const state = store.get();
+    const report = reportOf(state);
+    if (!report) return;
+    const isAnother = report.sentences[0] !== told.sentences[0];
+    const gap = report.word === told.word ? GAP_MS.progress : GAP_MS.problem;
+    if (isAnother && state.playing && !isAtEnd(state) && performance.now() < toldAtMs + gap) {
+      timer = setTimeout(tellSituation, SETTLED_MS);
+      return;
+    }
+    say(report.sentences.filter((one) => !told.sentences.includes(one)));
+    told = report;
+    if (isAnother) toldAtMs = performance.now();
+  }
+
+  store.watch(["trace"], ({ trace, fresh, stepSituation }) => {
+    // The faults with which a tour's step begins are no changes by the reader.
+    if (!(fresh && stepSituation)) say(changeSentences(header, trace.header));
+    header = trace.header;
   });
+  store.watch(
+    [
+      "trace",
+      "scenario",
+      "count",
+      "whatif",
+      "playing",
+      "stepSituation",
+      "hidesSituation",
+      "premise",
+      "sees",
+      "seenSentences",
+    ],
+    ({ playing }) => {
+      if (playing && timer) return;
+      clearTimeout(timer);
+      timer = setTimeout(tellSituation, SETTLED_MS);
+    },
+  );
 }
 
 /** The faults and requests that were added to a run or removed; none if it is another run.
@@ -40,19 +91,26 @@ function changeSentences(before, after) {
   return changes.map(({ sentence }) => `${prefix}${sentence}.`);
 }
 
-/** @param {State} state */
-const shownSituation = ({ trace, count, hidesSituation, sees }) =>
-  hidesSituation || sees ? undefined : explainedAt(trace, count);
+/** What there is to say; null while the caption has a placeholder, an event that nobody stepped to, or a sentence
+ * about a run that is being replaced. @param {State} state @returns {Report | null} */
+function reportOf(state) {
+  const { trace, scenario, count, playing, stepping, hidesSituation, premise, sees, description } = state;
+  const isWanted = trace.header && sameRun(trace.header.text, scenario);
+  if (!isWanted || description.drawn || (count === 0 && !premise)) return null;
+  if (playing ? sees : !trace.done) return null;
+  if (hidesSituation && !(premise || stepping || sees)) return null;
+  const [{ word, text, causes }, small] = sentencesAt(state);
+  // A problem is announced when it begins, so its sentence does not say that the run has ended.
+  const end = word && playing && isAtEnd(state) && trace.events.at(-1)?.text;
+  const sentences = [plainText({ word, text }), causes, !sees && wayOutSentence(), plainText(small), end];
+  return { word, sentences: sentences.flatMap((one) => one || []) };
+}
 
-/** The situation, if its word has changed between two states or the playhead has reached the end.
- * @param {State} before @param {State} after @returns {string[]} */
-function situationSentences(before, after) {
-  const [old, now] = [shownSituation(before), shownSituation(after)];
-  if (!now) return [];
-  const isSame = now.word === (old?.word ?? "");
-  const ends = isAtEnd(after) && !(isAtEnd(before) && old?.text === now.text);
-  if (!isSame || (ends && (!now.word || old?.text !== now.text))) return [plainText(now)];
-  if (now.causes && !old?.causes && old?.text === now.text) return [now.causes]; // they came in a later frame
-  // The problem was announced when it began, so only the end itself is new.
-  return ends ? after.trace.events.slice(-1).map(({ text }) => text) : [];
+function wayOutSentence() {
+  const wayOut = byId("way-out");
+  if (wayOut.hidden) return "";
+  const key = wayOut.getAttribute("aria-keyshortcuts");
+  if (key) return `Press ${key} for “${wayOut.textContent}”.`;
+  const hasLink = document.getElementById("skip-to-way-out") !== null;
+  return `${hasLink ? "A skip link leads to the" : "There is a"} button “${wayOut.textContent}”.`;
 }

@@ -1,5 +1,4 @@
 // The situation at the playhead, and the event there while the user steps.
-import { createAnnouncements } from "./announcements.js";
 import { createSituationLine, writeSentence } from "./situation.js";
 import { explainedAt, situationAt } from "../run/latest-annotation.js";
 import { exactKind } from "../run/hardware-faults.js";
@@ -57,10 +56,6 @@ export function createNarration(store, startNewRun) {
     set(byId("narrated"), { "data-step": state.stepping && !state.sees });
     writeSentence(byId("narrated"), small);
     drawSituation(large);
-  });
-  createAnnouncements(store, byId("narration"));
-  store.watch(["playing"], ({ playing }) => {
-    byId("narration").setAttribute("aria-live", playing ? "off" : "polite");
   });
   store.watch(["trace", "count", "full", "pausedIdle"], (state) => (isLive(state.trace) ? drawLiveStop(state, startNewRun) : drawCut(state)));
 }

@@ -16,6 +16,7 @@ import { lacks } from "../ui/site.js";
  * @property {(speed: number) => void} speed
  * @property {(key: string) => void} byKey acts on what is selected
  * @property {() => void} request
+ * @property {() => void} wayOut
  * @property {() => void} undo
  * @property {() => void} redo
  * @property {() => void} present
@@ -84,7 +85,7 @@ const looks = (store, { present, future, map, axis }) => [
 ];
 
 /** @param {Reach} reach */
-function deeds({ byKey, request, undo, redo }) {
+function deeds({ byKey, request, wayOut, undo, redo }) {
   const hand = (/** @type {string} */ key) => () => byKey(key);
   return [
     bind("d", "D", "drop the selected message", hand("D")),
@@ -98,6 +99,7 @@ function deeds({ byKey, request, undo, redo }) {
     bind("w", "W", "change the speed of its clock, if the protocol has that fault", hand("W")),
     bind("p", "P", "partition the network", hand("P")),
     bind("r", "R", "in free play, send the usual request", request),
+    bind("h", "H", "press the button beside a problem, such as “Heal the network”", wayOut),
     bind("Ctrl+z", "Ctrl+Z", "undo", undo),
     bind("Ctrl+Shift+z Ctrl+y", "Ctrl+Shift+Z", "redo", redo),
   ];

@@ -165,7 +165,6 @@ export function createStage(options = {}) {
   });
   window.addEventListener("pagehide", session.writeAddress);
   document.addEventListener("visibilitychange", session.visibilityChanged);
-  window.addEventListener("online", socket.retry);
   return stage;
 
   /** Every part of a fragment belongs to its entry of the browser's history, so none stays from the entry before.

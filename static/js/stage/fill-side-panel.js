@@ -1,5 +1,6 @@
 // Creates what the side panel shows at first: the state views, the overview, the comparison with the original, and
 // the selection with its actions. It also adds dragging, causes and clocks to the diagram, and prepares printing.
+// The skip links and the announcements for screen readers come with it.
 // The first diagram needs none of it, so load-side-panel.js loads this file.
 import { createCompareMenu } from "../branches/compare-menu.js";
 import { compareRuns } from "../branches/diff/diff.js";
@@ -11,9 +12,11 @@ import { layoutGhosts } from "../diagram/layout/ghosts.js";
 import { printPages } from "../diagram/print-pages.js";
 import { createOverview } from "../panels/explanation/overview.js";
 import { createAccountSection } from "../panels/account/section.js";
+import { createAnnouncements } from "../panels/announcements.js";
 import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createTryThis } from "../panels/try-this.js";
 import { copyPictureAndLink } from "../share/copy-picture.js";
+import { connectFocus } from "./connect-focus.js";
 import { connectGuilt } from "./connect-guilt.js";
 import { connectSees } from "./connect-sees.js";
 import { connectViews } from "./connect-views.js";
@@ -56,6 +59,8 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link, store.get);
   connectSees(parts);
   connectGuilt(parts, selection.take);
+  connectFocus(parts, selection);
+  createAnnouncements(store);
   // Last, because it measures the panel with the explanation in it.
   store.watch(["selection"], (state) => explain(state.selection !== null));
   return selection;

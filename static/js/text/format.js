@@ -125,22 +125,26 @@ export function fateWord(message) {
   return message.fate === "dropped" ? LOST[message.by ?? ""] ?? "lost" : "";
 }
 
-/** @param {StoryMessage} message @param {number} count events that have happened */
-function stage(message, count) {
-  if (message.fate === "withheld") return `withheld by traitor ${message.from}`;
-  if (message.sent >= count) return `not sent yet, due at ${message.sentAt}`;
-  if (message.end === null) return "in flight at the end";
-  if (message.end >= count) return `in flight, arrives at ${message.endAt}`;
-  const lost = LOST_TO[message.by ?? ""] ?? "lost";
-  if (message.fate === "dropped") return `${lost} at ${message.endAt}`;
-  return `sent at ${message.sentAt}, delivered at ${message.endAt}`;
+/** @param {StoryMessage} message @param {number} count events that have happened
+ * @param {boolean} spoilers whether the future shows */
+function stage(message, count, spoilers) {
+  if (message.fate === "withheld") return `withheld by the traitor at tick ${message.sentAt}`;
+  if (message.sent >= count) return `not sent yet, due at tick ${message.sentAt}`;
+  const sent = `sent at tick ${message.sentAt}`;
+  if (message.end === null) return `${sent}, in flight${spoilers ? " at the end" : ""}`;
+  if (message.end >= count) return `${sent}, in flight${spoilers ? ` until tick ${message.endAt}` : ""}`;
+  const fate = message.fate === "dropped" ? LOST_TO[message.by ?? ""] ?? "lost" : "delivered";
+  return `${sent}, ${fate} at tick ${message.endAt}`;
 }
 
-/** Such as "Order attack, 3 to 1, in flight, arrives at 12".
- * @param {StoryMessage} message @param {string} label @param {number} count */
-export function messageName(message, label, count) {
+/** Such as "Order attack, from Commander to Lieutenant 1, sent at tick 0, in flight".
+ * @param {StoryMessage} message
+ * @param {{trace: Trace, description: Description|null, count: number, spoilers: boolean}} view */
+export function messageName(message, { trace, description, count, spoilers }) {
+  const label = labelOf(message, description);
   const what = label.startsWith(message.kind) ? label : `${message.kind} ${label}`;
-  return `${what}, ${message.from} to ${message.to}, ${stage(message, count)}`;
+  const way = `from ${nodeTitle(trace, message.from)} to ${nodeTitle(trace, message.to)}`;
+  return `${what}, ${way}, ${stage(message, count, spoilers)}`;
 }
 
 /** @param {string} text @param {number} width @param {(text: string) => number} measure */

@@ -43,12 +43,15 @@ test("an arrow is labelled as in the transcript", () => {
 });
 
 test("the name of a message says where it stands at the playhead", () => {
-  const at = (count, more) => messageName(message(more), "attack", count);
-  assert.equal(at(6), "Order attack, 3 to 1, in flight, arrives at 12");
-  assert.equal(at(2), "Order attack, 3 to 1, not sent yet, due at 7");
-  assert.equal(at(20), "Order attack, 3 to 1, sent at 7, delivered at 12");
-  assert.match(at(20, { fate: "dropped", by: "partition" }), /cut off by a partition at 12$/);
-  assert.match(at(20, { fate: "withheld" }), /withheld by traitor 3$/);
+  const trace = { header: { nodes: [{ id: "3", title: "Ann" }, { id: "1", title: "Bob" }] } };
+  const at = (count, more, spoilers = true) =>
+    messageName(message({ look: { label: "attack" }, ...more }), { trace, description: null, count, spoilers });
+  assert.equal(at(6), "Order attack, from Ann to Bob, sent at tick 7, in flight until tick 12");
+  assert.equal(at(6, {}, false), "Order attack, from Ann to Bob, sent at tick 7, in flight");
+  assert.equal(at(2), "Order attack, from Ann to Bob, not sent yet, due at tick 7");
+  assert.equal(at(20), "Order attack, from Ann to Bob, sent at tick 7, delivered at tick 12");
+  assert.match(at(20, { fate: "dropped", by: "partition" }), /cut off by a partition at tick 12$/);
+  assert.match(at(20, { fate: "withheld" }), /withheld by the traitor at tick 7$/);
   assert.match(at(20, { fate: "flying", end: null }), /in flight at the end$/);
 });
 

@@ -21,7 +21,7 @@ import {
 
 const DIAGRAM = '[aria-label="Sequence diagram"]';
 const HEADS = '[role=group][aria-label="Nodes"]';
-const HEAD = '[aria-label*=", node "]'; // “S1, node s1, up”
+const HEAD = ".dg-node";
 const ARROW = '[aria-label="Messages"] [role=button]';
 const ROLES = ["button", "switch", "tab", "slider", "checkbox", "link"];
 const CONTROL = `a[href], button, input, select, textarea, summary, ${ROLES.map((role) => `[role=${role}]`)}`;
@@ -211,7 +211,7 @@ function placesOf({ diagram, heads, scroller, paper }) {
   const places = { "top edge": [areaOf(diagram).top, paper.top - areaOf(diagram).top] };
   for (const head of all(HEAD, heads)) {
     const { x, y } = middleOf(areaOf(head));
-    places[/, node (\w+)/.exec(head.ariaLabel)[1]] ??= [x + scroller.scrollLeft, y];
+    places[head.dataset.id] ??= [x + scroller.scrollLeft, y];
   }
   return places;
 }

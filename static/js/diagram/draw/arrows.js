@@ -68,7 +68,7 @@ export function makeArrow(arrow) {
   return svg("g", {
     class: "dg-arrow", role: "button", tabindex: -1, "data-name": message.name,
   }, [
-    svg("path", { class: "dg-hit" }, [svg("title")]), svg("path", { class: "dg-line" }),
+    svg("path", { class: "dg-hit", "aria-hidden": true }, [svg("title")]), svg("path", { class: "dg-line" }),
     svg("path", { class: "dg-tip" }), ...message.copy ? [svg("path", { class: "dg-twin" })] : [],
   ]);
 }

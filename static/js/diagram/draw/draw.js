@@ -30,7 +30,7 @@ import { FORK_PX } from "../layout/twins.js";
 import { visibleMarks } from "../layout/visible.js";
 import { stateAt } from "../../run/messages-and-faults.js";
 import { realNodes } from "../../run/twins.js";
-import { labelOf, messageName } from "../../text/format.js";
+import { messageName } from "../../text/format.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** Most arrows at the edge of what is drawn have their label within this distance. */
@@ -147,7 +147,7 @@ function paintArrows({ layers }, arrows, view, eyes) {
     const look = lookOf(arrow, count, eyes);
     if (isDrawn(group, arrow.way, arrow.label, arrow === tabbed, view.spoilers, ...Object.values(look))) return;
     shapeArrow(group, arrow);
-    const name = spokenName(arrow, view);
+    const name = messageName(arrow.message, view);
     setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name });
     const colour = arrow.hue !== null && arrow.message.look?.colour;
     write(group.children[0].children[0], colour ? `${name}\nColour: ${colour}` : name);
@@ -180,12 +180,6 @@ const lookOf = (arrow, count, eyes) => ({
   "data-cause": arrow.message.name === eyes.cause,
   "data-current": arrow.message.name === eyes.current,
 });
-
-/** @param {Arrow} arrow @param {View} view */
-function spokenName({ message }, { description, count, spoilers }) {
-  const name = messageName(message, labelOf(message, description), count);
-  return spoilers ? name : name.replace(/in flight.*$/, "in flight");
-}
 
 /** One arrow is reached by Tab, the others from it by the arrow keys: the chosen one, else the
  * last that was sent. @param {Arrow[]} arrows @param {View} view @param {Eyes} eyes */

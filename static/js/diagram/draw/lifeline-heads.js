@@ -129,7 +129,7 @@ export function headsOf(nodes, state) {
 const makeHead = (head) => html("button", {
   type: "button", class: "dg-node", "data-id": head.id,
 }, [
-  html("span", { class: "dg-title" }), html("span", { class: "dg-status" }),
+  html("span", { class: "dg-title" }), " ", html("span", { class: "dg-status" }),
 ]);
 
 /** The status that fits below a title, and the largest ring that takes no word from it.
@@ -154,10 +154,14 @@ function shapeHead(element, head, { title, status, ring }) {
     setAttributes(element.children[index], { "data-type": type });
   }
   const line = statusLine(head);
+  // Voice control finds a button by its visible words, so they come first and in their order.
+  const spoken = head.clock && head.status !== "down" ? [head.word, head.clock, head.detail] : [line, head.clock];
+  const isAbbreviated = title.lines.join() === head.initial && head.initial !== head.title;
+  const name = isAbbreviated ? [head.initial, ...spoken, head.title] : [head.title, ...spoken];
   setAttributes(element, {
     "data-status": head.status, "data-lasts": head.lasts || null, "data-ring": ring,
     "data-hue": head.hue, "data-clock": head.clock,
-    "aria-label": `${head.title}, node ${head.id}, ${line}${head.clock ? `, ${head.clock}` : ""}`,
+    "aria-label": name.filter(Boolean).join(", "),
     title: [`${head.title}: ${line}`, head.clock, head.waits].filter(Boolean).join("\n"),
   });
 }

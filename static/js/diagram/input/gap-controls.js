@@ -77,6 +77,7 @@ export function showPointedGap({ root, paper, heads, gaps, layers, now: nowLine 
   root.addEventListener("pointermove", follow, { signal });
   root.addEventListener("pointerdown", () => clearTimeout(resting), { signal });
   root.addEventListener("pointerleave", ({ pointerType }) => pointerType === "touch" || hide(), { signal });
+  root.ownerDocument.addEventListener("keydown", ({ key }) => key === "Escape" && hide(), { signal });
   root.ownerDocument.addEventListener("click", click, { signal });
 }
 

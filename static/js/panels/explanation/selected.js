@@ -12,6 +12,7 @@ import { clocksOf } from "../../run/clocks.js";
 import { identity } from "../../run/twins.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
 import { button, byId, el, fill, focused, set, setText, show } from "../../ui/dom.js";
+import { refill } from "../../ui/refill.js";
 import { lacks } from "../../ui/site.js";
 import { nodeDetails } from "../node-state.js";
 
@@ -55,13 +56,13 @@ export function createSelectedPanel(store, hands) {
     return undefined;
   }
 
-  /** @param {string} [opened] the action whose fields are shown */
-  function listActions(opened) {
+  /** @param {string} [opened] the action whose fields are shown @param {typeof fill} [drawList] */
+  function listActions(opened, drawList) {
     const { taskActions } = store.get();
     const all = actions().filter(({ id }) => !taskActions || id === opened || taskActions.includes(id.replace(/^undo-/, "").split("-")[0]));
     show(byId("actions"), all.length > 0);
     if (opened) set(root, { "data-short": false });
-    drawActions(list, all, { choose }, opened);
+    drawActions(list, all, { choose }, opened, drawList);
   }
 
   /** The controls for which a narrow head has no room. A phone shows only them at first. @param {string} id */
@@ -75,7 +76,7 @@ export function createSelectedPanel(store, hands) {
       byId("selected-title").focus();
     };
     return [
-      power && button({ class: "button", "data-key": "power" }, () => choose(power, {}), power.label),
+      power && button({ class: "button", "data-key": power.id }, () => choose(power, {}), power.label),
       traitor() && button({ class: "button node-switch", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
       cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
       button({ class: "button", "data-key": "more" }, more, "More…"),
@@ -87,7 +88,7 @@ export function createSelectedPanel(store, hands) {
     const { selection, trace, story } = state;
     const subject = subjectOf(state);
     const another = selection !== drawn;
-    // While the run plays, a button must neither move nor be replaced under the pointer.
+    // While the run plays, a button must not move under the pointer.
     if (!another && subject && state.playing && list.matches(":hover")) return;
     drawn = selection;
     show(root, subject !== null);
@@ -99,7 +100,8 @@ export function createSelectedPanel(store, hands) {
     if (another) root.scrollTop = 0;
     root.dataset.type = selection.type;
     if (another) set(root, { "data-short": selection.type === "node" && !state.taskActions && actions().length > 0 });
-    fill(byId("node-buttons"), ...selection.type === "node" && !state.taskActions ? nodeButtons(selection.id) : []);
+    const drawButtons = another ? fill : refill;
+    drawButtons(byId("node-buttons"), ...selection.type === "node" && !state.taskActions ? nodeButtons(selection.id) : []);
     setText(byId("selected-kind"), subject.kind);
     setText(byId("selected-title"), subject.title);
     // Below a state view, only a few lines fit above the actions. The rest follows after them.
@@ -113,7 +115,7 @@ export function createSelectedPanel(store, hands) {
       el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
     const timed = ["node", "event", "gap"].includes(selection.type);
     setText(byId("actions-when"), timed ? tickOfChange(viewFor(selection, viewOf(store)), subject.node) : "");
-    if (another || !list.querySelector("form")) listActions();
+    if (another || !list.querySelector("form")) listActions("", drawButtons);
     const then = stateOfSubject(state, subject);
     fill(byId("node"), ...subject.node === null ? [] : [
       el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.tick}`), ...nodeDetails(then, subject.node)]);

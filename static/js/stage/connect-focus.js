@@ -1,0 +1,78 @@
+// Short ways through the stage for the keyboard: the skip links, and a focus that stays on the page and in sight.
+import { openMessageChooser } from "../panels/message-chooser.js";
+import { button, byId, el, focused, inputById, set, show } from "../ui/dom.js";
+import { focusFirstUsable, keepFocusOnPage } from "../ui/focus.js";
+
+/** Between the heads and a focused element below them. */
+const BELOW_HEADS_PX = 8;
+
+/** @param {import("./parts.js").Parts} parts @param {import("./selection.js").SelectionActions} selection */
+export function connectFocus({ store, diagram, playback, inRoom }, selection) {
+  const chooser = button(
+    { class: "skip", "aria-haspopup": "dialog" },
+    () => openMessageChooser(store.get(), choose),
+    "Choose a message to inspect or drop",
+  );
+  const toState = skipLink("state-views", "Skip to the state of the nodes", openDock);
+  if (document.body.matches(".tour")) byId("skip").before(skipLink("tour-scroll", "Skip to the tour", openTour));
+  byId("skip").after(chooser, wayOutLink(), skipLink("transport", "Skip to the situation and playback"), toState);
+  store.watch(["sees", "description"], ({ sees, description }) => show(chooser, !sees && !description.drawn));
+  keepFocusOnPage(["sees", "map", "diagram"].map(byId));
+
+  byId("diagram").addEventListener("keyup", ({ key }) => {
+    if (key === "Tab") scrollFromUnderHeads();
+    // Play would scroll and fold the messages that the user is going through. A class has one playhead for all.
+    const browses = (key === "ArrowUp" || key === "ArrowDown") && focused()?.matches(".dg-arrow");
+    if (browses && !inRoom.code) playback.pause();
+  });
+
+  /** @param {import("../types.js").StoryMessage} message */
+  function choose({ name, sent }) {
+    diagram.showEvent(sent);
+    selection.take({ type: "message", name });
+    byId("action-list").querySelector("button")?.focus();
+  }
+}
+
+/** @param {string} id @param {string} text @param {() => void} [uncover] shows the target */
+function skipLink(id, text, uncover) {
+  const link = el("a", { class: "skip", id: `skip-to-${id}`, href: `#${id}` }, text);
+  link.addEventListener("click", (event) => {
+    event.preventDefault(); // the fragment holds the playhead or a lesson
+    uncover?.();
+    focusFirstUsable([byId(id), byId("side-panel")]);
+  });
+  return link;
+}
+
+function openDock() {
+  if (document.body.hasAttribute("data-views-collapsed")) byId("view-toggle").click();
+}
+
+function openTour() {
+  if (byId("tour-panel").hidden) byId("tab-tour").click();
+}
+
+/** The link is there while the button is. The button names its key while that key works. */
+function wayOutLink() {
+  const [wayOut, singleKeys] = [byId("way-out"), inputById("single-keys")];
+  const link = skipLink("way-out", "");
+  function draw() {
+    show(link, !wayOut.hidden);
+    link.textContent = `Skip to “${wayOut.textContent}”`;
+    set(wayOut, { "aria-keyshortcuts": singleKeys.checked && "H" });
+  }
+  new MutationObserver(draw).observe(wayOut, { childList: true, attributeFilter: ["hidden"] });
+  singleKeys.addEventListener("change", draw);
+  draw();
+  return link;
+}
+
+/** To the browser, what lies under the sticky heads is in sight. */
+function scrollFromUnderHeads() {
+  const element = focused();
+  const heads = element?.closest(".dg-paper")?.previousElementSibling;
+  if (!element || !heads) return;
+  const covered = heads.getBoundingClientRect().bottom - element.getBoundingClientRect().top;
+  if (covered > 0) heads.parentElement?.scrollBy(0, -covered - BELOW_HEADS_PX);
+}
