@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
+import { ESBUILD_TARGET } from "./oldest-browsers.js";
 
 const STATIC = join(import.meta.dirname, "../static");
 const OUTPUT = join(STATIC, "bundles");
@@ -13,7 +14,9 @@ const OUTPUT = join(STATIC, "bundles");
 // See playground/infrastructure/static_files/static_names.py.
 const HASH_PLACEHOLDER = "content-hash";
 
-const CLASSIC_SCRIPTS = ["js/pages/theme.js"];
+const BROWSER_CHECK = "js/pages/browser-check.js";
+/** Each begins with the check, so browsers that are too old must be able to parse it. */
+const CLASSIC_SCRIPTS = [BROWSER_CHECK, "js/pages/theme.js"];
 /** The server puts these into the page of the sandbox's frame, which may load nothing. */
 const INLINE_SCRIPTS = ["js/sandbox/worker/frame.js", "js/sandbox/worker/worker.js"];
 /** A saved web page has one of these inline, with all that other pages load at first use. */
@@ -35,7 +38,7 @@ const OPTIONS = {
   bundle: true,
   minify: true,
   charset: "utf8",
-  target: "es2022",
+  ...ESBUILD_TARGET,
   metafile: true,
   write: false,
   logLevel: "warning",
@@ -48,6 +51,17 @@ const externalLibraries = {
     bundler.onResolve({ filter: /\/vendor\// }, ({ path }) => ({
       path: path.replace(/^.*\/(vendor\/.*)\.js$/, `../$1.${HASH_PLACEHOLDER}.js`),
       external: true,
+    }));
+  },
+};
+
+/** Chrome has the unit `dvh` only since 108. Before that, browser-check.js sets the variable. */
+const measuredHeights = {
+  name: "measured-heights",
+  setup(bundler) {
+    bundler.onLoad({ filter: /\.css$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replace(/(-?[\d.]+)dvh\b/g, "calc($1*var(--dvh,1dvh))"),
+      loader: "css",
     }));
   },
 };
@@ -130,9 +144,10 @@ function buildScripts(sources, options = {}) {
   return build({ ...OPTIONS, entryPoints: sources.map(scriptEntry), format: "iife", banner, ...options });
 }
 
-/** A saved page is a copy of Parley, so its script begins with the licence. */
+/** A saved page is a copy of Parley and of a part of fflate, so its script begins with their licences. */
 function buildSavedScripts() {
   const licence = readFileSync(join(STATIC, "../LICENSE"), "utf8");
+  const fflateLicence = readFileSync(join(STATIC, "vendor/fflate/LICENSE"), "utf8");
   const leftOut = new Set(NOT_IN_SAVED_PAGES.map((source) => join(STATIC, source)));
   const leaveOut = {
     name: "leave-out",
@@ -140,7 +155,7 @@ function buildSavedScripts() {
       bundler.onLoad({ filter: /\.js$/ }, ({ path }) => (leftOut.has(path) ? { contents: "" } : undefined));
     },
   };
-  const banner = { js: `/*! Parley\n\n${licence}*/\n"use strict";` };
+  const banner = { js: `/*! Parley\n\n${licence}\nfflate\n\n${fflateLicence}*/\n"use strict";` };
   return buildScripts(SAVED_SCRIPTS, { banner, plugins: [leaveOut] });
 }
 
@@ -150,7 +165,7 @@ async function buildSheets() {
   const graph = await importGraph(sheets);
   const imported = new Set(Object.values(graph).flatMap(({ imports }) => imports.map(({ path }) => path)));
   const entryPoints = sheets.filter((sheet) => sheet === "css/plain.css" || !imported.has(sheet));
-  return build({ ...OPTIONS, entryPoints });
+  return build({ ...OPTIONS, entryPoints, plugins: [measuredHeights] });
 }
 
 /** esbuild names a chunk after its content. Returns a function that replaces these names in a text with names
@@ -172,10 +187,11 @@ function chunkRenamer(outputs) {
 async function bundles() {
   const results = await Promise.all([
     buildModules(),
-    buildScripts([...CLASSIC_SCRIPTS, ...INLINE_SCRIPTS]),
+    buildScripts(CLASSIC_SCRIPTS, { target: "es2015", inject: [BROWSER_CHECK] }),
+    buildScripts(INLINE_SCRIPTS),
     buildSheets(),
     buildSavedScripts(),
-    build({ ...OPTIONS, entryPoints: SAVED_SHEETS }),
+    build({ ...OPTIONS, entryPoints: SAVED_SHEETS, plugins: [measuredHeights] }),
   ]);
   if (results.some(({ warnings }) => warnings.length > 0)) throw new Error("esbuild has warnings; see above.");
   const outputs = Object.assign({}, ...results.map(({ metafile }) => metafile.outputs));
