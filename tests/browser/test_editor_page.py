@@ -338,3 +338,29 @@ def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_pa
     expect(page.locator(".dg-arrow")).to_have_count(3)
     write(page, WRONG_BUTTON.replace('["B"]', '["b"]').replace("Grid(", "return Grid("))
     expect(page.locator("#source-status")).to_contain_text("state=FINAL")
+
+
+def test_a_failed_start_is_tried_again_with_the_draft_and_may_be_late(python_page, watch):
+    watch.allow("ERR_FAILED")
+    page, status = python_page, python_page.locator("#source-status")
+    page.clock.install()
+    page.add_init_script("""addEventListener("message", (event) => {
+        if (!window.holdsMessage) return;
+        event.stopImmediatePropagation();
+        window.held = new MessageEvent("message", { source: event.source, data: event.data });
+    })""")
+    page.route("**/*.wasm", lambda route: route.abort())
+    page.goto("/new/")
+    write(page, f"{TEMPLATE}\nprint('my draft')\n")
+    page.clock.fast_forward(1_000)  # the pause after typing
+    expect(status).to_contain_text("Python could not start")
+    page.unroute("**/*.wasm")
+    page.evaluate("window.holdsMessage = true")
+    status.get_by_role("button", name="Try again").click()
+    expect(status).to_be_focused()
+    Stage(page).until(lambda: page.evaluate("'held' in window"))
+    page.frames[-1].wait_for_load_state()
+    page.clock.fast_forward(10_000)
+    page.evaluate("holdsMessage = false; dispatchEvent(held)")
+    wait_for_run(page)
+    expect(page.locator("#output-text")).to_contain_text("my draft")

@@ -3,6 +3,7 @@
 // Version 1 is the digit 1, then JSON as UTF-8, deflate-raw and base64url without padding, in which
 // `-`, `_` and `Z` are written `Za`, `Zb` and `Zc`. The value then has only letters and digits:
 // chat programs read `_` as emphasis, turn `--` into a dash and end a link before a last `-`.
+import { compressor, decompressor } from "../ui/packing.js";
 
 const VERSION = "1";
 /** The limit for the JSON. A short link could otherwise inflate to a thousand times its size. */
@@ -27,7 +28,7 @@ export async function encodeSource(json) {
   if (plain.size > SOURCE_BYTES_MAX) {
     throw new RangeError(`${LIMIT}. This code has ${Math.ceil(plain.size / 1000)} kB.`);
   }
-  const deflated = plain.stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const deflated = plain.stream().pipeThrough(compressor("deflate-raw"));
   const bytes = new Uint8Array(await new Response(deflated).arrayBuffer());
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   return VERSION + base64.replaceAll("=", "")
@@ -59,7 +60,7 @@ async function inflate(bytes) {
       for (let at = 0; at < bytes.length; at += PIECE_BYTES) pieces.enqueue(bytes.slice(at, at + PIECE_BYTES));
       pieces.close();
     },
-  }).pipeThrough(new DecompressionStream("deflate-raw")).getReader();
+  }).pipeThrough(decompressor("deflate-raw")).getReader();
   const decoder = new TextDecoder("utf-8", { fatal: true });
   let text = "";
   let size = 0;

@@ -4,7 +4,7 @@ import { openConnection } from "../connection/transport.js";
 import { readOther } from "../player/opening-position.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { RUN_SECONDS } from "../sandbox/limits.js";
-import { createSandbox } from "../sandbox/sandbox.js";
+import { createSandbox, mistakeOf } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
@@ -47,7 +47,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
 
   const loadingText = /** @type {Element} */ (byId("loading").lastElementChild);
   const sandbox = createSandbox({
-    onOutput, onMistake: report, onStopped: (sentence) => report({ sentence, file: "", line: 0 }),
+    onOutput, onMistake: report, onStopped: (sentence, mayStartLater) => report({ sentence, file: "", line: 0, mayStartLater }),
     onProgress: (sentence) => {
       if (loaded) return; // the second worker starts, for a search
       setText(loadingText, sentence);
@@ -66,7 +66,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   /** @param {Mistake | null} mistake */
   function report(mistake) {
     set(byId("situation"), { "data-prefix": mistake && lastGood && "Run before the error:" });
-    if (mistake) setText(loadingText, "The run appears here when the code has no error.");
+    if (mistake) setText(loadingText, `The run appears here when ${mistake.mayStartLater ? "Python has started" : "the code has no error"}.`);
     onMistake(mistake);
   }
 
@@ -111,7 +111,7 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
   function run(source, text) {
     const request = ++requests;
     queue = queue.then(() => request === requests && loadAndRun(source, text)).catch((error) => {
-      report(error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 });
+      report(mistakeOf(error));
       return false;
     });
     return queue;

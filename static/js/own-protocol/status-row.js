@@ -7,8 +7,8 @@ import { drawWarnings, withCode } from "./warning-list.js";
 
 const OUTPUT_SHOWN_MAX_CHARS = 20_000;
 
-/** @param {(file: string, line: number) => void} goTo */
-export function createStatusRow(goTo) {
+/** @param {(file: string, line: number) => void} goTo @param {() => void} tryAgain to start Python */
+export function createStatusRow(goTo, tryAgain) {
   const row = byId("source-status");
   let output = "";
 
@@ -22,6 +22,13 @@ export function createStatusRow(goTo) {
   const place = ({ file, line }) =>
     file && button({ class: "source-place" }, () => goTo(file, line), `${shownName(file)}${line ? `, line ${line}` : ""}:`);
 
+  /** The button goes away, so the row takes the focus. */
+  function retry() {
+    set(row, { tabindex: -1 });
+    row.focus();
+    tryAgain();
+  }
+
   /** @param {string} text */
   function showOutput(text) {
     output = text.slice(-OUTPUT_SHOWN_MAX_CHARS);
@@ -32,7 +39,10 @@ export function createStatusRow(goTo) {
   return {
     waiting: (/** @type {string} */ sentence) => draw("waiting", sentence),
     /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
-    mistake: (mistake) => draw("broken", place(mistake), " ", ...withCode(mistake.sentence)),
+    mistake: (mistake) => {
+      draw("broken", place(mistake), " ", ...withCode(mistake.sentence));
+      if (mistake.mayStartLater) row.append(button({ class: "button button-small" }, retry, "Try again"));
+    },
     /** @param {import("../sandbox/sandbox.js").Mistake[]} warnings */
     warnings: (warnings) => drawWarnings(byId("warnings"), warnings.map((one) => [place(one), " ", ...withCode(one.sentence)])),
     /** @param {import("../store.js").State} state */

@@ -71,7 +71,7 @@ function startEditor({ source, originals, isForeign }) {
   const status = createStatusRow((file, line) => {
     showCode(true);
     editor.goTo(file, line);
-  });
+  }, runNow);
   const { stage, sandbox, run, runOriginal } = createSandboxStage({
     address: (...place) => saved.address(addressOf(...place)),
     scenario: saved.opened ? `${original.slug}/${location.search}` : scenarioAfterEdit(location.search, null, original),
@@ -108,7 +108,10 @@ function startEditor({ source, originals, isForeign }) {
 
   /** Runs the edits that are waiting for a pause; resolves to whether the code has loaded. */
   function loadEdits() {
-    if (!runTimer) return loaded;
+    return runTimer ? runNow() : loaded;
+  }
+
+  function runNow() {
     clearTimeout(runTimer);
     runTimer = 0;
     works = false;

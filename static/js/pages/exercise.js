@@ -10,7 +10,8 @@ import { showWholeProtocol } from "../exercises/whole-protocol.js";
 import { openChosenFile } from "../import/file-chooser.js";
 import { readSource } from "../own-protocol/editor-link.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
-import { byId, inputById, setText, show } from "../ui/dom.js";
+import { mistakeOf } from "../sandbox/sandbox.js";
+import { button, byId, inputById, setText, show } from "../ui/dom.js";
 import { saveAs } from "../ui/save-file.js";
 
 /** @typedef {import("../exercises/answer-file.js").Worksheet} Worksheet */
@@ -38,20 +39,34 @@ offerLinks(link, stage.toast);
 markSolved(byId("exercise-menu"));
 window.addEventListener("hashchange", () => [link.src, ""].includes(readLink(location).src) || location.reload());
 if (builtIn) startExercise(builtIn, builtIn.name);
-else {
+else openOwnExercise();
+
+function openOwnExercise() {
+  show(byId("loading"), true);
   showVerdict({ text: "Opening the coding exercise…" });
   sheetInLink().then((sheet) => startExercise(sheet, `own.${sheet.name}.${sheet.title}`)).catch((error) => {
     show(byId("loading"), false);
     showVerdict({ tone: "bad", headline: "This coding exercise cannot be opened", text: error.message });
+    if (error.cause?.mayStartLater) offerRetry(openOwnExercise);
   });
+}
+
+/** @param {() => void} act starts Python again */
+function offerRetry(act) {
+  const verdict = byId("verdict");
+  verdict.append(button({ class: "button" }, () => {
+    verdict.tabIndex = -1; // the button goes away
+    verdict.focus();
+    act();
+  }, "Try again"));
 }
 
 /** Rejects with an Error whose message is for the reader. @returns {Promise<Worksheet>} */
 async function sheetInLink() {
   const loaded = await sandbox.load(await readSource(link.src, null));
   if ("description" in loaded) return sandbox.call("worksheet", { slug: loaded.description.slug });
-  const { line, sentence } = loaded.mistake;
-  throw new Error(line ? `Line ${line}: ${sentence}` : sentence);
+  const { line, sentence, mayStartLater } = loaded.mistake;
+  throw new Error(line ? `Line ${line}: ${sentence}` : sentence, { cause: { mayStartLater } });
 }
 
 /** @param {Worksheet} sheet @param {string} key under which this browser remembers the answer */
@@ -100,7 +115,7 @@ function startExercise(sheet, key) {
       });
       if (!signal.aborted) finish(results);
     } catch (/** @type {any} */ error) {
-      if (!signal.aborted) showMistake(error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 });
+      if (!signal.aborted) showMistake(mistakeOf(error));
     }
   }
 
@@ -116,7 +131,7 @@ function startExercise(sheet, key) {
   }
 
   /** @param {Mistake} mistake */
-  function showMistake({ sentence: original, file, line }) {
+  function showMistake({ sentence: original, file, line, mayStartLater }) {
     // Python's syntax errors may name a second line of the file.
     const sentence = original.replace(/\b(on|at) line (\d+)/, (_, word, other) => `${word} line ${lineInField(sheet, submitted, Number(other)) || other}`);
     const inFile = file === sheet.main;
@@ -124,6 +139,7 @@ function startExercise(sheet, key) {
     if (shown && field.text() === submitted) field.showMistake({ sentence, line: shown });
     const elsewhere = inFile ? `Your handler causes an error in line ${line} of the whole protocol` : "The check could not finish";
     showVerdict({ tone: "bad", headline: shown ? `Error in line ${shown}` : elsewhere, text: sentence });
+    if (mayStartLater) offerRetry(check);
   }
 
   onMistake = showMistake;

@@ -25,6 +25,7 @@ import { isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
+import { closeDeadConnections } from "../connection/idle-connections.js";
 import { continues, joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 import { onWake } from "../ui/page-visibility.js";
@@ -283,8 +284,9 @@ export function enterRoom(stage, inRoom) {
 
   /** A hidden tab does not play, but the class has played on. */
   function woke() {
-    if (page.hidden || place.over || !leads()) return;
-    if (place.state && playsAlong(stage.store.get(), place.state)) follower.catchUp(place.state);
+    if (page.hidden || place.over) return;
+    closeDeadConnections();
+    if (leads() && place.state && playsAlong(stage.store.get(), place.state)) follower.catchUp(place.state);
   }
 
   /** A class that plays on sends no change, so a page that was suspended must move its playhead itself.

@@ -14,7 +14,7 @@ import { readReply } from "./replies.js";
  */
 /**
  * Rejects with the reason of `signal`, or with an Error whose message is a sentence for the user and
- * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`.
+ * whose `cause` is `{refusal}`, `{mistake}` or `{stopped: true}`, which has `mayStartLater` if a failed start is worth another attempt.
  * @typedef {(name: string, args: any, options?: CallOptions) => Promise<any>} Call
  */
 

@@ -1,23 +1,33 @@
 // Adds the sandbox's frame to the page, gets Python for it, and starts workers in it.
+import { request } from "../connection/request.js";
 import { START_SECONDS } from "./limits.js";
-import { CUT_OFF, pythonFiles } from "./python-files.js";
+import { CUT_OFF, LASTING, pythonFiles } from "./python-files.js";
 import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 
 /** @typedef {{worker: string, shapes: Record<string, any>}} Setup the worker's script, and the schemas of its replies */
 /** @typedef {import("./python-files.js").FileList & {version: string, setup?: Setup}} Manifest without `setup`, a file has it */
 /** @typedef {{frame: HTMLIFrameElement, version: string, setup: Setup, files: Record<string, Blob>, snapshot?: Blob}} Prepared */
 
-/** A frame that has loaded and stays silent for so long shows an error page, or may not run its script. */
-const MANIFEST_MS = 5_000;
+/** A frame that has loaded and is silent shows an error page, may not run its script, or is on a busy device.
+ * After this time, a request for the frame's page tells whether the server can be reached. */
+const SILENT_FRAME_MS = 2_000;
+const MANIFEST_SECONDS = 30;
+const noAnswerIn = (/** @type {number} */ seconds) => `It did not answer in ${seconds} seconds. This device may be busy.`;
+/** The oldest browsers in which Pyodide is tested. */
+const TOO_OLD = "This browser is too old for it: use iOS 16.4, Chrome 112 or a later version.";
 const FORBIDDEN = "The site that shows this page does not allow it (Content Security Policy). Download the page and open it from your disk, or ask for a link to another site.";
 
 /** @param {HTMLIFrameElement} frame @returns {Promise<Manifest>} */
 function manifestOf(frame) {
   const listening = new AbortController();
-  const silence = new Error(frame.srcdoc ? FORBIDDEN : "Check your connection, then try again.");
+  const otherCause = frame.srcdoc ? " Or the site that shows this page does not allow Python: then download the page and open it from your disk." : "";
+  const silence = new Error(noAnswerIn(MANIFEST_SECONDS) + otherCause);
   return new Promise((resolve, reject) => {
     window.addEventListener("message", ({ source, data }) => source === frame.contentWindow && resolve(data), { signal: listening.signal });
-    frame.onload = () => setTimeout(reject, MANIFEST_MS, silence);
+    frame.onload = () => {
+      if (!frame.srcdoc) setTimeout(() => listening.signal.aborted || request(frame.src).catch(reject), SILENT_FRAME_MS);
+      setTimeout(reject, MANIFEST_SECONDS * 1000, silence);
+    };
   }).finally(() => listening.abort());
 }
 
@@ -26,12 +36,13 @@ async function newFrame() {
   if (document.readyState === "loading") await new Promise((resolve) => document.addEventListener("readystatechange", resolve, { once: true }));
   const template = /** @type {HTMLTemplateElement | null} */ (document.getElementById("sandbox-frame"));
   const frame = template?.content.querySelector("iframe");
-  if (!frame) throw new Error(CUT_OFF);
+  if (!frame) throw new Error(CUT_OFF, LASTING);
   return /** @type {HTMLIFrameElement} */ (frame.cloneNode());
 }
 
 /** @returns {Promise<Prepared>} */
 async function prepare() {
+  if (!("DecompressionStream" in window)) throw new Error(TOO_OLD, LASTING); // it came with Safari 16.4
   const frame = await newFrame();
   document.body.append(frame);
   try {
@@ -52,12 +63,13 @@ async function startWorker(prepared, snapshot) {
   prepared.frame.contentWindow?.postMessage({ script: prepared.setup.worker, files: prepared.files, snapshot }, "*", [port2]);
   const first = await new Promise((resolve) => {
     port.onmessage = ({ data }) => resolve(data);
-    setTimeout(resolve, START_SECONDS * 1000, { failed: `no answer in ${START_SECONDS} seconds` });
+    setTimeout(resolve, START_SECONDS * 1000, { isLate: true });
   });
   if (!first.ready) {
     port.postMessage(null);
-    if (first.forbidden) throw new Error(FORBIDDEN);
+    if (first.forbidden) throw new Error(FORBIDDEN, LASTING);
     if (snapshot) return startWorker(prepared);
+    if (first.isLate) throw new Error(noAnswerIn(START_SECONDS));
     throw new Error(`It needs a current browser with WebAssembly (${first.failed ?? "the worker crashed"}).`);
   }
   if (first.snapshot) {
@@ -81,7 +93,8 @@ export function createLauncher(onProgress) {
       }
       return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.setup.shapes };
     } catch (error) {
-      throw new Error(`Python could not start. ${/** @type {Error} */ (error).message}`, { cause: { stopped: true } });
+      const { message, cause } = /** @type {Error} */ (error);
+      throw new Error(`Python could not start. ${message}`, { cause: { stopped: true, mayStartLater: cause !== LASTING.cause } });
     }
   };
 }

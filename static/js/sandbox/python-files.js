@@ -13,6 +13,8 @@ import { addressOfPath } from "../ui/site.js";
 
 export const CUT_OFF =
   "This file is incomplete: its end is missing or damaged. Download it again, or ask for a new copy.";
+/** The options of an Error that another attempt would only repeat. */
+export const LASTING = { cause: "lasting" };
 const GZIP_START = [0x1f, 0x8b];
 
 /** A host that sends `Content-Encoding: gzip` has had the browser unpack the file already.
@@ -42,7 +44,7 @@ async function download(address, bytes) {
 const fromFolder = (path, bytes) =>
   download(addressOfPath(`/${path}`), bytes).catch((error) => {
     if (error.cause !== 404) throw error;
-    throw new Error(`The site has no file ${path}. It has probably been updated: reload the page.`);
+    throw new Error(`The site has no file ${path}. It has probably been updated: reload the page.`, LASTING);
   });
 
 /** @param {string} id @param {number} bytes */
@@ -52,10 +54,10 @@ async function fromPage(id, bytes) {
   try {
     packed = new Blob([fromBase64(document.getElementById(id)?.textContent ?? "")]);
   } catch {
-    throw new Error(CUT_OFF);
+    throw new Error(CUT_OFF, LASTING);
   }
   const file = await unpacked(packed);
-  if (file.size !== bytes) throw new Error(CUT_OFF);
+  if (file.size !== bytes) throw new Error(CUT_OFF, LASTING);
   return file;
 }
 

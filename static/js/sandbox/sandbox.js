@@ -4,15 +4,20 @@ import { createLauncher } from "./launcher.js";
 import { labWire, stageWire } from "./wires.js";
 
 /** @typedef {import("./interpreter.js").Source} Source */
-/** @typedef {{sentence: string, file: string, line: number}} Mistake without a place: "" and 0 */
+/** @typedef {{sentence: string, file: string, line: number, mayStartLater?: boolean}} Mistake without a place: "" and 0.
+ *   `mayStartLater`: Python could not start, so the same code may work at the next attempt */
 /** @typedef {ReturnType<typeof createSandbox>} Sandbox */
 /**
  * @typedef {object} Listeners
- * @property {(sentence: string) => void} [onStopped] a limit was passed, or Python could not start
+ * @property {(sentence: string, mayStartLater?: boolean) => void} [onStopped] a limit was passed, or Python could not start
  * @property {(text: string) => void} [onOutput] what the protocol prints, except in the second worker
  * @property {(mistake: Mistake) => void} [onMistake] an exception after the source has loaded
  * @property {(sentence: string) => void} [onProgress] while Python starts
  */
+
+/** @param {any} error with which a call was rejected @returns {Mistake} */
+export const mistakeOf = ({ message, cause }) =>
+  cause?.mistake ?? { sentence: message, file: "", line: 0, ...(cause?.mayStartLater && { mayStartLater: true }) };
 
 /** Nothing is downloaded until the first request. @param {Listeners} [listeners] */
 export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {}) {
@@ -32,7 +37,7 @@ export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {
       await loading;
       return await jobs(name, args, options);
     } catch (/** @type {any} */ error) {
-      if (error.cause?.stopped) onStopped?.(error.message);
+      if (error.cause?.stopped) onStopped?.(error.message, error.cause.mayStartLater);
       if (error.cause?.mistake && name !== "load") onMistake?.(error.cause.mistake);
       throw error;
     }
@@ -44,7 +49,7 @@ export function createSandbox({ onStopped, onOutput, onMistake, onProgress } = {
   function load({ main, files }) {
     const loaded = call("load", { main, files: { ...files } }).then(
       (description) => ({ description }),
-      (error) => ({ mistake: error.cause?.mistake ?? { sentence: error.message, file: "", line: 0 } }),
+      (error) => ({ mistake: mistakeOf(error) }),
     );
     loading = loaded;
     return loaded;

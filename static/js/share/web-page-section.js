@@ -95,8 +95,10 @@ const piece = async (name) => (await request(`/web-page/${name}.txt`)).text();
  * @param {boolean} hasOwnCode */
 async function pythonPiece(hasOwnCode) {
   const text = await piece(hasOwnCode ? "python" : "python-without-own-code");
-  const textsAndPaths = text.split(/(?<=>)@(\/python\/[\w.]+)(?=<\/script>)/);
-  const filled = textsAndPaths.map(async (one, at) => (at % 2 ? toBase64(await (await request(one)).blob()) : one));
+  const textsAndPaths = text.split(/>@(\/python\/[\w.]+)(?=<\/script>)/);
+  const filled = textsAndPaths.map(async (one, at) =>
+    at % 2 ? `>${await toBase64(await (await request(one)).blob())}` : one,
+  );
   return (await Promise.all(filled)).join("");
 }
 

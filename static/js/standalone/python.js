@@ -1,7 +1,7 @@
 // Python on a page without a server. It may start in the background; the page speaks of it only while somebody waits.
 import { createSandbox } from "../sandbox/sandbox.js";
 import { labWire } from "../sandbox/wires.js";
-import { el, setText, show } from "../ui/dom.js";
+import { button, el, fill, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Wire} Wire */
 /** @typedef {ReturnType<typeof createPython>} Python */
@@ -16,6 +16,7 @@ const GOES_ON = "The page goes on by itself.";
 export function createPython(notices, scenario, source) {
   const notice = el("p", { id: "python-wait", class: "notice", role: "status", hidden: true });
   notices.append(notice);
+  const failure = el("div", { class: "notice", role: "alert" });
   const sandbox = createSandbox({ onProgress: (sentence) => setText(notice, `${sentence} ${GOES_ON}`) });
   /** @type {Promise<void> | undefined} */
   let starting;
@@ -24,7 +25,7 @@ export function createPython(notices, scenario, source) {
 
   async function launch() {
     const loaded = source && (await sandbox.load(source));
-    if (loaded && "mistake" in loaded) throw new Error(loaded.mistake.sentence);
+    if (loaded && "mistake" in loaded) throw new Error(loaded.mistake.sentence, { cause: loaded.mistake });
     await sandbox.call("nearest", { scenario });
     isReady = true;
     readiness.dispatchEvent(new Event("ready"));
@@ -51,9 +52,22 @@ export function createPython(notices, scenario, source) {
     return sandbox.call(name, args, options);
   }
 
+  /** The reader's change waits meanwhile, so it need not be made again. @param {any} error @returns {Promise<void>} */
+  async function offerRetry(error) {
+    if (!error.cause?.mayStartLater) throw error;
+    const retry = () => readiness.dispatchEvent(new Event("retry"));
+    fill(failure, el("p", {}, error.message), button({ class: "button button-small" }, retry, "Try again"));
+    notices.append(failure);
+    await new Promise((resolve) => {
+      for (const type of ["retry", "ready"]) readiness.addEventListener(type, resolve, { once: true });
+    });
+    failure.remove();
+    return waitForStart().catch(offerRetry);
+  }
+
   /** @returns {Promise<Wire>} an open connection for a stage */
   async function connectStage() {
-    await waitForStart();
+    await waitForStart().catch(offerRetry);
     const wire = sandbox.connect("");
     await new Promise((resolve) => wire.addEventListener("open", resolve, { once: true }));
     return wire;
