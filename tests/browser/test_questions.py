@@ -51,12 +51,16 @@ def test_a_class_votes_twice_and_is_answered(
     accessible(host.page)
     desk.get_by_role("button", name="What does Lieutenant 1 decide?").first.click()
     expect(asked(early)).to_contain_text("What does Lieutenant 1 decide?")
+    for stage in (host, early):
+        expect(asked(stage).get_by_role("heading")).to_be_focused()
     late, screen = lesson.phone(**DARK), lesson.screen(**DARK)
     known = len(lesson.frames[early.page])  # what somebody has seen nobody can take back
     vote(early, "attack")
-    late.page.get_by_role("radio", name="attack").focus()
+    first = late.page.get_by_role("radio", name="attack").element_handle()
+    first.focus()
     late.page.keyboard.press("ArrowDown")  # by key alone: the next one
     expect(asked(late)).to_contain_text("Your choice is in: B")
+    assert first.evaluate("radio => radio.isConnected"), "a new ballot would be read aloud again"
     for stage in (host, screen):
         expect(asked(stage)).to_contain_text("2 of 2 have voted")
         at(stage, 9)
@@ -81,11 +85,15 @@ def test_a_class_votes_twice_and_is_answered(
         assert '"rounds":[[' not in heard, "nor how anybody voted at first"
     answered(lesson, early, late, screen)
     expect(asked(late)).to_contain_text("You were right: A, “attack”.")
+    expect(asked(late).get_by_role("heading")).to_be_focused()
+    expect(asked(late).get_by_role("cell", name="2 votes")).to_be_visible()
+    expect(asked(screen).get_by_role("img", name="Second vote: 2 votes of 2")).to_be_visible()
     for stage in (host, late, screen):
         accessible(stage.page)
     assert late.page.evaluate("document.documentElement.scrollWidth") <= 390
     press(lesson, "Done")
     expect(asked(late)).to_have_count(0)
+    expect(words(late)).to_be_focused()
     own_question(lesson, late)
 
 
@@ -109,6 +117,8 @@ def own_question(lesson: Class, phone: Stage) -> None:
     desk.get_by_label("Option A", exact=True).fill("=1+1")
     desk.get_by_role("button", name="Ask this").click()
     expect(desk.get_by_role("alert")).to_contain_text("two different options")
+    expect(desk.get_by_role("alert")).to_contain_text("Option B is empty")
+    expect(desk.get_by_label("Option B", exact=True)).to_be_focused()
     desk.get_by_label("Option B", exact=True).fill("לא!")
     expect(desk.get_by_label("Option B", exact=True)).to_have_css("direction", "rtl")
     desk.get_by_role("button", name="Ask this").click()

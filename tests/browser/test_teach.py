@@ -19,9 +19,12 @@ def test_the_game_waits_for_players(profile: Profile, accessible: Callable[[Page
     accessible(page)
     phone = Class(profile, Stage(page), page.url.split("/")[-2]).phone()
     page.reload()
+    page.get_by_label("No time limit for a move").check()
     page.get_by_role("button", name="Start the game").click()
     expect(page.locator("#lobby")).to_be_hidden()
     expect(phone.page.get_by_text("Hold to see your secret")).to_be_visible()
+    expect(phone.page.get_by_role("heading", name="You are")).to_be_focused()
+    expect(phone.page.locator(".game-clock")).to_be_empty()
 
 
 def test_a_tour_starts_and_the_bar_fits_a_phone(profile: Profile):

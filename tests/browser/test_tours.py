@@ -34,6 +34,14 @@ CONTROLS = (
     ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
 )
 CONTROLS_MAX = 15
+RECORD_ANNOUNCED = """() => {
+    window.announced = [];
+    for (const region of document.querySelectorAll("#tour-panel :is([aria-live], [role=status])")) {
+        new MutationObserver((changes) => {
+            for (const { addedNodes } of changes) if (addedNodes.length) announced.push(region.id);
+        }).observe(region, { childList: true });
+    }
+}"""
 LESSON = """# Généraux
 
 ## Two losses
@@ -243,7 +251,9 @@ S1 sends heartbeats. Watch “Does one order explain all answers?”.
     expect(Stage(page).ghosts().first).to_be_attached()
 
 
-def test_a_phone_shows_the_situation_the_button_and_the_view(person: Callable[..., Page]) -> None:
+def test_a_phone_shows_the_situation_the_button_and_the_view(
+    person: Callable[..., Page], accessible: Callable[..., None]
+) -> None:
     page = person(viewport={"width": 390, "height": 844}, has_touch=True, reduced_motion="reduce")
     page.goto("/embed/learn/failure-kafka-kip-101/4")
     expect(page.locator("#situation")).to_contain_text("Broken")
@@ -257,6 +267,13 @@ def test_a_phone_shows_the_situation_the_button_and_the_view(person: Callable[..
     expect(page.locator("#tour-reply")).to_be_in_viewport(ratio=0.99)
     click_in_sight(page.locator("#view-toggle"))
     expect(page.locator("#diagram")).to_be_visible()
+    accessible(page)
+
+    page.set_viewport_size({"width": 320, "height": 256})  # a laptop at 400 %
+    press(page, "Next")
+    for part in ("#tour-title", "#tour-heading", "#tour-next"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+    assert page.evaluate("document.documentElement.scrollWidth") <= 320
 
 
 def test_playing_a_live_run_is_no_change_of_the_task(page: Page) -> None:
@@ -305,9 +322,13 @@ def test_a_reader_keeps_the_place_and_own_changes(page: Page) -> None:
     page.reload()
     press(page, "Back to step 1")
     expect(stage.arrow("a~b.Attack")).to_have_attribute("data-fate", "delivered")
+    page.evaluate(RECORD_ANNOUNCED)
     page.keyboard.press("PageDown")
     page.keyboard.press("PageDown")
     expect(page.locator("#tour-reply")).to_contain_text("The answer is “Ack 2”")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    parts = ("place", "heading", "text", "question", "reply")
+    assert page.evaluate("announced") == [f"tour-{part}" for part in parts]
     page.go_back()
     press(page, "Show my changes")
     expect(stage.arrow("a~b.Attack")).to_have_attribute("data-fate", "dropped")

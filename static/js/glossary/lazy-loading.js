@@ -15,8 +15,8 @@ export function loadGlossary(slugs) {
   if (begun) return;
   begun = true;
   const page = byId("toasts").ownerDocument;
-  const begin = async (/** @type {Event} */ event) => {
-    if (stands(event)) return;
+  const begin = async (/** @type {Event | null} */ event) => {
+    if (event && stands(event)) return;
     for (const sign of SIGNS) page.removeEventListener(sign, begin);
     try {
       const { markTerms } = await import("./mark-terms.js");
@@ -26,4 +26,6 @@ export function loadGlossary(slugs) {
     }
   };
   for (const sign of SIGNS) page.addEventListener(sign, begin, { passive: true });
+  // A tour's texts are live regions: marking them at the first key would have them read aloud again.
+  if (page.getElementById("tour-text")) void begin(null);
 }

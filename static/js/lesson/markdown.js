@@ -12,7 +12,7 @@ const HEADING_MAX_CHARS = 120;
 const escaped = (text) => withBackslashes(text).replace(/\\(\[(?=[ xX]?\\])|<(?=!))/g, (_, sign) => `&#${sign.charCodeAt(0)};`);
 
 /** @param {string} text */
-const withBackslashes = (text) => text.replace(/[\\[\]*_<>\x60#&|~$]|:(?=\/\/)|^[-+=]|(?<=^\d+)[.)]/g, "\\$&");
+const withBackslashes = (text) => text.replace(/[\\[\]*_<>\x60#&|~$]|:(?=\/\/)|^[-+=]/g, "\\$&").replace(/^(\d+)([.)])/, "$1\\$2");
 
 /** An address becomes code, because the server would show its run in place of the step's. @param {string} note */
 const quoted = (note) =>
@@ -23,14 +23,14 @@ const quoted = (note) =>
 
 /** @param {string} text */
 function heading(text) {
-  const letters = [...text.replace(/(?<!\.)\.$/, "")];
+  const letters = [...text.replace(/(^|[^.])\.$/, "$1")];
   return escaped(letters.length > HEADING_MAX_CHARS ? `${letters.slice(0, HEADING_MAX_CHARS - 1).join("")}…` : letters.join(""));
 }
 
 /** A lesson with a step for each moment. If there are too many, those with a note stay, and then the first ones.
  * @param {string} title @param {string} link to the run, without a fragment @param {Step[]} moments */
 export function tourOf(title, link, moments) {
-  const kept = new Set(moments.toSorted((a, b) => Number(!a.note) - Number(!b.note)).slice(0, STEPS_MAX));
+  const kept = new Set([...moments].sort((a, b) => Number(!a.note) - Number(!b.note)).slice(0, STEPS_MAX));
   const steps = moments
     .filter((moment) => kept.has(moment))
     .flatMap(({ text, tick, count, detail, note }, index) => [

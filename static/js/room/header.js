@@ -57,13 +57,14 @@ export function createRoomHeader(hands) {
 }
 
 /** @param {Place} place */
-function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled }) {
+function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled, checking }) {
   if (over) return over;
   if (!me) return "Joining…";
   if (link !== "open") return "The connection is lost. Coming back…";
   if (mode === "host") {
     return me.role === "cohost" ? `You are co-teacher: ${crowdWords(crowd)}` : crowdWords(crowd);
   }
+  if (checking) return mode === "screen" ? "Checking the connection…" : `You are ${me.name}. Checking the connection…`;
   const hidden = state && state.curtain !== null ? ", who hides what comes next" : "";
   if (mode === "screen") return `This screen follows the teacher${hidden}`;
   if (isPlayed(state)) return `You are ${me.name}. The class plays this run`;

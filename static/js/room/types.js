@@ -20,6 +20,7 @@
  * @property {import("./socket.js").Told} told what was said about questions last
  * @property {string} over why it is over; empty while it is not
  * @property {boolean} [revealing] the run plays towards the event that answers the question
+ * @property {boolean} [checking] the page has woken, and the server has not answered since
  * @property {boolean} stalled the live run should play, but nobody extends it
  * @property {"connecting" | "open" | "lost"} link
  */

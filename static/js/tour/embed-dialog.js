@@ -4,6 +4,7 @@ import { readLesson } from "../lesson/load.js";
 import { frameCode } from "../share/addresses.js";
 import { copyText } from "../ui/clipboard.js";
 import { button, el, setText } from "../ui/dom.js";
+import { howToCopy } from "../ui/how-to-copy.js";
 import { reachWarning } from "../ui/link-reach.js";
 import { openModal } from "../ui/modal.js";
 import { publicLink } from "../ui/public-link.js";
@@ -25,7 +26,7 @@ export async function openEmbedDialog({ name, lesson }, markdown, origin) {
   const status = el("span", { role: "status" });
   async function copy() {
     field.select();
-    setText(status, (await copyText(code)) ? "✓ Copied" : "Press Ctrl+C to copy the code.");
+    setText(status, (await copyText(code)) ? "✓ Copied" : howToCopy("code"));
   }
   const dialog = openModal(
     { class: "dialog tour-embed-dialog", "aria-label": "Embed this tour", closedby: "any" },

@@ -69,10 +69,11 @@ export function createPollPanel(page, choose, reveal, footOf) {
     const reached = root.contains(page.activeElement);
     const { question, voted, here, mode } = asked;
     const now = openVote(question.phase);
-    // A student's focus goes to a new question. The host's stays on the button that leads the class.
-    const takesFocus = mode === "viewer" && question.number !== number;
+    // The focus goes to a new question, but the host of a tour stays on the button that leads through it.
+    const leadsTour = mode === "host" && page.body.hasAttribute("data-lesson");
+    const takesFocus = !leadsTour && question.number !== number;
     number = question.number;
-    set(parts.text, { "aria-live": mode !== "viewer" && "polite" });
+    set(parts.text, { "aria-live": leadsTour && "polite" });
     const newPhase = phase !== `${question.number} ${question.phase}`;
     if (newPhase) {
       phase = `${question.number} ${question.phase}`;
