@@ -42,11 +42,6 @@ def main(argv: Sequence[str] | None = None) -> int:
     if has_file and words[0] not in (SERVE, "help"):
         words.insert(0, SERVE)
     options = parser().parse_intermixed_args(["--help"] if words == ["help"] else words)
-    if sys.platform == "win32":
-        raise SystemExit(
-            "Parley's server needs Linux or macOS; on Windows, install Parley in WSL. "
-            f"These commands work here: {', '.join(COMMANDS)}."
-        )
     _set_addresses(options)
     if options.file:
         os.environ["DJANGO_SETTINGS_MODULE"] = "playground.features.watched_file.settings"

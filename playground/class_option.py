@@ -18,6 +18,7 @@ from playground.infrastructure.config.local_network import (
     own_addresses,
 )
 from playground.infrastructure.transport.listening import FIRST
+from protocols.operating_system.network import firewall_advice
 
 NO_NETWORK: Final = (
     "--class found no network. Connect this computer to the students’ Wi-Fi or to a phone’s "
@@ -69,6 +70,8 @@ def class_notice(addresses: Sequence[str], port: int, file: Path | None) -> list
         f"Students join at {first}join/",
         "Everybody on this network can now open Parley. It asks for no password.",
     ]
+    if advice := firewall_advice():
+        lines.append(advice)
     if public := [address for address in addresses if ip_address(address).is_global]:
         lines.append(
             f"Warning: {public[0]} is a public address. Unless a firewall blocks it, "

@@ -5,12 +5,9 @@ It prepares the static files and the database, opens a port and the browser, and
 
 from __future__ import annotations
 
-import os
-import sys
 import webbrowser
 from pathlib import Path
 from threading import Thread
-from typing import Final
 
 import django
 from django.conf import settings
@@ -25,9 +22,7 @@ from playground.infrastructure.database.single_process import lock_database, loc
 from playground.infrastructure.database.tables import create_tables
 from playground.infrastructure.static_files.collecting import collect_static_files
 from playground.infrastructure.transport.listening import HOST, listen
-
-SCREENS: Final = ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER")
-"""variables of which one is set where a browser can open a window"""
+from protocols.operating_system.desktop import can_open_browser
 
 
 def serve(port: int, *, browser: bool, file: Path | None = None) -> None:
@@ -55,7 +50,7 @@ def serve(port: int, *, browser: bool, file: Path | None = None) -> None:
     # Only now: its import reads the list of the static files.
     from playground.server import ParleyServer  # noqa: PLC0415
 
-    if browser and (sys.platform == "darwin" or any(map(os.environ.get, SCREENS))):
+    if browser and can_open_browser():
         # A browser in the terminal would not return before it has got its page.
         Thread(target=webbrowser.open, args=[home], daemon=True).start()
     ParleyServer(server.detach()).run()
@@ -78,7 +73,7 @@ def _watch(file: Path) -> str:
     # These need Django's apps and the list of the static files.
     from playground.features.rooms.live.process_hub import the_hub  # noqa: PLC0415
     from playground.features.watched_file.watcher import WATCHER  # noqa: PLC0415
-    from playground.server import reactor  # noqa: PLC0415
+    from playground.infrastructure.transport.event_loop import reactor  # noqa: PLC0415
 
     WATCHER.open(file)
     reactor.callLater(0, lambda: the_hub().start(WATCHER.follow()))

@@ -9,7 +9,6 @@ from __future__ import annotations
 import gc
 import os
 import signal
-import socket
 from argparse import ArgumentParser
 from functools import partial
 from pathlib import Path
@@ -21,13 +20,12 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
 # ruff: noqa: E402 - without garbage collection the imports take a third less time
 gc.disable()
 
-from daphne.server import Server  # first: it chooses the event loop
+from playground.infrastructure.transport.event_loop import Server, reactor  # before Daphne
 
 # isort: split
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import DatabaseError
-from twisted.internet import reactor as _reactor
 
 from playground.asgi import application, long_polling
 from playground.features.rooms.live.process_hub import the_hub
@@ -44,14 +42,15 @@ from playground.infrastructure.static_files import static_archive
 from playground.infrastructure.transport import open_files
 from playground.infrastructure.transport.guarded_socket import GuardedSocket
 from playground.infrastructure.transport.http_connection import HttpConnection
+from playground.infrastructure.transport.listener import Listener
 from playground.infrastructure.transport.listening import FIRST, listen_at
 from playground.infrastructure.wire.close_codes import CloseCode
+from protocols.operating_system.processes import STOP_SIGNALS
 
 gc.freeze()
 # Runs make many small objects and hardly any cycles, so frequent collections would find nothing.
 gc.set_threshold(20_000)
 gc.enable()
-reactor: Any = _reactor
 FINISH_S: Final = 3.0
 """seconds at most to finish answers and database writes after the signal to stop"""
 
@@ -73,9 +72,9 @@ class ParleyServer(Server):
             "ready_callable": self.ready,
         }
         super().__init__(**about)
-        self.endpoints: list[str] = []  # Daphne needs one, but assumes IPv4: see `adopt_port`
+        self.endpoints: list[str] = []  # Daphne needs one, but the Listener accepts
         self.descriptor = descriptor
-        self.files_limit = open_files.raise_limit()
+        self.connections_max = open_files.connections_max()
 
     def ready(self) -> None:
         """Everything is set up, but the event loop does not run yet."""
@@ -83,30 +82,22 @@ class ParleyServer(Server):
             static_archive.add_release(Path(settings.STATIC_ROOT), Path(settings.STATIC_ARCHIVE))
         self.http_factory.protocol = HttpConnection
         self.ws_factory.protocol = GuardedSocket
-        self.port = self.adopt_port()
+        self.listener = Listener(self.descriptor, self.http_factory, self.connections_max, reactor)
         if current_thread() is main_thread():  # or else the reloader of `runserver` has the signals
-            for number in (signal.SIGTERM, signal.SIGINT):
+            for number in STOP_SIGNALS:
                 signal.signal(number, lambda *_: reactor.callFromThread(self.drain))
         reactor.callWhenRunning(the_hub)
         reactor.callLater(render_limits.warm_up_after_seconds, RENDERER.warm_up)
         for kind in ("room", "stage"):
             metrics.SOCKETS.labels(kind).set_function(partial(self.open, kind))
 
-    def adopt_port(self) -> Any:
-        """Hand the listening socket to Twisted, which keeps a copy of its descriptor."""
-        with socket.socket(fileno=self.descriptor) as listener:
-            listener.setblocking(False)
-            return reactor.adoptStreamPort(self.descriptor, listener.family, self.http_factory)
-
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> Any:
         """A request has come. Close its connection after the answer if this process is stopping or
-        has few files left.
+        has many connections.
         """
-        if scope["type"] == "http":
-            descriptor = protocol.transport.fileno()
-            if Readiness.stopping or not open_files.may_keep_alive(descriptor, self.files_limit):
-                protocol.channel.persistent = False
-                protocol.setHeader(b"Connection", b"close")
+        if scope["type"] == "http" and (Readiness.stopping or not self.listener.may_keep_alive):
+            protocol.channel.persistent = False
+            protocol.setHeader(b"Connection", b"close")
         return super().create_application(protocol, scope)
 
     def drain(self) -> None:
@@ -139,8 +130,7 @@ class ParleyServer(Server):
 
     def finish(self, latest: float) -> None:
         """Stop once all sockets are closed, all answers sent and all database writes done."""
-        if not self.port.disconnecting:
-            self.port.stopListening()
+        self.listener.close()
         serving = any("disconnected" not in about for about in self.connections.values())
         if (serving or reactor.getWriters() or the_database().waiting) and monotonic() < latest:
             reactor.callLater(0.05, self.finish, latest)

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import json
 import os
-import resource
 import runpy
 import sys
 from time import monotonic
@@ -18,8 +17,8 @@ from playground.features.lab import lab_limits
 from playground.features.lab.job_request import read_request
 from playground.features.lab.last_line import OUT_OF_MEMORY_STATUS, refusal_line
 from playground.infrastructure.child_processes import own_source
-from playground.infrastructure.child_processes.child_limits import limit_this_process, set_limit
 from protocols import errors, own_slugs
+from protocols.operating_system.process_limits import limit_this_process
 from protocols.own_file.prints import own_prints_on_standard_error
 from protocols.search.jobs import run_job
 
@@ -28,8 +27,7 @@ def main() -> None:
     """A bug of ours ends the process with a traceback, which the parent logs."""
     # Read first: afterwards a thread consumes standard input to notice the parent's end.
     request = sys.stdin.buffer.readline() if sys.argv[1:] == ["--job"] else None
-    limit_this_process(lab_limits.nice, lab_limits.memory_max_bytes)
-    set_limit(resource.RLIMIT_CPU, lab_limits.seconds_max)  # the parent also watches the time
+    limit_this_process(lab_limits.nice, lab_limits.memory_max_bytes, lab_limits.seconds_max)
     own_source.load_in_child()
     if request is None:
         runpy.run_module("protocols", run_name="__main__", alter_sys=True)

@@ -39,6 +39,7 @@ GAME = (
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
     SENTENCES: (),
+    "protocols.operating_system": (),
     "protocols.kernel.common": (),
     "protocols.kernel.authoring": COMMON,
     "protocols.kernel.scenario": AUTHORING,
@@ -169,6 +170,8 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.teaching.lessons",
     ),
 }
+for row in ("pictures", "own_file", "frontends.cli", "__main__"):
+    MAY_IMPORT[f"protocols.{row}"] += ("protocols.operating_system",)
 
 # The modules of protocols/ that the server and scripts/ may import, beside the public interface.
 SERVER_MAY_IMPORT = (
@@ -191,6 +194,7 @@ SERVER_MAY_IMPORT = (
     "protocols.teaching.lessons",
     "protocols.teaching.link_fragment",
     "protocols.frontends.notebook",
+    "protocols.operating_system",
     "protocols.own_file",
     "protocols.pictures",
     "protocols.playing",

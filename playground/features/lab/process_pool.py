@@ -4,19 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import os
-import signal
-import sys
-from asyncio.subprocess import PIPE, Process
 from collections.abc import AsyncGenerator
 from typing import Any
 
 import msgspec
-from django.conf import settings
 
 from playground.features.lab import lab_limits
+from playground.features.lab.job_process import JobProcess
 from playground.features.lab.last_line import OUT_OF_MEMORY_STATUS, OutOfTime, raise_refusal
 from protocols import errors
+from protocols.operating_system.process_limits import ended_at_limit
 
 
 class ProcessPool:
@@ -58,42 +55,20 @@ def too_many_waiting(waiting: int) -> errors.LimitReached:
 
 
 async def _run(request: str) -> AsyncGenerator[bytes, None]:
-    process = await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "playground.lab.child", "--job",
-        stdin=PIPE, stdout=PIPE, stderr=PIPE, cwd=settings.BASE_DIR,
-        limit=lab_limits.line_max_bytes,
-    )  # fmt: skip
-    line = b""
+    process = JobProcess(request)
+    last = b""
     try:
         async with asyncio.timeout(lab_limits.seconds_max):
-            assert process.stdin
-            assert process.stdout
-            process.stdin.write(f"{request}\n".encode())
-            async for line in process.stdout:
+            while line := await process.line():
+                last = line
                 raise_refusal(line)
                 yield line
-            await _ended(process, line)
+            status, traceback = await process.ended()
     except TimeoutError:
-        raise _stopped(f"after {lab_limits.seconds_max} seconds", line) from None
+        raise _stopped(f"after {lab_limits.seconds_max} seconds", last) from None
     finally:
-        if process.returncode is None:
-            # Not process.kill(): it may reap the process itself, and asyncio then misses its end.
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(process.pid, signal.SIGKILL)
-        try:
-            await process.wait()
-        except asyncio.CancelledError:
-            # If Redis fails, a job may be cancelled while it stops, and its loop closes next.
-            await process.wait()
-            raise
-
-
-async def _ended(process: Process, last: bytes) -> None:
-    """Raises OutOfTime if the process was stopped, and RuntimeError for a bug of ours."""
-    assert process.stderr
-    traceback = (await process.stderr.read()).decode(errors="replace").strip()
-    status = await process.wait()
-    if status < 0 or status == OUT_OF_MEMORY_STATUS:
+        await process.stop()
+    if ended_at_limit(status) or status == OUT_OF_MEMORY_STATUS:
         raise _stopped("at its limit of time or memory", last)
     if status:
         raise RuntimeError(traceback)

@@ -17,6 +17,7 @@ LEFT_OUT: Final = (
     "__main__.py",
     "comparison/",
     "frontends/cli/",
+    "operating_system/",
     "teaching/homework/",
     "teaching/lessons/",
 )

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import os
-import sys
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from protocols.operating_system.desktop import application_data
+
 PACKAGE: Final = Path(__file__).resolve().parents[2]
-DATA: Final = {"darwin": "Library/Application Support", "win32": "AppData/Local"}
-"""where a person's applications keep their data, by system, in the home folder; elsewhere it is
-.local/share"""
 
 
 class Folders(NamedTuple):
@@ -43,5 +41,4 @@ def user_data() -> Path:
     relative path in it is ignored, as its specification demands.
     """
     chosen = Path(os.environ.get("XDG_DATA_HOME", ""))
-    usual = Path.home() / DATA.get(sys.platform, ".local/share")
-    return (chosen if chosen.is_absolute() else usual) / "parley"
+    return (chosen if chosen.is_absolute() else application_data()) / "parley"

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from ipaddress import ip_address
 from pathlib import Path
 from typing import Final
 
 import ifaddr
 
+from protocols.operating_system.network import is_local_adapter
+
 EVERYWHERE: Final = ("0.0.0.0", "::")  # noqa: S104 - only where a setting asks for it
-LOCAL_ADAPTER: Final = re.compile(
-    r"wl|wifi|en|eth|usb|bnep|(em|p\d+p|lan|vlan|bond|team|br|u?ap|ra|mlan)\d"
-)
-"""how the names of adapters for Wi-Fi, cables and tethering begin in Linux, macOS and WSL. VPNs and
-virtual machines, which phones rarely reach, choose any name, so no list of those is complete."""
 ADAPTER_STATES: Final = Path("/sys/class/net")
 
 
@@ -37,7 +33,7 @@ def _is_local(adapter: str) -> bool:
         state = (ADAPTER_STATES / adapter.partition(":")[0] / "operstate").read_text("ascii")
     except OSError:
         state = ""
-    return bool(LOCAL_ADAPTER.match(adapter.lower())) and "down" not in state
+    return is_local_adapter(adapter) and "down" not in state
 
 
 def is_this_machine(host: str) -> bool:

@@ -8,7 +8,6 @@ when the process ends in any way.
 
 from __future__ import annotations
 
-import fcntl
 import os
 from contextlib import suppress
 from itertools import count
@@ -17,6 +16,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.checks import Error, Tags, register
+from django.core.files import locks
 from django.db import connection
 
 
@@ -27,12 +27,10 @@ def lock_database() -> int | None:
     path = _file()
     if not path:
         return None
-    lock = os.open(f"{path}.lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
+    lock = os.open(f"{path}.lock", os.O_RDWR | os.O_CREAT, 0o600)
+    if not locks.lock(lock, locks.LOCK_EX | locks.LOCK_NB):
         os.close(lock)
-        raise SystemExit(why_not(path)) from None
+        raise SystemExit(why_not(path))
     return lock
 
 

@@ -12,17 +12,17 @@ import traceback
 import warnings
 from collections.abc import Callable
 from contextlib import suppress
-from multiprocessing.connection import Connection
 from time import process_time
 from typing import Final
 
 from playground.infrastructure.body_store import Body, compressed
 from playground.infrastructure.child_processes import own_source
-from playground.infrastructure.child_processes.child_limits import limit_this_process
 from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Job, RenderBug
 from playground.infrastructure.render_pool.qr_code import qr_file
 from protocols import Refused, Run, Scenario, errors, parse, pictures
+from protocols.operating_system.process_limits import limit_this_process
+from protocols.operating_system.processes import PipeEnd
 from protocols.pictures.beginning import shortened
 from protocols.pictures.preparation import STEADY_TICKS, prepare, run_for_export, within
 from protocols.pictures.preview_card import preview_file, preview_words
@@ -60,7 +60,7 @@ FROM_TEXT: Final[dict[str, Callable[[str], bytes]]] = {
 def main() -> None:
     """Answer jobs until the parent ends."""
     limit_this_process(render_limits.nice, render_limits.memory_max_bytes)
-    with Connection(int(sys.argv[1])) as parent, suppress(EOFError, ConnectionError):
+    with PipeEnd(int(sys.argv[1])) as parent, suppress(EOFError, ConnectionError):
         parent.send(None)
         while True:
             parent.send(answer(parent.recv()))

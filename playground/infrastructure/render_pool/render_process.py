@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import sys
-from multiprocessing.connection import Connection, Pipe
-from subprocess import PIPE, Popen
+from multiprocessing.connection import Pipe
+from subprocess import Popen
 from typing import Any
 
 from django.conf import settings
@@ -12,6 +11,7 @@ from django.conf import settings
 from playground.infrastructure.body_store import Body
 from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Interrupted, Job
+from protocols.operating_system.processes import PipeEnd, start_module
 
 
 class RenderProcess:
@@ -20,7 +20,7 @@ class RenderProcess:
     def __init__(self, seconds_max: float) -> None:
         self.seconds_max = seconds_max
         self.child: Popen[bytes] | None = None
-        self._connection: Connection
+        self._connection: PipeEnd
 
     def render(self, job: Job) -> Body:
         """The job's file. Raises Interrupted, or the child's Refused or RenderBug."""
@@ -50,17 +50,11 @@ class RenderProcess:
         self.stop()
         self._connection, theirs = Pipe()
         with theirs:
-            self.child = Popen(  # noqa: S603 - no argument comes from a client
-                [
-                    sys.executable,
-                    "-m",
-                    "playground.infrastructure.render_pool.child",
-                    str(theirs.fileno()),
-                ],
-                stdin=PIPE,  # the child ends when this closes
-                pass_fds=[theirs.fileno()],
+            self.child = start_module(
+                "playground.infrastructure.render_pool.child",
+                str(theirs.fileno()),
+                inherited=[theirs.fileno()],
                 cwd=settings.BASE_DIR,
-                start_new_session=True,  # Ctrl+C is for the server only
             )
         self._receive(render_limits.start_seconds)
 

@@ -6,13 +6,13 @@ server that starts during another's `collectstatic` would send some file as empt
 
 from __future__ import annotations
 
-import fcntl
 from hashlib import sha256
 from importlib.metadata import distribution
 from pathlib import Path
 from typing import Final
 
 from django.conf import settings
+from django.core.files import locks
 from django.core.management import call_command
 
 STAMP: Final = ".collected-from"
@@ -26,8 +26,8 @@ def collect_static_files() -> None:
     if _stamp(root) == sources:
         return
     root.mkdir(parents=True, exist_ok=True)
-    with (root / LOCK).open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with (root / LOCK).open("a") as lock:
+        locks.lock(lock, locks.LOCK_EX)
         if _stamp(root) == sources:  # another server has collected them meanwhile
             return
         said = "Parley prepares its pages. Only the first start of a version takes so long."

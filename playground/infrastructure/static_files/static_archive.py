@@ -8,7 +8,6 @@ name means the same file in every release.
 
 from __future__ import annotations
 
-import fcntl
 import json
 import logging
 import os
@@ -18,6 +17,7 @@ from pathlib import Path
 from typing import Final
 
 from django.conf import settings
+from django.core.files import locks
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 from whitenoise.media_types import MediaTypes
@@ -36,8 +36,8 @@ def add_release(static_root: Path, archive: Path) -> None:
     """
     try:
         archive.mkdir(parents=True, exist_ok=True)
-        with (archive / ".lock").open("w") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)  # workers may start together
+        with (archive / ".lock").open("a") as lock:
+            locks.lock(lock, locks.LOCK_EX)  # workers may start together
             _copy_release(static_root, archive)
             releases = sorted(archive.glob(RELEASE_FOLDERS), key=os.path.getmtime)
             for release in releases[:-RELEASES_KEPT]:

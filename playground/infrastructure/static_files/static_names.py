@@ -37,6 +37,7 @@ class HashedModules(CompressedManifestStaticFilesStorage):
     def post_process(
         self, paths: dict[str, Any], dry_run: bool = False, **options: Any
     ) -> Iterator[Any]:
+        paths = {self.clean_name(name): place for name, place in paths.items()}
         paths = {name: place for name, place in paths.items() if not name.startswith(SOURCES)}
         if not dry_run:
             scripts = {
@@ -46,7 +47,7 @@ class HashedModules(CompressedManifestStaticFilesStorage):
             }
             self._scripts_hash = sha256("".join(scripts.values()).encode()).hexdigest()[:12]
             for name, text in scripts.items():
-                Path(self.path(name)).write_text(self._with_scripts_hash(text), "utf-8")
+                Path(self.path(name)).write_bytes(self._with_scripts_hash(text).encode())
             paths |= {name: (self, name) for name in scripts}
         yield from super().post_process(paths, dry_run, **options)
 
@@ -55,7 +56,8 @@ class HashedModules(CompressedManifestStaticFilesStorage):
     ) -> str:
         if PLACEHOLDER in name:
             return self._with_scripts_hash(name)
-        return super().hashed_name(name, content, filename)
+        # On Windows, Django puts a backslash before the file's name.
+        return self.clean_name(super().hashed_name(name, content, filename))
 
     def compress_files(self, paths: set[str]) -> Iterator[tuple[str, str]]:
         """Pyodide has 13 MB: compress only its hashed copies, only once, and at a quick level."""

@@ -134,7 +134,7 @@ class GuardedSocket(WebSocketProtocol):
     @property
     def unread(self) -> int:
         """Bytes that wait because the client does not read."""
-        return len(self.transport.dataBuffer) + int(self.transport._tempDataLen)
+        return int(self.transport.unsent_bytes)
 
     def cut(self) -> None:
         """Abort the connection: a close frame would have to wait behind all that is unread."""

@@ -14,13 +14,17 @@ SENTENCE: Final = (
     "This address is too long for Parley. "
     f"The link to a run may have {limits.text_max_chars:,} characters before its #.\n"
 )
-REFUSAL: Final = (
-    "HTTP/1.1 414 URI Too Long\r\nContent-Type: text/plain; charset=utf-8\r\n"
-    f"Content-Length: {len(SENTENCE)}\r\nConnection: close\r\n\r\n{SENTENCE}"
-).encode("ascii")
 LINGER_S: Final = 5
 """seconds for which the rest of a refused request is read and dropped. To close with unread data
 would reset the connection, and the client could lose the answer."""
+
+
+def last_answer(status: str, text: str) -> bytes:
+    """An HTTP response in plain ASCII, after which the client closes the connection."""
+    return (
+        f"HTTP/1.1 {status}\r\nContent-Type: text/plain; charset=utf-8\r\n"
+        f"Content-Length: {len(text)}\r\nConnection: close\r\n\r\n{text}"
+    ).encode("ascii")
 
 
 class HttpConnection(HTTPChannel):
@@ -59,5 +63,5 @@ class HttpConnection(HTTPChannel):
         """Send the sentence, once."""
         if not self.is_refused:
             self.is_refused = True
-            self.transport.write(REFUSAL)
+            self.transport.write(last_answer("414 URI Too Long", SENTENCE))
             self.setTimeout(LINGER_S)  # type: ignore[no-untyped-call]

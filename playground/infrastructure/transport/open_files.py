@@ -3,32 +3,26 @@
 from __future__ import annotations
 
 import logging
-import resource
-from contextlib import suppress
 from typing import Final
 
+from protocols.operating_system.process_limits import raise_open_files_limit
+
 logger = logging.getLogger("parley.server")
-WANTED_FILES: Final = (65_536, 10_240)
-"""soft limits to try in turn: macOS reports no hard limit, but may refuse more than 10,240"""
 NEEDED_FILES: Final = 4_096
 """for 300 browsers that arrive together: a WebSocket, six connections and six static files each"""
-KEEP_ALIVE_SHARE: Final = 0.25
-"""share of the limit that idle HTTP connections may take"""
+SPARE_FILES: Final = 128
+"""for the database, static files and refusals; at most a quarter of the limit"""
+BATCHED_CONNECTIONS: Final = 2_000
+"""on Windows, which sets no limit, but where each connection slows every turn of the event loop"""
 
 
-def raise_limit() -> int:
-    """Raise the soft limit as far as it is useful and allowed, and return it. Logs a warning if it
-    is too low for a large class.
+def connections_max() -> int:
+    """Raise the limit, and return how many connections fit. Logs a warning if it is too low for a
+    large class.
     """
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    if soft == resource.RLIM_INFINITY:
-        return max(WANTED_FILES)
-    for wanted in WANTED_FILES:
-        allowed = wanted if hard == resource.RLIM_INFINITY else min(wanted, hard)
-        if allowed > soft:
-            with suppress(ValueError, OSError):
-                resource.setrlimit(resource.RLIMIT_NOFILE, (allowed, hard))
-                soft = allowed
+    soft = raise_open_files_limit()
+    if soft is None:
+        return BATCHED_CONNECTIONS
     if soft < NEEDED_FILES:
         logger.warning(
             "This process may open only %d files, so part of a large class may fail to connect. "
@@ -37,12 +31,4 @@ def raise_limit() -> int:
             soft,
             NEEDED_FILES,
         )
-    return soft
-
-
-def may_keep_alive(descriptor: int, limit: int) -> bool:
-    """Whether this HTTP connection may stay open after its answer.
-
-    The system always assigns the lowest free descriptor, so a high one means that many are in use.
-    """
-    return descriptor < limit * KEEP_ALIVE_SHARE
+    return soft - min(SPARE_FILES, soft // 4)

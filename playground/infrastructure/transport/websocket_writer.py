@@ -34,7 +34,7 @@ def send_now(transport: Any, data: bytes) -> None:
     waits in Twisted's transport, which also notices if the client has gone.
     """
     sent = 0
-    if not (transport.dataBuffer or transport._tempDataBuffer or transport.disconnecting):
+    if not (transport.unsent_bytes or transport.disconnecting):
         try:
             sent = transport.socket.send(data)
         except OSError:

@@ -5,8 +5,10 @@ from __future__ import annotations
 import os
 from typing import Any
 
+from playground.infrastructure.transport.event_loop import Server  # before Daphne
+
+# isort: split
 from daphne.management.commands.runserver import Command as DaphneCommand
-from daphne.server import Server
 from django.db import DatabaseError
 from django.utils.autoreload import raise_last_exception
 

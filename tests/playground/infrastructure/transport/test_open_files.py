@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from playground.infrastructure.transport import open_files
+from protocols.operating_system.process_limits import raise_open_files_limit
 from tests.support.rooms.room_client import Person, gathered, new_room, people
 from tests.support.serving import Site
 
@@ -47,7 +47,7 @@ async def test_every_student_gets_in(
     class LimitedSite(Site):
         launcher = ("sh", "-c", f'ulimit {ulimit} && exec "$@"', "sh")
 
-    open_files.raise_limit()  # this process holds the other end of each connection
+    raise_open_files_limit()  # this process holds the other end of each connection
     with ExitStack() as kept:
         site = LimitedSite(statics, tmp_path / "site.log")
         kept.callback(site.stop)
@@ -69,4 +69,4 @@ def test_a_system_without_a_hard_limit_may_refuse_a_high_one(monkeypatch: pytest
 
     monkeypatch.setattr(resource, "getrlimit", lambda _: (256, resource.RLIM_INFINITY))
     monkeypatch.setattr(resource, "setrlimit", as_macos)
-    assert open_files.raise_limit() == 10_240
+    assert raise_open_files_limit() == 10_240

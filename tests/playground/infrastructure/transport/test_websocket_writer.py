@@ -25,7 +25,7 @@ class Transport(SimpleNamespace):
     """As Twisted's, as far as it matters."""
 
     def __init__(self, wire: Any, waiting: bytes = b"") -> None:
-        super().__init__(socket=wire, dataBuffer=waiting, _tempDataBuffer=[], disconnecting=False)
+        super().__init__(socket=wire, unsent_bytes=len(waiting), disconnecting=False)
         self.left = b""
 
     def write(self, data: bytes) -> None:

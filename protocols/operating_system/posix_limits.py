@@ -1,4 +1,4 @@
-"""The limits that a child process of the server sets for itself."""
+"""The limits of a process on Linux and macOS. windows_limits.py has the same functions."""
 
 from __future__ import annotations
 
@@ -13,23 +13,46 @@ from typing import Final
 
 MAXRSS_UNIT_BYTES: Final = 1 if sys.platform == "darwin" else 1_024
 MEMORY_CHECK_S: Final = 0.25
+WANTED_FILES: Final = (65_536, 10_240)
+"""soft limits to try in turn: macOS reports no hard limit, but may refuse more than 10,240"""
 
 
-def limit_this_process(nice: int, memory_max_bytes: int) -> None:
-    """Lower its priority, limit its memory, and make it end with its parent.
+def limit_this_process(nice: int, memory_max_bytes: int, seconds_max: int | None = None) -> None:
+    """Lower its priority, limit its memory and processor time, and make it end with its parent.
 
     The parent must hold the other end of its standard input, which the kernel closes whatever kills
     the parent.
     """
     _lower_priority(nice)
-    if not set_limit(resource.RLIMIT_AS, memory_max_bytes):
+    if seconds_max is not None:
+        _set_limit(resource.RLIMIT_CPU, seconds_max)
+    if not _set_limit(resource.RLIMIT_AS, memory_max_bytes):
         threading.Thread(
             target=_end_at_the_memory_limit, args=[memory_max_bytes], daemon=True
         ).start()
     threading.Thread(target=_end_with_the_parent, daemon=True).start()
 
 
-def set_limit(kind: int, most: int) -> bool:
+def ended_at_limit(status: int) -> bool:
+    """Whether a process with this exit status was stopped for its time or memory."""
+    return status < 0
+
+
+def raise_open_files_limit() -> int | None:
+    """Raise the soft limit as far as it is useful and allowed, and return it."""
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if soft == resource.RLIM_INFINITY:
+        return max(WANTED_FILES)
+    for wanted in WANTED_FILES:
+        allowed = wanted if hard == resource.RLIM_INFINITY else min(wanted, hard)
+        if allowed > soft:
+            with suppress(ValueError, OSError):
+                resource.setrlimit(resource.RLIMIT_NOFILE, (allowed, hard))
+                soft = allowed
+    return soft
+
+
+def _set_limit(kind: int, most: int) -> bool:
     """Whether the system accepts the limit. macOS refuses RLIMIT_AS, and every system refuses a
     value above its hard limit.
     """
