@@ -17,6 +17,7 @@ from playground.features.static_site import command as publishing
 from playground.infrastructure.transport.listening import FIRST
 from protocols.__main__ import main as run_command
 from protocols.frontends.cli.arguments import COMMANDS, Command, overview
+from protocols.operating_system.shell import tolerate_code_page
 from protocols.own_file.loading import existing_file, names_file, names_folder
 
 PROGRAM: Final = "parley"
@@ -31,6 +32,7 @@ OTHER_COMMANDS: Final = COMMANDS | {
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command; return the exit status. Without a command it is `serve`."""
+    tolerate_code_page()
     words = list(sys.argv[1:] if argv is None else argv)
     if words and words[0] in COMMANDS:
         return run_command(words, PROGRAM, _save_web_page)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 import shutil
 import sys
 from argparse import Namespace
@@ -19,6 +18,7 @@ from playground.infrastructure.config.local_network import (
 )
 from playground.infrastructure.transport.listening import FIRST
 from protocols.operating_system.network import firewall_advice
+from protocols.operating_system.shell import command_line, python_program, variable_prefix
 
 NO_NETWORK: Final = (
     "--class found no network. Connect this computer to the students’ Wi-Fi or to a phone’s "
@@ -94,14 +94,16 @@ def class_command(options: Namespace) -> str:
     words += [str(options.file)] if options.file else []
     words += ["--port", str(options.port)] if options.port != FIRST else []
     words += [] if options.browser or script else ["--no-browser"]
-    without_debug = "PARLEY_DEBUG=0 " if os.environ.get("PARLEY_DEBUG", "") not in ("", "0") else ""
-    return without_debug + shlex.join([*words, "--class"])
+    is_debugging = os.environ.get("PARLEY_DEBUG", "") not in ("", "0")
+    prefix = variable_prefix("PARLEY_DEBUG", "0") if is_debugging else ""
+    return prefix + command_line([*words, "--class"])
 
 
 def _program() -> list[str]:
     program = Path(sys.argv[0])
     if program.name == "__main__.py":
-        return [sys.orig_argv[0], "-m", "playground"]
+        return [python_program(), "-m", "playground"]
+    found = shutil.which(program.name)  # on Windows with .exe, which `program` may lack
     # uvx and `uv run` put the program on the PATH of this process, but not on the terminal's.
-    on_path = shutil.which(program.name) == sys.argv[0] and "UV" not in os.environ
+    on_path = found and Path(found).parent == program.parent and "UV" not in os.environ
     return [program.name if on_path else sys.argv[0]]

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import re
 import select
+import socket
 import sys
 from math import inf
 from selectors import EVENT_READ, EVENT_WRITE, SelectorKey, SelectSelector
 from time import monotonic
 from typing import Final
+
+from protocols.operating_system.shell import is_windows
 
 LOCAL_ADAPTER: Final = re.compile(
     r"wl|wifi|en|eth|usb|bnep|(em|p\d+p|lan|vlan|bond|team|br|u?ap|ra|mlan)\d"
@@ -25,6 +28,7 @@ FIREWALL_ADVICE: Final = {
     "win32": "If Windows asks, allow Python on private and public networks. "
     "Otherwise its firewall may keep the phones out."
 }
+OVERLAPPING_HOSTS: Final = ("127.0.0.1", "0.0.0.0")  # noqa: S104 - only bound, to test a port
 SELECT_MAX_SOCKETS: Final = 512
 """FD_SETSIZE in CPython's Modules/selectmodule.c; with more, `select` raises ValueError"""
 BATCH_WAIT_S: Final = 0.01
@@ -34,7 +38,7 @@ BATCH_WAIT_S: Final = 0.01
 def is_local_adapter(name: str) -> bool:
     """Whether an adapter of this name is for Wi-Fi, a cable or tethering."""
     name = name.lower()
-    if not _is_windows():
+    if not is_windows():
         return bool(LOCAL_ADAPTER.match(name))
     return HOTSPOT_DEVICE in name or bool(
         LOCAL_DEVICE.search(name) and not VIRTUAL_DEVICE.search(name)
@@ -48,11 +52,19 @@ def firewall_advice() -> str:
 
 def needs_batched_selector() -> bool:
     """Whether asyncio's own selector would fail with a class's sockets."""
-    return _is_windows()
+    return is_windows()
 
 
-def _is_windows() -> bool:
-    return sys.platform == "win32"
+def check_port_is_free(host: str, port: int) -> None:
+    """Raises OSError if listening would share the port with another server.
+
+    Windows lets one server listen at 127.0.0.1 and another at 0.0.0.0, so this machine's browser
+    and the phones would reach different ones.
+    """
+    if is_windows() and host in OVERLAPPING_HOSTS:
+        for other in OVERLAPPING_HOSTS:
+            with socket.socket() as probe:
+                probe.bind((other, port))
 
 
 class BatchedSelector(SelectSelector):

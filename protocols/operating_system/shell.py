@@ -35,6 +35,16 @@ def command_line(words: Iterable[str]) -> str:
     return " ".join(map(quoted, words))
 
 
+def variable_prefix(name: str, value: str) -> str:
+    """Sets a variable for the command after it. On Windows the form is PowerShell's."""
+    return f"$env:{name}='{value}'; " if is_windows() else f"{name}={value} "
+
+
+def python_program() -> str:
+    """Starts this Python again. On Windows, a launcher may have replaced the typed name."""
+    return sys.executable if is_windows() else sys.orig_argv[0]
+
+
 def expanded(names: list[str]) -> list[str]:
     """The files that `*.md` stands for: the shells of Windows leave that to the program."""
     if not is_windows():

@@ -101,6 +101,21 @@ def test_students_get_the_address_of_wifi_or_a_cable(adapters, other: str, real:
     assert started().class_addresses == ["192.0.2.2"]
 
 
+@pytest.mark.parametrize(
+    ("other", "real"),
+    [
+        ("Hyper-V Virtual Ethernet Adapter", "Intel(R) Wi-Fi 6 AX201 160MHz"),
+        ("VirtualBox Host-Only Ethernet Adapter", "Realtek PCIe GbE Family Controller"),
+        ("TAP-Windows Adapter V9", "Microsoft Wi-Fi Direct Virtual Adapter #2"),
+    ],
+)
+def test_windows_names_the_product(adapters, other: str, real: str, monkeypatch):
+    monkeypatch.setattr(sys, "platform", "win32")
+    adapters[:] = named(other, real)
+    assert started().class_addresses == ["192.0.2.2"]
+    assert "firewall" in class_notice(["192.0.2.2"], 8000, None)[-1]
+
+
 def test_an_adapter_of_an_unknown_kind_must_be_chosen(adapters):
     adapters[:] = named("docker0", "cscotun0")
     with pytest.raises(ValueError, match=r"no network.* --listen 192.0.2.1 or --listen 192.0.2.2"):

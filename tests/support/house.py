@@ -104,9 +104,12 @@ def standard(module: str) -> bool:
 def pure_imports(name: str, text: str) -> list[str]:
     """protocols/ imports the standard library and itself, and nothing that must be installed.
 
-    The exceptions write PNG and GIF, and read lessons. `import protocols` loads none of them.
+    The exceptions write PNG and GIF, read lessons and limit processes. `import protocols` loads
+    none of them.
     """
+    pywin32 = ("pywintypes", "win32api", "win32job", "win32pipe", "win32process")
     packages = {
+        "protocols/operating_system/windows_limits.py": pywin32,
         "protocols/pictures/raster.py": ("resvg_py", "PIL"),
         "protocols/pictures/system_fonts.py": ("PIL",),
         "protocols/teaching/lessons/blocks.py": ("markdown_it",),
@@ -122,8 +125,8 @@ def pure_imports(name: str, text: str) -> list[str]:
 
 def deterministic(name: str, text: str) -> list[str]:
     """No clock, no system, no chance but the keyed one, no threads, and no deepcopy."""
-    if name.rpartition("/")[0] == "protocols/own_file":  # reads files; no run depends on it
-        return []
+    if name.rpartition("/")[0] in ("protocols/own_file", "protocols/operating_system"):
+        return []  # they use files and processes; no run depends on them
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []
     wrong = [

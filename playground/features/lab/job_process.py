@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable
+from concurrent.futures import Future
 from contextlib import suppress
 from subprocess import PIPE
+from threading import Thread
+from typing import Any, TypeVar
 
 from django.conf import settings
 
 from playground.features.lab import lab_limits
 from protocols.operating_system.processes import start_module
+
+Result = TypeVar("Result")
 
 
 class JobProcess:
@@ -20,15 +25,13 @@ class JobProcess:
         self._child = start_module(
             "playground.lab.child", "--job", stdout=PIPE, stderr=PIPE, cwd=settings.BASE_DIR
         )
-        self._threads = ThreadPoolExecutor(2, "job")  # one for the results, one for the rest
-        self._ended = asyncio.wrap_future(self._threads.submit(self._ask_and_wait, request))
+        self._ended = _in_thread(self._ask_and_wait, request)
 
     async def line(self) -> bytes:
         """The next line of results; empty after the last. Raises ValueError if it is too long."""
         assert self._child.stdout
         most = lab_limits.line_max_bytes
-        reading = self._threads.submit(self._child.stdout.readline, most + 1)
-        line = await asyncio.wrap_future(reading)
+        line = await _in_thread(self._child.stdout.readline, most + 1)
         if len(line) > most:
             raise ValueError(f"A line of results may have {most:,} bytes.")
         return line
@@ -47,7 +50,6 @@ class JobProcess:
             await self.ended()
             raise
         finally:
-            self._threads.shutdown(wait=False)
             with suppress(OSError), self._child:  # closes its pipes
                 pass
 
@@ -59,3 +61,18 @@ class JobProcess:
             self._child.stdin.flush()
         errors = self._child.stderr.read().decode(errors="replace").strip()
         return self._child.wait(), errors
+
+
+def _in_thread(call: Callable[..., Result], *arguments: Any) -> asyncio.Future[Result]:
+    """Not `asyncio.to_thread`: a server that stops would wait for that thread, so for the job."""
+    result: Future[Result] = Future()
+    result.set_running_or_notify_cancel()
+
+    def run() -> None:
+        try:
+            result.set_result(call(*arguments))
+        except Exception as error:
+            result.set_exception(error)
+
+    Thread(target=run, name="job", daemon=True).start()
+    return asyncio.wrap_future(result)

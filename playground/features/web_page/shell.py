@@ -44,7 +44,8 @@ def shell(embed: bool) -> str:
     """
     name = "embed" if embed else "stage"
     script = _inline_code(f"js/pages/saved-{name}.js")
-    early = HIDE_PICTURE + REPORT_MISSING_END + ("" if embed else _inline_code("js/pages/theme.js"))
+    first = "js/pages/browser-check.js" if embed else "js/pages/theme.js"
+    early = HIDE_PICTURE + REPORT_MISSING_END + _inline_code(first)
     context = {
         "head": _head(bundle_text(f"css/saved-{name}.css"), early, script),
         "script": SafeString(f"<script>{script}</script>"),

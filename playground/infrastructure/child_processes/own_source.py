@@ -17,6 +17,7 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from protocols import use_source
+from protocols.operating_system.files import retry_while_in_use
 
 VARIABLE: Final = "_PARLEY_OWN_SOURCE"
 """The path of the published copy. Only the server sets it, and its child processes inherit it."""
@@ -26,7 +27,7 @@ def publish(main: str, files: Mapping[str, str]) -> None:
     """Makes these files, as `protocols.use_source` takes them, the current version."""
     path = Path(_folder().name) / "source.json"
     path.with_suffix(".new").write_text(json.dumps([main, files]), "ascii")
-    path.with_suffix(".new").replace(path)
+    retry_while_in_use(lambda: path.with_suffix(".new").replace(path))
     os.environ[VARIABLE] = str(path)
 
 
@@ -49,7 +50,9 @@ def load_in_child() -> None:
 
 
 def _published() -> bytes:
-    return Path(os.environ[VARIABLE]).read_bytes() if VARIABLE in os.environ else b""
+    if VARIABLE not in os.environ:
+        return b""
+    return retry_while_in_use(Path(os.environ[VARIABLE]).read_bytes)
 
 
 @lru_cache(maxsize=1)

@@ -7,6 +7,7 @@ from collections import OrderedDict
 from typing import Final
 
 from protocols import errors, own_slugs
+from protocols.operating_system.shell import quoted
 
 logger = logging.getLogger("parley")
 NOTED_MAX: Final = 1_000
@@ -31,7 +32,8 @@ def log_bug(scenario: str, error: BaseException) -> None:
     if isinstance(error, errors.ProtocolMistake) and scenario.partition("/")[0] in own_slugs():
         logger.error("%s The scenario: %s", error.sentence, scenario)
         return
+    command = f"python -m protocols run {quoted(scenario)}"
     if isinstance(error, errors.ProtocolMistake):
-        logger.error("%s To see it again: python -m protocols run '%s'", error.sentence, scenario)
+        logger.error("%s To see it again: %s", error.sentence, command)
         return
-    logger.error("a run broke: python -m protocols run '%s'", scenario, exc_info=error)
+    logger.error("a run broke: %s", command, exc_info=error)

@@ -10,6 +10,8 @@ import errno
 import socket
 from typing import Final
 
+from protocols.operating_system.network import check_port_is_free
+
 HOST: Final = "127.0.0.1"
 FIRST: Final = 8000
 TRIES: Final = 20
@@ -19,6 +21,7 @@ BACKLOG: Final = 2_048
 
 def listen_at(host: str, port: int) -> socket.socket:
     """A socket that listens at an IPv4 or IPv6 address; `::` takes both kinds. Raises OSError."""
+    check_port_is_free(host, port)
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     both = host == "::" and socket.has_dualstack_ipv6()
     return socket.create_server((host, port), family=family, backlog=BACKLOG, dualstack_ipv6=both)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from protocols.operating_system.process_limits import raise_open_files_limit
+from tests.support import select_server
 from tests.support.rooms.room_client import Person, gathered, new_room, people
 from tests.support.serving import Site
 
@@ -60,6 +61,42 @@ async def test_every_student_gets_in(
             await gathered(one.shown() for one in viewers)
             assert all(one.wire and not one.closes for one in viewers)
         assert not site.complaints()
+
+
+@pytest.mark.real_server
+async def test_a_class_fits_into_the_select_of_windows_and_more_are_refused(
+    statics: Path, tmp_path: Path
+):
+    class SelectSite(Site):
+        module = select_server.__name__
+
+    def connected() -> HTTPConnection:
+        web = kept.enter_context(closing(HTTPConnection("127.0.0.1", site.port, timeout=30)))
+        web.connect()
+        return web
+
+    def answer(web: HTTPConnection) -> tuple[int, str]:
+        web.request("GET", "/healthz")
+        with web.getresponse() as response:
+            return response.status, response.read().decode()
+
+    raise_open_files_limit()
+    with ExitStack() as kept:
+        site = SelectSite(statics, tmp_path / "site.log")
+        kept.callback(site.stop)
+        code = (await new_room(site.url))["code"]
+        viewers = [Person([site.url], code) for _ in range(100)]
+        idle = [connected() for _ in range(6 * len(viewers))]
+        async with people(*viewers):
+            await gathered(one.shown() for one in viewers)
+            assert not site.complaints()
+            *_, too_late = [connected() for _ in range(200)]
+            status, text = answer(too_late)
+            assert status == 503 and f"takes {select_server.CONNECTIONS_MAX} connections" in text
+            assert {answer(web)[0] for web in idle[::50]} == {200}
+            assert answer(connected())[0] == 200
+            assert all(one.wire and not one.closes for one in viewers)
+        assert site.log.read_text("utf-8").count("This server is full") == 1
 
 
 def test_a_system_without_a_hard_limit_may_refuse_a_high_one(monkeypatch: pytest.MonkeyPatch):
