@@ -26,6 +26,11 @@ def heard(page: Page) -> list[str]:
     return list(page.evaluate("heard.splice(0)"))
 
 
+def press(page: Page, keys: str) -> None:
+    for key in keys.split():
+        page.keyboard.press(key)
+
+
 def expect_place(page: Page, word: str) -> None:
     expect(page.locator("#place")).to_contain_text(word)
 
@@ -88,10 +93,37 @@ def test_a_violation_and_the_end_are_announced_once(page: Page):
     page.add_init_script(LISTEN)
     page.goto(f"/{link}")
     expect_place(page, "waiting")
-    *_, broken, end = said = heard(page)
-    assert broken == f"Broken: {reason} {causes}"
-    assert end.startswith("Nothing more happens until you act")
-    assert sum(reason in one for one in said) == 1
+    expect(page.get_by_role("log")).to_contain_text("Nothing more happens until you act")
+    expect(page.get_by_role("log")).to_contain_text(causes)
+    way_out = page.locator("#way-out").text_content()
+    said = " ".join(heard(page))
+    for sentence in (f"Broken: {reason}", causes, f"Press H for “{way_out}”."):
+        assert said.count(sentence) == 1
+    press(page, "Tab Tab Tab Enter")
+    expect(page.locator("#way-out")).to_be_focused()
+    page.keyboard.press("h")
+    expect(page.locator("#way-out")).to_be_hidden()
+    expect(page.locator("#play")).to_be_focused()
+
+
+def test_a_few_keys_drop_a_chosen_message_and_undo_keeps_the_focus(page: Page):
+    page.add_init_script("localStorage.setItem('parley.single-keys', 'off')")
+    stage = Stage(page).open("/byzantine-generals/?n=4&m=1")
+    press(page, "Tab Tab Enter")
+    row = page.get_by_role("dialog").get_by_text("from Lieutenant 2 to Lieutenant 3")
+    page.keyboard.type(row.inner_text().partition(".")[0])
+    stage.after(lambda: press(page, "Enter Enter"))
+    assert stage.text().endswith("do=drop:2~3.Order")
+    page.locator("#undo").press("Enter")
+    expect(page.locator("#undo")).to_be_disabled()
+    expect(page.locator("#diagram")).to_be_focused()
+
+    page.set_viewport_size({"width": 320, "height": 256})
+    press(page, "Tab")
+    expect(stage.head("0")).to_be_focused()
+    expect(page.locator("#side-panel")).to_be_hidden()  # it would cover the head
+    press(page, "Enter")
+    expect(page.locator("#node-buttons").get_by_text("Crash")).to_be_in_viewport()
 
 
 def test_the_result_is_announced_when_the_run_waits(page: Page):
@@ -99,11 +131,15 @@ def test_the_result_is_announced_when_the_run_waits(page: Page):
     page.goto(f"/{GENERALS}")
     expect_place(page, "waiting")
     result = page.locator("#situation").text_content()
+    expect(page.get_by_role("log")).to_contain_text(result)
     said = heard(page)
     assert (said[-1], said.count(result)) == (result, 1)
+    page.keyboard.press("Home")
+    expect(page.locator("#situation")).to_have_text("Nothing has happened yet.")
+    assert heard(page) == []
 
 
-def test_only_the_users_actions_are_announced_in_a_running_cluster(raft: Page):
+def test_a_running_cluster_announces_no_routine_event_and_keeps_its_buttons(raft: Page):
     stage, leader = Stage(raft), live.leader(raft)
     raft.keyboard.type(">>>")
     live.reach_tick(raft, live.tick(raft) + 5)
@@ -114,9 +150,14 @@ def test_only_the_users_actions_are_announced_in_a_running_cluster(raft: Page):
         raft.keyboard.press("x")
         wait_for_changes(raft, count)
         live.reach_tick(raft, live.tick(raft) + 5)
-        # On a slow machine the page may also say that the run goes back.
-        (said,) = [one for one in heard(raft) if "past" not in one]
-        assert said.startswith(f"{leader.upper()} {effect}")
+        said = heard(raft)
+        assert sum(one.startswith(f"{leader.upper()} {effect}") for one in said) == 1
+        assert not [one for one in said if "heartbeat" in one or "RequestVote" in one]
+    stage.head(leader).press("Enter")
+    crash = stage.action("crash").element_handle()
+    crash.focus()
+    live.reach_tick(raft, live.tick(raft) + 3)
+    assert crash.evaluate("button => button === document.activeElement")
 
 
 def test_an_action_in_a_paused_run_is_announced_once(raft: Page):

@@ -1,5 +1,6 @@
 // The fields of an action in the menu: what must be chosen before it is done.
 import { el, setText } from "../ui/dom.js";
+import { submit } from "../ui/submit.js";
 
 /** @typedef {import("./intervention.js").Action} Action */
 /** @typedef {import("./intervention.js").Field} Field */
@@ -42,7 +43,7 @@ function hasten(form, event) {
   const { tagName } = /** @type {Element} */ (event.target);
   if (event.key !== "Enter" || tagName !== "SELECT") return;
   event.preventDefault();
-  form.requestSubmit();
+  submit(form);
 }
 
 /** @param {FormData} data @param {Field[]} fields @returns {Values} */

@@ -102,12 +102,12 @@ export function bandActions(band, view) {
 /** The intervention that parted the network at an event. @param {View} view @param {number} seq */
 function textOf({ trace }, seq) {
   const { kind, at, groups = [] } = trace.events[seq] ?? {};
-  const sign = (/** @type {string[]} */ ids) => ids.toSorted().join();
-  const wanted = groups.map(sign).toSorted().join("/");
+  const sign = (/** @type {string[]} */ ids) => [...ids].sort().join();
+  const wanted = groups.map(sign).sort().join("/");
   const start = kind === "network-held" ? "hold:" : "cut:";
   return inForce(trace, start).find((text) => {
     const [sides = "", tick] = text.slice(start.length).split("@");
     const named = sides.split(/[/~]/).map((side) => sign(side.split(",")));
-    return tick === String(at) && named.toSorted().join("/") === wanted;
+    return tick === String(at) && [...named].sort().join("/") === wanted;
   });
 }

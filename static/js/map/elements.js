@@ -28,6 +28,7 @@ export function put(element, { x, y, w, h }) {
 /** @param {Body} body */
 export const makeNode = ({ id }) => html("button", { type: "button", class: "mp-node", "data-id": id }, [
   html("span", { class: "mp-disc", "aria-hidden": "true" }, [html("span"), " ", html("span"), html("span", { class: "mp-sign" })]),
+  " ",
   html("span", { class: "mp-caption" }, ["title", "status", "detail"].flatMap((part) => [" ", html("span", { class: `mp-${part}` })])),
 ]);
 
@@ -57,7 +58,8 @@ export function shapeNode(element, body, { at, captions, r }, { chosen, tabbed, 
     "data-hue": body.hue ?? body.roleHue, "data-by-role": (body.hue ?? null) === null,
     "data-lasts": body.lasts || null, "data-filled": body.filled, "data-status": body.status, "data-chosen": chosen,
     tabindex: tabbed ? 0 : -1, title: body.title,
-    "aria-label": [body.title, body.word, body.clock ?? body.detail].filter(Boolean).join(", "),
+    // Voice control finds a button by its visible words, in their order.
+    "aria-label": [!inDisc && body.initial, body.title, body.word, body.clock ?? body.detail].filter(Boolean).join(", "),
   });
 }
 

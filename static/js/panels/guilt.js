@@ -10,7 +10,7 @@ export function createGuiltPanel(showMessage) {
   const section = el("section", { id: "guilt", "aria-labelledby": "guilt-title" });
   byId("bug").after(section);
   // The diagram makes and removes arrows as it scrolls. A rule also marks those that it makes later.
-  const marks = addEmptySheet();
+  const setMarks = addEmptySheet();
 
   /** @param {string} name @param {State} state */
   function messageButton(name, { story, trace }) {
@@ -22,7 +22,7 @@ export function createGuiltPanel(showMessage) {
 
   return (guilt, state) => {
     const names = guilt?.proofs.flatMap(({ messages }) => messages) ?? [];
-    marks.replaceSync(names.map(markingRule).join("\n"));
+    setMarks(names.map(markingRule).join("\n"));
     show(section, guilt !== undefined);
     if (!guilt) return;
     fill(

@@ -1,6 +1,7 @@
 // The parameter form in the drawer.
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, el, set } from "../ui/dom.js";
+import { submit } from "../ui/submit.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -23,7 +24,7 @@ export function takeOffers() {
     const form = /** @type {HTMLFormElement} */ (byId("parameters"));
     write(form, offer.dataset.name ?? "", offer.dataset.value);
     byId("p-mutation").focus(); // the button is about to go
-    form.requestSubmit();
+    submit(form);
   });
 }
 

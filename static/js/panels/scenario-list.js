@@ -33,7 +33,8 @@ function drawPresets({ branches: { root, current }, description, trace, title, s
   const name = preset ? preset.title + (current === root ? "" : ", changed") : "Custom scenario";
   const live = isLive(trace);
   setText(byId("scenario-name"), live || held ? "" : name);
-  const ofRun = (held && "Class") || title || (sees && "What one node sees") || (live ? "Free play" : runTitle(current, root, description));
+  const { mode } = byId("stage").dataset;
+  const ofRun = (mode === "screen" ? "Projector" : mode && "Class") || title || (sees && "What one node sees") || (live ? "Free play" : runTitle(current, root, description));
   byId("stage").ownerDocument.title = `${ofRun} · ${description.title} · Parley`;
   for (const link of byId("presets").querySelectorAll("a")) {
     const mine = link.id === "free-play" ? live : link.dataset.preset === preset?.name;

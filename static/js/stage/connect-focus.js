@@ -6,8 +6,9 @@ import { focusFirstUsable, keepFocusOnPage } from "../ui/focus.js";
 /** Between the heads and a focused element below them. */
 const BELOW_HEADS_PX = 8;
 
-/** @param {import("./parts.js").Parts} parts @param {import("./selection.js").SelectionActions} selection */
-export function connectFocus({ store, diagram, playback, inRoom }, selection) {
+/** @param {import("./parts.js").Parts} parts @param {import("./selection.js").SelectionActions} selection
+ * @param {{closePanel: () => void, closeDrawer: () => void}} sheets */
+export function connectFocus({ store, diagram, playback, inRoom }, selection, { closePanel, closeDrawer }) {
   const chooser = button(
     { class: "skip", "aria-haspopup": "dialog" },
     () => openMessageChooser(store.get(), choose),
@@ -19,12 +20,21 @@ export function connectFocus({ store, diagram, playback, inRoom }, selection) {
   store.watch(["sees", "description"], ({ sees, description }) => show(chooser, !sees && !description.drawn));
   keepFocusOnPage(["sees", "map", "diagram"].map(byId));
 
-  byId("diagram").addEventListener("keyup", ({ key }) => {
-    if (key === "Tab") scrollFromUnderHeads();
-    // Play would scroll and fold the messages that the user is going through. A class has one playhead for all.
+  document.addEventListener("keydown", followKey, true);
+
+  /** @param {KeyboardEvent} event */
+  function followKey({ key }) {
     const browses = (key === "ArrowUp" || key === "ArrowDown") && focused()?.matches(".dg-arrow");
+    // Play would scroll and fold the messages that the user is going through. A class has one playhead for all.
     if (browses && !inRoom.code) playback.pause();
-  });
+    if (browses || key === "Tab") requestAnimationFrame(uncoverFocus);
+  }
+
+  function uncoverFocus() {
+    scrollFromUnderHeads();
+    if (coversFocus("#side-panel")) closePanel();
+    if (coversFocus("#setup")) closeDrawer();
+  }
 
   /** @param {import("../types.js").StoryMessage} message */
   function choose({ name, sent }) {
@@ -66,6 +76,14 @@ function wayOutLink() {
   singleKeys.addEventListener("change", draw);
   draw();
   return link;
+}
+
+/** @param {string} sheet a selector */
+function coversFocus(sheet) {
+  const element = focused();
+  if (!element || element === document.body || element.closest(sheet)) return false;
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest(sheet));
 }
 
 /** To the browser, what lies under the sticky heads is in sight. */

@@ -91,7 +91,7 @@ export function connectPanels(parts, selection, options) {
       ...player,
       byKey: selection.byKey,
       request: createRequestButton(store, session.act),
-      wayOut: () => byId("way-out").hidden || store.get().sees || byId("way-out").click(),
+      wayOut: () => byId("way-out").offsetParent && !store.get().sees && byId("way-out").click(),
       undo: history.undo,
       redo: history.redo,
       present: presenting.toggle,

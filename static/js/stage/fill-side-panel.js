@@ -27,7 +27,8 @@ import { createSelection } from "./selection.js";
 /**
  * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string,
  *   connect: import("../connection/lab-socket.js").Connect}} parts
- * @param {{actions: {closePanel: () => void} & Pick<Openers, "openWithParameters" | "openChanged">,
+ * @param {{actions: {closePanel: () => void, closeDrawer: () => void}
+ *   & Pick<Openers, "openWithParameters" | "openChanged">,
  *   explain: (hasSelection: boolean) => void}} panels
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} loadWholeView
  */
@@ -59,7 +60,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link, store.get);
   connectSees(parts);
   connectGuilt(parts, selection.take);
-  connectFocus(parts, selection);
+  connectFocus(parts, selection, actions);
   createAnnouncements(store);
   // Last, because it measures the panel with the explanation in it.
   store.watch(["selection"], (state) => explain(state.selection !== null));

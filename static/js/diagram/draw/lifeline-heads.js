@@ -150,7 +150,7 @@ function fitBelow(head, title, whole, brief) {
 /** @param {Element} element @param {Head} head @param {{title: Fitted, status: Fitted, ring: string}} fitted */
 function shapeHead(element, head, { title, status, ring }) {
   for (const [index, { lines, type }] of [title, status].entries()) {
-    write(element.children[index], lines.join("\n"));
+    write(element.children[index], lines.join(" \n"));
     setAttributes(element.children[index], { "data-type": type });
   }
   const line = statusLine(head);

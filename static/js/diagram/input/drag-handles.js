@@ -104,7 +104,7 @@ export function handlesAt(grip, flight) {
  * @param {Marks} marks @returns {Grip|undefined} */
 export function nearestHandle(grips, x, marks) {
   const away = (/** @type {Grip} */ grip) => Math.abs((receiverX(grip, marks) ?? x) - x);
-  return grips.toSorted((a, b) => away(a) - away(b))[0];
+  return [...grips].sort((a, b) => away(a) - away(b))[0];
 }
 
 /** @param {Grip} grip @param {Marks} marks */

@@ -143,7 +143,7 @@ function labelOnArrow(marks, equal) {
   const wish = marks.open.has(equal[0]) || equal[0].message.lie ? WISH.nearSender : equal.length > 1 ? WISH.fan : WISH.middle;
   const span = (/** @type {Arrow} */ { way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
   const isLost = (/** @type {Arrow} */ { message }) => Number(message.by === "crash");
-  const tried = equal.toSorted((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);
+  const tried = [...equal].sort((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);
   const isFan = (equal.length > 1 || equal[0].message.lie || equal[0].way.atWall) && equal.every(({ message }) => message.from === equal[0].message.from);
   const forms = formsOf(marks, equal);
   for (const { form, crossed } of attemptsOf(marks, equal[0], forms)) {

@@ -128,7 +128,7 @@ export function placeCellCaptions(marks, added) {
     added.filter(({ cell, traitor }) => cell && !traitor).sort((a, b) => Number(a.twin) - Number(b.twin)),
     contentOf,
   ).values()) {
-    const inOrder = equal.toSorted((a, b) => a.x - b.x);
+    const inOrder = [...equal].sort((a, b) => a.x - b.x);
     const ends = [...new Set([...inOrder.slice(0, TRIED_MARKS), ...inOrder.slice(-TRIED_MARKS)])];
     // Two cells of one event never show together, so their captions may have the same place.
     const plain = equal.length === 1 && equal[0].cell?.broken ? byKey.get(`cell ${equal[0].seq}`) : undefined;

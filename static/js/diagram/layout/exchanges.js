@@ -39,7 +39,7 @@ export function summaryOf(marks, exchange) {
   const ordinary = exchange.filter(({ message, label, inBand }) => !message.lie && !label?.word && !inBand);
   const byText = [
     ...groupBy(
-      ordinary.toSorted((a, b) => a.way.x0 - b.way.x0),
+      [...ordinary].sort((a, b) => a.way.x0 - b.way.x0),
       ({ label }) => label?.text ?? "",
     ),
   ];

@@ -34,7 +34,7 @@ function slicesOf(from, end, quiet, most) {
 function gapsBetween(texts) {
   const gaps = [];
   let covered = 0;
-  for (const { from, to } of texts.toSorted((a, b) => a.from - b.from)) {
+  for (const { from, to } of [...texts].sort((a, b) => a.from - b.from)) {
     if (Math.floor(from) >= covered) gaps.push(Math.floor(from));
     covered = Math.max(covered, to);
   }

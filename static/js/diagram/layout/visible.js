@@ -63,7 +63,7 @@ function thinned(arrows, from, to, kept, most) {
   const within = (/** @type {number} */ y) => y >= from && y <= to;
   const worth = (/** @type {Arrow} */ { message, y0, y1 }) =>
     (kept.has(message.name) ? 4 : 0) + Number(within(y0)) + Number(within(y1));
-  const ranked = arrows.toSorted((a, b) => worth(b) - worth(a) || a.seq - b.seq);
+  const ranked = [...arrows].sort((a, b) => worth(b) - worth(a) || a.seq - b.seq);
   return {
     arrows: ranked.slice(0, most).sort(bySeq),
     crowd: ranked.slice(most, most + CROWD),

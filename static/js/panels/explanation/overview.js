@@ -76,7 +76,7 @@ export function explainingEvent(events, seq, conflicting) {
   if (events[seq]?.why) return events[seq];
   if (conflicting.length === 0) return undefined;
   const crash = events.findLastIndex(({ kind }, one) => one < seq && kind === "node-crashed");
-  const since = conflicting.filter((one) => one > crash).toSorted((a, b) => events[b].at - events[a].at);
+  const since = conflicting.filter((one) => one > crash).sort((a, b) => events[b].at - events[a].at);
   return since.map((one) => events[one]).find((one) => one?.why);
 }
 
