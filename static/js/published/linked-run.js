@@ -36,10 +36,10 @@ function repairing(python, link, onProblems) {
   const spellings = [link, joinUntil(splitUntil(link))];
   let isTold = false;
   async function connectStage() {
+    const wire = await python.connectStage(); // first, because it offers to repeat a failed start
     const { scenario, problems } = await python.call("nearest", { scenario: link });
     if (problems.length > 0 && !isTold) onProblems(problems);
     isTold = true;
-    const wire = await python.connectStage();
     const { send } = wire;
     wire.send = (/** @type {string} */ text) => {
       const command = JSON.parse(text);
