@@ -15,6 +15,7 @@ from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
 from protocols.run import Run
 from protocols.views.layout.parts import Groups, stacked
+from protocols.views.layout.table import Table
 from protocols.views.layout.view_layout import lay_out
 from protocols.views.view_state import ViewState
 
@@ -45,8 +46,14 @@ def view_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     body = painted(layout.groups, theme, MARGIN_PX, top)
     shapes = [*stacked(lines, like, QUESTION_LINE_PX), *body]
     size = (layout.width + 2 * MARGIN_PX, top + layout.height + MARGIN_PX)
-    description = ". ".join(group.name for group in layout.groups.values() if group.cell)
+    description = _description(layout.table)
     return svg_document(run, options, size, state.question, description, shapes)
+
+
+def _description(table: Table) -> str:
+    """Tab-separated values, then a line for each note. The page makes a table of them again."""
+    lines = [*table.texts(), *([note] for note in table.notes)]
+    return "\n".join("\t".join(" ".join(one.split()) for one in line) for line in lines)
 
 
 def shown_view(run: Run, number: int, name: str) -> ViewState | None:

@@ -217,14 +217,19 @@ class ViewTracker:
             over = over.union(*ended)
             self._overlaps = tuple(one for one in self._overlaps if one not in ended)
         traitors = self._traitors_without_row() if isinstance(content, Grid) else ()
+        faults = self._faults_without_row() if isinstance(content, Grid) else {}
         self.state = ViewState(
-            self.declared, self.question, content, shown, marks, titles, over, traitors
+            self.declared, self.question, content, shown, marks, titles, over, traitors, faults
         )
         new = [key for key in content.moments if key not in self._moments]
         if new:
             self._moments = self._moments.union(new)
             new = [] if sides_of(event) or copied_node(event) else new  # these are only inherited
         return Update(written, [self._shown(content.moments[key], number) for key in new], cost)
+
+    def _faults_without_row(self) -> dict[str, str]:
+        others = self.past.titles.keys() - self._rows.keys()
+        return {node: fault for node in others if (fault := self.past.fault_of(node))}
 
     def _traitors_without_row(self) -> tuple[str, ...]:
         past, rows = self.past, self._rows

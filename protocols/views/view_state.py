@@ -57,6 +57,7 @@ class ViewState(NamedTuple):
 
     `over`: the marked intervals that broke a property together, until one of them ended.
     `traitors`: those without a row, whose note would name them. A Grid marks their columns.
+    `faults`: “down”, “paused” or “traitor” by node, for the spoken headers of a Grid's columns.
     """
 
     declared: StateView
@@ -67,6 +68,7 @@ class ViewState(NamedTuple):
     nodes: Mapping[str, str]
     over: frozenset[CellKey] = frozenset()
     traitors: tuple[str, ...] = ()
+    faults: Mapping[str, str] = {}
 
 
 def short_title(title: str) -> str:

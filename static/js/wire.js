@@ -205,10 +205,18 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `written`: a cell came, went, or changed its text or state. `omitted`: the change is not sent,
  * so the view is unknown until it comes `whole`. `stopped` holds until the next change.
  *
+ * Screen readers get a table, and then the `notes`. `rows` and `columns` are its keys in order;
+ * those of the headers are empty. `cells` has what changes, by row and column; null removes it.
+ * Each entry of a cell has words, and the key of the group that shows them if there is one.
+ *
  * @typedef {object} ViewChange
  * @property {string} [question]
  * @property {[number, number]} [size]
  * @property {Record<string, ViewGroup|null>} [groups]
+ * @property {string[]} [rows]
+ * @property {string[]} [columns]
+ * @property {Record<string, Record<string, [string, string][]|null>|null>} [cells]
+ * @property {string[]} [notes]
  * @property {boolean} [written]
  * @property {ViewStop} [stopped]
  * @property {boolean} [omitted]

@@ -142,8 +142,8 @@ def test_one_playhead_for_both(page: Page):
 
 def test_both_state_views_follow_the_playhead_and_lead_to_their_arrows(page: Page):
     opened(page, "/compare/raft/paxos/?accident=leader-dies#t=6")
-    stored = page.locator("#left-views").get_by_role("option", name="S2, index 1, 1a")
-    accepted = page.locator("#right-views").get_by_role("option", name=re.compile("A1.*x"))
+    stored = page.locator('#left-views [data-group="cell s2/1"]').get_by_role("button", name="1a")
+    accepted = page.locator('#right-views [data-group$="/a1"]').get_by_role("button", name="x")
     expect(page.locator("#place")).to_contain_text("Tick 6 of")
     expect(stored.or_(accepted)).to_have_count(0)
     page.get_by_role("button", name="One tick forward").click()

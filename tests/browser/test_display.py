@@ -33,7 +33,7 @@ def test_who_knows_what_is_a_grid_of_everybody_and_of_each(
     stage.open("/gossip/?n=4&mode=telephone&schedule=optimal&bound=1")
     stage.seek(last_change(stage, "3", "known"))
     whole = stage.page.locator(".state-view > svg").first
-    expect(whole.get_by_role("option").first).to_be_visible()
+    expect(whole.get_by_role("button").first).to_be_visible()
     accessible(stage.page)
     stage.seize("3")
     expect(whole).to_be_visible()

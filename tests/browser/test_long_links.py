@@ -23,7 +23,8 @@ KEEP_SOCKET = """{
 PICTURE = """() => [
     ...[...document.querySelectorAll("#state-views svg")].map((one) => one.getAttribute("viewBox")),
     ...[...document.querySelectorAll("#state-views [data-group]")]
-        .map((one) => [one.ariaLabel, one.getAttribute("transform"), one.innerHTML].join()).sort(),
+        .map((one) => [one.getAttribute("transform"), one.innerHTML].join()).sort(),
+    ...[...document.querySelectorAll("#state-views [role=row]")].map((one) => one.textContent),
     ...["situation", "account"].map((id) => document.getElementById(id).textContent),
 ]"""
 

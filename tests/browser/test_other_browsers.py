@@ -126,7 +126,7 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, 
     button = find('#usual-request[title*="to S"]')
     leader = button.get_property("title").partition("to S")[2][0]
     button.click()
-    find('#state-views [aria-label*="index 1"]')
+    find("#state-views [role=cell] [role=button]")
     find(f'#diagram .node-control[data-node="s{leader}"]', "Crash").click()
     find(f'#diagram .node-control[data-node="s{leader}"]', "Restart")
     find('#usual-request[title*="to S"]')  # the others have elected a new leader

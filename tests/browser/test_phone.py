@@ -10,7 +10,7 @@ from tests.support.browser.labels import WHOLE
 from tests.support.browser.stage import Stage, choose, promised
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=traitor:3:always_retreat"
-TARGETS = "button, a[href], select, input:not([type=hidden]), [role=button]:not(g), summary"
+TARGETS = "button, a[href], select, input:not([type=hidden]), [role=button]:not(g, rect), summary"
 SMALL = """least => [...document.querySelectorAll(TARGETS)].filter(one => {
     const box = one.getBoundingClientRect();
     if (!one.checkVisibility({ visibilityProperty: true }) || box.bottom <= 0) return false;

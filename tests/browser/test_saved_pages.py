@@ -129,7 +129,7 @@ def test_a_dense_run_and_a_folded_view_are_recorded(reader):
     requests = "".join(f"&do=request:s5:submit:command=a@{tick}" for tick in range(12, 30))
     long_log = f"raft/?n=5&t=6&h=3&logs=empty&seed=8{requests}"
     page = reader(page_of(long_log))
-    page.get_by_role("option", name="More than fits here").first.click(force=True)
+    page.get_by_role("button", name="More than fits here").first.click(force=True)
     expect(page.locator("dialog[open]")).to_have_count(0)
 
 

@@ -17,7 +17,7 @@ LONG_LOG = "/raft/?n=3&do=fire:s1.election@1" + "".join(
 
 
 def cell(page, name):
-    return page.locator("#state-views").get_by_role("option", name=re.compile(name))
+    return page.locator("#state-views").get_by_role("button", name=re.compile(name))
 
 
 def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, accessible):
@@ -26,8 +26,8 @@ def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, 
     report = page.locator('[data-group="cell 2/1"]')
     report.hover()
     expect(stage.arrow("2~1.Order")).to_have_attribute("data-hover", "true")
-    page.locator('[data-group="cell 2/3"]').press("ArrowLeft")
-    expect(report).to_be_focused()
+    page.locator('[data-group="cell 2/3"] .sv-ring').press("ArrowLeft")
+    expect(report.get_by_role("button")).to_be_focused()
     page.keyboard.press("Enter")
     expect(stage.arrow("2~1.Order")).to_have_attribute("data-chosen", "true")
     expect(report).to_have_attribute("data-linked", "true")
@@ -38,11 +38,38 @@ def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, 
 
     stage.after(stage.action("drop").click)
     page.keyboard.press("End")
-    expect(cell(page, "In the original run: .*attack")).to_have_attribute("data-group", "cell 2/1")
+    changed = cell(page, "In the original run: .*attack").locator("..")
+    expect(changed).to_have_attribute("data-group", "cell 2/1")
     choose(page, "#future")
     expect(page.locator(".sv-differs")).to_have_count(0)
     stage.seek(0)
     expect(cell(page, "attack")).to_have_count(0)
+
+
+def test_a_view_is_a_table_in_which_the_reader_keeps_the_place(person, accessible):
+    page = person(viewport={"width": 1366, "height": 768})
+    Stage(page).open(f"{LONG_LOG}&do=crash:s2@5")
+    views, scrubber = page.locator("#state-views"), page.locator("#scrubber")
+    expect(views.get_by_role("rowheader")).to_have_text(["S1, leader", "S2, down", "S3"])
+    expect(views.get_by_role("row").nth(2).get_by_role("cell")).to_have_text(["empty"] * 7)
+    expect(views.get_by_role("columnheader").nth(1)).to_have_text("index 6")
+    said = views.aria_snapshot()
+    assert "Left out: index 1 to index 5." in said and said.count("1a is command a") == 1
+    accessible(page, "#state-views")
+
+    entry = views.locator('[data-group="cell s3/6"] .sv-ring').element_handle()
+    entry.focus()
+    step_back = """(one) => {
+        one.value -= 4;
+        one.dispatchEvent(new Event("input", {bubbles: true}));
+        return new Promise(requestAnimationFrame);
+    }"""
+    for _ in range(int(scrubber.input_value()) // 4):
+        if not entry.evaluate("(one) => one === document.activeElement"):
+            break
+        scrubber.evaluate(step_back)
+    expect(views.locator('[data-group="cell s3/6"]')).to_have_count(0)
+    expect(views.locator('[data-group^="cell s3/"] :focus')).to_have_count(1)
 
 
 def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(person):
@@ -51,6 +78,7 @@ def test_a_phone_reaches_the_commit_and_the_whole_log_and_collapses_the_view(per
     page.get_by_role("button", name="State view").tap()
     cell(page, "Show the whole view").first.tap()
     expect(page.locator(".whole-view text", has_text=re.compile("^1a$"))).to_have_count(36)
+    expect(page.locator(".whole-view").get_by_role("cell", name="1a")).to_have_count(36)
     page.get_by_role("button", name="Close", exact=True).tap()
     cell(page, ", committed").first.tap()
     written = page.locator("#selected-kind").text_content()
@@ -127,7 +155,7 @@ def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_p
     expect(page.locator("#state-views[data-wide]")).to_be_visible()
     page.locator("#scrubber").press("End")
     names = view.locator('[data-group="related names"] text')
-    lit = view.locator('[data-group^="cell"]:not([opacity]) > text:first-of-type')
+    lit = view.locator('[data-group^="cell"]:not([opacity]) text:first-of-type')
     merge = view.locator('[data-group="cell a/a3"]')
     merge.hover()
     expect(names).to_have_text(["merges (2): a2, b1", re.compile("children")])
@@ -138,7 +166,7 @@ def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_p
     page.mouse.move(0, 0)
     expect(view.locator("[opacity]")).to_have_count(0)
 
-    merge.press("ArrowLeft")
+    merge.get_by_role("button").press("ArrowLeft")
     expect(names).to_have_text(["parents (1): a1"])
     merge.click()
     page.mouse.move(0, 0)

@@ -90,8 +90,25 @@ def assert_readable(run, number):
         assert [b[4] for b in boxes if re.fullmatch(".{0,2}…", b[4]) and b[4] != "…"] == [], link
         assert min(one.size for one in texts_of(layout)) >= 12, link
         assert list(unreadable_cells(layout)) == [], link
+        assert_table_is_complete(layout, link)
     for view in views:
         assert list(samples_unlike_their_cells(view)) == [], run.scenario.text
+
+
+def assert_table_is_complete(layout, link):
+    """Screen readers get each drawn cell once, under headers, and hear of what is folded away."""
+    rows, groups = layout.table.rows, layout.groups
+    entries = [one for row in rows.values() for cell in row.values() for one in cell]
+    drawn = [(words, key) for words, key in entries if key in groups]
+    assert sorted(key for _, key in drawn) == sorted(k for k in groups if groups[k].cell), link
+    assert all("" in row and row.keys() <= rows[""].keys() for row in rows.values()), link
+    assert all(words for words, _ in entries), link
+    for words, key in drawn:
+        cell = groups[key].cell
+        assert ("a lie" in words) >= cell.lie and ("a property" in words) >= cell.broken, link
+    # The “fold” of a time axis may hide only the beginning of a bar, which the table has.
+    if any(key.startswith("fold ") for key in groups):
+        assert "left out" in str((entries, layout.table.notes)).lower(), link
 
 
 def unreadable_cells(layout):

@@ -61,11 +61,19 @@ class ViewChange(TypedDict):
 
     `written`: a cell came, went, or changed its text or state. `omitted`: the change is not sent,
     so the view is unknown until it comes `whole`. `stopped` holds until the next change.
+
+    Screen readers get a table, and then the `notes`. `rows` and `columns` are its keys in order;
+    those of the headers are empty. `cells` has what changes, by row and column; null removes it.
+    Each entry of a cell has words, and the key of the group that shows them if there is one.
     """
 
     question: NotRequired[str]
     size: NotRequired[tuple[int, int]]
     groups: NotRequired[dict[str, ViewGroup | None]]
+    rows: NotRequired[list[str]]
+    columns: NotRequired[list[str]]
+    cells: NotRequired[dict[str, dict[str, list[tuple[str, str]] | None] | None]]
+    notes: NotRequired[list[str]]
     written: NotRequired[bool]
     stopped: NotRequired[ViewStop]
     omitted: NotRequired[bool]

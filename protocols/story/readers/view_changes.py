@@ -17,6 +17,7 @@ from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.views.expected_forms import wrong_forms
 from protocols.views.layout.parts import Group, Shape
+from protocols.views.layout.table import HEADER, Table
 from protocols.views.layout.view_layout import ViewLayout, lay_out
 from protocols.views.past import Past
 from protocols.views.tracker import ViewTracker
@@ -126,7 +127,8 @@ class ViewChanges:
                 moved = was is not None and was[2:] == group[2:]
                 groups[key] = {"at": [group.x, group.y]} if moved else _group_json(group)
         change: Json = {"groups": groups} if groups else {}
-        if old[1:] != new[1:]:
+        change |= _table_change(old.table, new.table)
+        if (old.width, old.height) != (new.width, new.height):
             change["size"] = [new.width, new.height]
         return change | {"question": self.tracker.question} if old is HIDDEN else change
 
@@ -153,6 +155,22 @@ class ViewChanges:
 def _looks_the_same(old: ViewState | None, new: ViewState | None) -> bool:
     """Equal dicts may differ in their order, which a layout follows."""
     return old is not None and new is not None and old == new and [*old.rows] == [*new.rows]
+
+
+def _table_change(old: Table, new: Table) -> Json:
+    cells: Json = {key: None for key in old.rows if key not in new.rows}
+    for key, row in new.rows.items():
+        was = old.rows.get(key, {})
+        if was is not row and was != row:
+            cells[key] = {at: None for at in was if at not in row} | {
+                at: list(map(list, cell)) for at, cell in row.items() if cell != was.get(at)
+            }
+    before, after = (
+        {"rows": [*one.rows], "columns": [*one.rows.get(HEADER, ())], "notes": [*one.notes]}
+        for one in (old, new)
+    )
+    change: Json = {name: items for name, items in after.items() if items != before[name]}
+    return change | {"cells": cells} if cells else change
 
 
 def _group_json(group: Group) -> Json:

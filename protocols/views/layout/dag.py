@@ -43,8 +43,6 @@ COLUMNS_MAX: Final = 6
 NAMED_BLOCKS_MAX: Final = 16  # of one related group
 V = TypeVar("V")
 
-_block_id = lru_cache(1024)(parts.cell_id)
-
 
 class Columns(NamedTuple):
     """The left side of each visible column and of each fold, and the measures of the blocks."""
@@ -59,7 +57,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     """The body of the view. It grows to the height `room`; with 0 it is compact."""
     keys = parts.visible_rows(state, whole)
     rows = [state.rows[key] for key in keys if key is not FOLD]
-    used = sorted(set[int]().union(*map(_by_column, rows)))
+    used = sorted(set[int]().union(*map(by_column, rows)))
     pitch = parts.row_pitch(len(keys), whole, room - HEADINGS_PX)
     titles = parts.titles_width(state, keys, pitch, ROW_NOTES_PX)
     left = max(titles, min(parts.TITLES_MAX_PX, ceil(widest([state.declared.columns])) + 6))
@@ -84,18 +82,19 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
             bracket = Symbol(0, 0, f"M2 0h-2v{tall}h2", "muted", width=1)
             groups[f"bracket {text(key)}"] = Group(left - 5, top, (bracket,))
         for column, x in columns.xs.items():
-            for line, block in enumerate(_by_column(row).get(column, ())):
+            for line, block in enumerate(by_column(row).get(column, ())):
                 places[block] = (row, (x, top + line * pitch))
     if to_come := [x for column, x in columns.xs.items() if not used or column > used[-1]]:
         slots = tuple(parts.slot(0, y, columns.width, height) for y in tops)
         groups |= {f"slots {at}": Group(x, 0, slots) for at, x in enumerate(reversed(to_come))}
     spacing = Spacing(columns.width, height, columns.gap)
     groups |= _blocks(state, places, spacing, has_notes)
-    return Body(groups, right, bottom)
+    return Body(groups, right, bottom, keys, list(columns.xs)[: len(used)], used)
 
 
 @lru_cache(256)
-def _by_column(row: ShownRow) -> dict[int, list[Any]]:
+def by_column(row: ShownRow) -> dict[int, list[Any]]:
+    """The keys of a row's blocks in each column."""
     found: dict[int, list[Any]] = {}
     for key, links in row.detail.items():
         found.setdefault(links.column, []).append(key)
@@ -103,7 +102,7 @@ def _by_column(row: ShownRow) -> dict[int, list[Any]]:
 
 
 def _lines(row: ShownRow, columns: Columns) -> int:
-    return max([1, *(len(_by_column(row).get(column, ())) for column in columns.xs)])
+    return max([1, *(len(by_column(row).get(column, ())) for column in columns.xs)])
 
 
 def _columns(
@@ -112,7 +111,7 @@ def _columns(
     """The marked and the latest columns that fit. With `fills`, empty ones follow a few."""
     pinned = {state.rows[row].detail[key].column for row, key in state.marks}
     measured = used if whole else [*pinned, *used[-COLUMNS_MAX:]]
-    cells = [r.cells[key] for r in rows for one in measured for key in _by_column(r).get(one, ())]
+    cells = [r.cells[key] for r in rows for one in measured for key in by_column(r).get(one, ())]
     inside = widest({cell.text for cell in cells}, SMALL_PX, True)
     around = widest({cell.note for cell in cells}, SMALL_PX), widest(map(str, measured))
     needed = max(BLOCK_MIN_PX, inside + 4, max(around) - GAP_MIN_PX + 2)
@@ -157,16 +156,14 @@ def _blocks(
     has_notes: bool,
 ) -> Groups:
     """The visible blocks, each with the edges to its parents."""
-    names: dict[Any, str] = {}
-    for row in state.rows.values():
-        names |= _names(row)
+    names = block_names(state)
     points = {key: point for key, (_, point) in places.items()}
-    ids = {key: _block_id((row.key, key)) for key, (row, _) in places.items()}
+    ids = {key: parts.cell_id((row.key, key)) for key, (row, _) in places.items()}
     taken, look, groups = frozenset(points.values()), (spacing, has_notes), {}
     for key, (row, at) in places.items():
         links: Links = row.detail[key]
         related = tuple([
-            (_related_words(name, tuple(map(names.get, keys))), _found(ids, keys))
+            (related_words(name, tuple(map(names.get, keys))), _found(ids, keys))
             for name, keys in links.related or (("parents", links.parents),)
         ])  # fmt: skip
         where = (row.title, links.column)
@@ -178,6 +175,14 @@ def _blocks(
             ends = (ids[key], *_found(ids, links.parents))
             groups[f"edges {ids[key]}"] = Group(*at, shapes, ends=ends)
     return groups
+
+
+def block_names(state: ViewState) -> dict[Any, str]:
+    """By key, also of the blocks that are folded away."""
+    names: dict[Any, str] = {}
+    for row in state.rows.values():
+        names |= _names(row)
+    return names
 
 
 def _found(values: Mapping[Any, V], keys: Keys) -> tuple[V, ...]:
@@ -211,7 +216,7 @@ def _block(
 
 
 @lru_cache(1024)
-def _related_words(name: str, blocks: tuple[str | None, ...]) -> str:
+def related_words(name: str, blocks: tuple[str | None, ...]) -> str:
     """“votes (3): A2, B2, C2”. None stands for a key that the view lacks."""
     names = [one for one in blocks if one][:NAMED_BLOCKS_MAX]
     if not names:

@@ -82,7 +82,7 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
     many_nodes = len(keys) > parts.ROWS_MAX and state.rows.keys() <= state.nodes.keys()
     if many_nodes and len(order) == 1 and fixed:
         return _tiles(state, order[0], room)
-    keys = _fitting_rows(state, grid, keys, room)
+    with_empty, keys = keys, _fitting_rows(state, grid, keys, room)
     rows = {key: state.rows[key] for key in keys if key is not FOLD}
     if (
         room
@@ -123,7 +123,8 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
         groups |= cells
         y += height
     groups |= _outlines([one for one in columns if one.key in state.traitors], y)
-    return Body(groups, RIGHT_PX if frame.beside else right, y)
+    shown = [one.key for one in columns if one.key is not FOLD][: len(order)]  # without slots
+    return Body(groups, RIGHT_PX if frame.beside else right, y, with_empty, shown, order)
 
 
 def _outlines(columns: list[Column], height: int) -> Groups:
@@ -442,7 +443,8 @@ def _tiles(state: ViewState, column: Any, room: int) -> Body:
         groups[parts.cell_id((row.key, column))] = _tile(
             state.declared, row, column, place, per_line
         )
-    return Body(groups, RIGHT_PX, 7 + _tile_pitch(per_line)[1] * ceil(count / per_line))
+    height = 7 + _tile_pitch(per_line)[1] * ceil(count / per_line)
+    return Body(groups, RIGHT_PX, height, list(state.rows), [column])
 
 
 def _tile_pitch(per_line: int) -> tuple[int, int]:

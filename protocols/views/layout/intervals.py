@@ -72,8 +72,10 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
             groups[f"fold row {place}"] = parts.fold_group(0, TOP_PX + place * pitch)
         elif place % ceil(SMALL_PX / pitch) == 0:
             groups |= parts.title_group(state.rows[key], tops[key] + height / 2, titles, pitch)
+    visible: dict[Any, list[Any]] = {row.key: [] for row in rows}
     for row, column, cell, start, end in bars:
         if end in xs:
+            visible[row.key].append(column)
             key, name = _names(state.declared, row, column, cell)
             x = xs.get(start, left)
             box = (x + 1, tops[row.key], max(2, xs[end] - x - 2), height)
@@ -81,7 +83,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
             lines = two_lines(cell.text) if tall else (cell.text,)
             shown = cell if widest(lines) <= box[2] - 3 else cell._replace(text="")
             groups[key] = parts.cell_group(shown, name, box)._replace(cell=cell)
-    return Body(groups, xs[NOW], bottom + parts.LINE_PX)
+    return Body(groups, xs[NOW], bottom + parts.LINE_PX, keys, places=visible)
 
 
 def _few_bars(
@@ -130,9 +132,14 @@ def _latest_bars(row: ShownRow) -> list[Bar]:
 @lru_cache(128)
 def _names(declared: StateView, row: ShownRow, column: Any, cell: ShownCell) -> tuple[str, str]:
     """The key and the spoken name of an interval's group."""
+    name = parts.spoken(declared, cell, row.title, when(row, column))
+    return parts.cell_id((row.key, column)), name
+
+
+def when(row: ShownRow, column: Any) -> str:
+    """The ticks of an interval, in words."""
     start, end = row.detail[column]
-    when = f"tick {start[0]} to {end[0]}" if end else f"since tick {start[0]}"
-    return parts.cell_id((row.key, column)), parts.spoken(declared, cell, row.title, when)
+    return f"tick {start[0]} to {end[0]}" if end else f"since tick {start[0]}"
 
 
 @lru_cache(64)

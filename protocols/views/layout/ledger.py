@@ -27,6 +27,7 @@ CELL_MAX_PX: Final = 130
 LINES_MAX: Final = 10
 LINES_MIN: Final = 4  # empty slots fill up to so many lines
 PITCH_PX: Final = 20
+NUMBERED: Final = "no."
 
 
 def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
@@ -38,10 +39,17 @@ def lay_out(state: ViewState, ledger: Ledger, whole: bool, room: int) -> Body:
     return body
 
 
+def numbering(state: ViewState, ledger: Ledger) -> str:
+    """The heading of the numbers before the lines; empty if they have none."""
+    if {type(key) for key in state.rows if key not in ledger.totals} == {int}:
+        return NUMBERED
+    return "tick" if state.declared.keep else ""
+
+
 def _body(state: ViewState, ledger: Ledger, count: int, room: int) -> Body:
     keys = [key for key in state.rows if key not in ledger.totals]
-    numbered = bool(keys) and all(type(key) is int for key in keys)
-    first = "no." if numbered else "tick" if state.declared.keep else ""
+    first = numbering(state, ledger)
+    numbered = first == NUMBERED
     if count < len(keys):
         pinned = {key for key, _ in state.marks} | set(ledger.cursor[:1] if ledger.cursor else ())
         keys = parts.folded(keys, pinned, count)
@@ -86,7 +94,7 @@ def _body(state: ViewState, ledger: Ledger, count: int, room: int) -> Body:
         line, height = _line(state.declared, state.rows[key], "", (0, y, even), True)
         groups |= line
         y += height
-    return Body(groups, RIGHT_PX, y + 3)
+    return Body(groups, RIGHT_PX, y + 3, [*keys, *ledger.totals])
 
 
 @lru_cache(128)

@@ -6,7 +6,7 @@ Colours are the names of tokens in static/css/tokens.css.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from itertools import product
 from typing import Any, Final, NamedTuple
@@ -33,6 +33,7 @@ NOTES_MIN_PX: Final = 59  # so that cells do not move when a node becomes a “c
 ROWS_MAX: Final = 8
 EMPTY_ROWS: Final = 3
 CUT_MIN_CHARS: Final = 5  # a shorter beginning of a text says nothing
+EARLIER: Final = "broke a property earlier"
 FOLD: Final = ...
 """stands for the rows or columns that are folded away"""
 SIGN: Final = re.compile(r"[^\w\s+−-]\d*")
@@ -42,6 +43,7 @@ SIGN_STROKES: Final = {"✓": ((-2, 0, -1, 3), (2, -3, -1, 3)), "×": ((-2, -2, 
 width_of = lru_cache(4096)(text_width.text_width)
 shorten = lru_cache(1024)(text_width.shorten)
 wrap = lru_cache(1024)(text_width.wrap)
+key_text = lru_cache(2048, typed=True)(text)
 Shape = Box | Line | Symbol | Text
 
 
@@ -67,24 +69,36 @@ Groups = dict[str, Group]
 
 
 class Body(NamedTuple):
-    """A view without its legend."""
+    """A view without its legend.
+
+    `rows` and `columns` are the keys of those that it shows. `places` has, by row, the depth in a
+    Tree or the columns of the visible Intervals.
+    """
 
     groups: Groups
     width: float
     height: float
+    rows: Sequence[Any] = ()
+    columns: Sequence[Any] = ()
+    all_columns: Sequence[Any] = ()
+    places: Mapping[Any, Any] = {}
 
 
 def cell_id(at: CellKey) -> str:
     """The key of a cell's group."""
-    return f"cell {text(at[0])}/{text(at[1])}"
+    return f"cell {key_text(at[0])}/{key_text(at[1])}"
 
 
 def spoken(declared: StateView, cell: ShownCell, *place: str) -> str:
     """“S1, index 2, 2b, committed”."""
     meaning = declared.meanings[cell.state] or (cell.state if cell.state != "held" else "")
     shown = cell.colour if cell.text == cell.colour[:1].upper() else cell.text
-    flags = ("a lie" * cell.lie, "of a traitor" * cell.of_twin, "breaks a property" * cell.broken)
-    return ", ".join(filter(None, (*place, shown, meaning, cell.note, *flags)))
+    return ", ".join(filter(None, (*place, shown, meaning, cell.note, *flags(cell))))
+
+
+def flags(cell: ShownCell) -> tuple[str, ...]:
+    """What the outlines of a cell say; an empty text for each that it lacks."""
+    return ("a lie" * cell.lie, "of a traitor" * cell.of_twin, "breaks a property" * cell.broken)
 
 
 def cell_group(

@@ -70,7 +70,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
         groups |= parts.title_group(state.rows[key], y + height / 2, titles, pitch)
         groups |= _row(state.declared, state.rows[key], columns, y, height)
         y += pitch
-    return Body(groups, right, y)
+    return Body(groups, right, y, keys)
 
 
 @lru_cache(64)

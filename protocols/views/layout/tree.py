@@ -104,7 +104,8 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
             groups[f"edge {text(key)}"] = Group(xs[depth], ys[line] + height // 2, edge)
     if height > CELL_PX and len(heights) == 1 and not with_inputs and not tree.headings:
         groups["slots"] = Group(0, ys[0], _slots(end, height, CHAIN_SLOTS - len(levels)))
-    return Body(groups, max(end - EDGE_PX, RIGHT_PX if with_inputs else 0), ys[-1])
+    right = max(end - EDGE_PX, RIGHT_PX if with_inputs else 0)
+    return Body(groups, right, ys[-1], list(lines), places=depths)
 
 
 def _pinned_levels(state: ViewState, depths: dict[Any, int]) -> set[int]:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from functools import lru_cache
+from itertools import islice
 from math import ceil
 from typing import Final, NamedTuple
 
@@ -33,6 +34,7 @@ from protocols.views.layout.parts import (
     Look,
     small,
 )
+from protocols.views.layout.table import NO_TABLE, Table, table_of
 from protocols.views.palette import BRANCH, HUES
 from protocols.views.view_state import ShownCell, ViewState
 
@@ -41,17 +43,17 @@ SAMPLES_MAX: Final = 2
 HEIGHT_PX: Final = 264  # with its question, a view then fits the head of the side panel
 FOOTER_MIN_PX: Final = 60  # so that rows keep their height when a caption gets longer
 CAPTION_LINES_MAX: Final = 5
-EARLIER: Final = "broke a property earlier"
 TWINS_VOTE: Final = "vote of a traitor"
 LegendItem = tuple[str, Look]
 
 
 class ViewLayout(NamedTuple):
-    """Groups under keys that stay the same from event to event."""
+    """Groups under keys that stay the same from event to event, and the same in words."""
 
     groups: Groups
     width: int
     height: int
+    table: Table = NO_TABLE
 
 
 def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
@@ -70,8 +72,8 @@ def lay_out(state: ViewState, *, whole: bool = False) -> ViewLayout:
     if layout.height > HEIGHT_PX and room > max(0, left):
         layout = _with_footer(state, body := lay_out_body(state, room=max(left, HEIGHT_PX // 3)))
     if room and layout.height > HEIGHT_PX and "marks" in layout.groups:  # these say more
-        return _with_footer(state._replace(content=replace(content, caption="")), body)
-    return layout
+        layout = _with_footer(state._replace(content=replace(content, caption="")), body)
+    return layout._replace(table=table_of(state, body, _violations(state)))
 
 
 def _meanings(state: ViewState, wanted: Container[CellState]) -> dict[CellState, str]:
@@ -100,7 +102,7 @@ def _with_footer(state: ViewState, body: Body) -> ViewLayout:
     if grid.TRAITORS in body.groups:
         states.append(("traitor", (Look("", None, MISSING, of_twin=True),)))
     if state.over and not marks and any(cell.broken for cell in cells):
-        states.append((EARLIER, (Look("", None, HELD, broken=True),)))
+        states.append((parts.EARLIER, (Look("", None, HELD, broken=True),)))
     colours = tuple((name, look.hue) for name, look in items if look.hue is not None)
     caption, round_cells = str(state.content.caption), isinstance(state.content, Tally)
     footer, height = _footer(tuple(states), colours, caption, round_cells, top)
@@ -170,22 +172,25 @@ def _is_column(name: str, state: ViewState) -> bool:
     return any(name in row.cells for row in rows) or (name.startswith(prefix) and name in headings)
 
 
-def _marks(state: ViewState, top: float) -> tuple[Groups, float]:
-    """The words of the violations, and the height at which they end."""
-    texts: list[Text] = []
-    y = 0
-    like = Text(0, 0, "", "bad", True, "start", SMALL_PX)
-    current = {at: words for at, words in state.marks.items() if at not in state.over}
-    if not current:
-        return {}, top
-    worded = [(at, words) for at, words in current.items() if words]
-    for (key, column), words in worded[:MARKS_MAX]:
+def _violations(state: ViewState) -> Iterator[str]:
+    worded = ((at, words) for at, words in state.marks.items() if words and at not in state.over)
+    for (key, column), words in islice(worded, MARKS_MAX):
         row = state.rows[key]
         own = row.cells[column].text
         subject = {Tree: own, Dag: own or row.title, Ledger: row.detail}.get(
             type(state.content), row.title
         )
-        sentence = words if words[0].isupper() else f"{subject}: {words}"
+        yield words if words[0].isupper() else f"{subject}: {words}"
+
+
+def _marks(state: ViewState, top: float) -> tuple[Groups, float]:
+    """The words of the violations, and the height at which they end."""
+    texts: list[Text] = []
+    y = 0
+    like = Text(0, 0, "", "bad", True, "start", SMALL_PX)
+    if state.marks.keys() <= state.over:
+        return {}, top
+    for sentence in _violations(state):
         lines = parts.wrap(sentence, WIDTH_PX, SMALL_PX, True, 3)
         texts += parts.stacked(lines, like._replace(y=y + 8))
         y += LINE_PX * len(lines) + 1

@@ -10,14 +10,22 @@ const VERTICAL_WEIGHT = 100;
 /** @param {ViewGroup} group */
 const centre = ({ at, size = [0, 0] }) => [at[0] + size[0] / 2, at[1] + size[1] / 2];
 
-/** The key of the nearest cell or fold in a direction.
- * @param {Map<string, ViewGroup>} groups @param {ViewGroup} from @param {[number, number]} direction */
-export function neighbour(groups, from, [right, down]) {
+/** The groups that can have the focus: the cells, and one fold, because all folds do the same.
+ * @param {Map<string, ViewGroup>} groups */
+export function focusable(groups) {
+  const named = [...groups].filter(([, { name }]) => name);
+  const folds = named.filter(([, { cell }]) => !cell).sort(([, a], [, b]) => a.at[1] - b.at[1] || a.at[0] - b.at[0]);
+  return [...named.filter(([, { cell }]) => cell), ...folds.slice(0, 1)];
+}
+
+/** The key of the nearest of these groups, in a direction if one is given.
+ * @param {[string, ViewGroup][]} groups @param {ViewGroup} from @param {[number, number]} [direction] */
+export function neighbour(groups, from, direction) {
   const [fromX, fromY] = centre(from);
-  return [...groups]
+  return groups
     .flatMap(([key, group]) => {
       const [x, y] = centre(group);
-      const ahead = group.name && (x - fromX) * right + (y - fromY) * down > 1;
+      const ahead = !direction || (x - fromX) * direction[0] + (y - fromY) * direction[1] > 1;
       return ahead ? [{ key, distance: Math.abs(x - fromX) + VERTICAL_WEIGHT * Math.abs(y - fromY) }] : [];
     })
     .sort((a, b) => a.distance - b.distance)

@@ -7,7 +7,8 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  * @typedef {object} Drawn a group with what the page adds to it
  * @property {string} key
  * @property {ViewGroup} group
- * @property {string} label the spoken name
+ * @property {string} label the spoken name; empty if only a pointer can choose the group
+ * @property {string} tooltip
  * @property {boolean} differs from the other run
  * @property {boolean} linked its event is selected, or its arrow is under the pointer
  * @property {boolean} tabStop
@@ -19,51 +20,59 @@ const BASELINE_EM = 0.35;
 /** @type {WeakMap<Element, {at: ViewGroup["at"], shapes: ViewGroup["shapes"], opacity?: number, rest: string}>} */
 const lastDrawn = new WeakMap();
 
-/** @param {Element} picture @param {Drawn[]} items */
-export function drawGroups(picture, items) {
-  const ordered = [...items.filter(({ group }) => !group.name), ...items.filter(({ group }) => group.name)];
+/** Screen readers get only the ring around the shapes. @param {string} key */
+export const createGroup = (key) => svg("g", { "data-group": key, role: "none" }, [svg("g", { "aria-hidden": true })]);
+
+/** @param {Element} picture @param {Drawn[]} items
+ * @param {import("./draw-table.js").Placed} [placed] the groups that have their element in the table */
+export function drawGroups(picture, items, placed = new Map()) {
+  const others = items.filter(({ key }) => !placed.has(key));
   reconcile(
     picture,
-    ordered,
+    [...others.filter(({ group }) => !group.name), ...others.filter(({ group }) => group.name)],
     ({ key }) => key,
-    ({ key }) => svg("g", { "data-group": key }),
+    ({ key }) => createGroup(key),
     update,
   );
+  for (const item of items) {
+    const place = placed.get(item.key);
+    if (place) update(place.element, item);
+  }
 }
 
 /** @param {Element} element @param {Drawn} item */
 function update(element, item) {
   const {
-    group: { at, shapes, name },
+    group: { at, shapes },
     label,
+    tooltip,
     differs,
     linked,
     tabStop,
     opacity,
   } = item;
-  const rest = `${label} ${differs} ${linked} ${tabStop}`;
+  const rest = `${label} ${tooltip} ${differs} ${linked} ${tabStop}`;
   const last = lastDrawn.get(element);
   lastDrawn.set(element, { at, shapes, opacity, rest });
   // When a long log grows, all its cells move and nothing else of them changes.
   if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
   if (last?.opacity !== opacity) setAttributes(element, { opacity });
   if (last?.rest === rest && last.shapes === shapes) return;
-  setAttributes(element, {
-    role: name && "option",
-    "aria-disabled": name && item.inert && "true",
-    "aria-label": name && label,
-    tabindex: name && (tabStop ? 0 : -1),
-    "data-linked": linked,
-  });
-  const parts = [...shapeParts(shapes ?? {}), ...addedParts(item)];
+  setAttributes(element, { "data-linked": linked });
+  if (last?.shapes !== shapes) drawParts(element.children[0], [...shapeParts(shapes ?? {})], 0);
+  drawParts(element, [...addedParts(item)], 1);
+}
+
+/** @param {Element} element @param {Part[]} parts @param {number} first the number of children that stay */
+function drawParts(element, parts, first) {
   parts.forEach(([tag, attributes, text = ""], index) => {
-    const old = element.children[index];
+    const old = element.children[first + index];
     const reusable = old?.localName === tag && old.getAttribute("class") === (attributes.class ?? null);
     const child = reusable ? old : element.insertBefore(svg(tag), old ?? null);
     setAttributes(child, attributes);
     write(child, text);
   });
-  while (element.children.length > parts.length) element.lastElementChild?.remove();
+  while (element.children.length > first + parts.length) element.lastElementChild?.remove();
 }
 
 /** @param {string} token */
@@ -117,15 +126,22 @@ function* shapeParts({ boxes = [], lines = [], paths = [], texts = [] }) {
 }
 
 /** @param {Drawn} item @returns {Generator<Part>} */
-function* addedParts({ group: { size, name, shapes }, label, differs }) {
+function* addedParts({ group: { size, name, shapes }, label, tooltip, differs, tabStop, inert }) {
   if (!size) return;
   const [width, height] = size;
   const r = Math.min(4, height / 4);
   const rx = (shapes?.boxes?.[0]?.[7] ?? 4) + 2;
+  const tabindex = tabStop ? 0 : -1;
+  const control = {
+    role: label ? "button" : null,
+    "aria-label": label || null,
+    "aria-disabled": inert,
+    tabindex: label ? tabindex : null,
+  };
   yield name
-    ? ["rect", { class: "sv-ring", x: -2, y: -2, width: width + 4, height: height + 4, rx }]
+    ? ["rect", { class: "sv-ring", x: -2, y: -2, width: width + 4, height: height + 4, rx, ...control }]
     : ["rect", { class: "sv-absent", width, height, rx: 4 }];
-  yield ["title", {}, label];
+  yield ["title", {}, tooltip];
   if (differs)
     yield [
       "path",

@@ -1,8 +1,9 @@
 // Shows one state view of a run at the playhead, and connects its cells with the events that wrote them.
-import { DIRECTIONS, neighbour } from "./arrow-keys.js";
+import { DIRECTIONS, focusable, neighbour } from "./arrow-keys.js";
 import { chooseViews, nameOf } from "./choose-views.js";
 import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
-import { drawGroups } from "./draw-groups.js";
+import { createGroup, drawGroups } from "./draw-groups.js";
+import { createTable } from "./draw-table.js";
 import { relatedBlocks } from "./related-blocks.js";
 import { isOutdated, viewsAt } from "./views-at.js";
 import { showWholeRows } from "./whole-rows.js";
@@ -11,7 +12,7 @@ import { plural } from "../text/format.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
-import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
+import { reconcile, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("./views-at.js").StateView} StateView */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -32,6 +33,7 @@ import { elementByKey, reconcile, svg, write } from "../ui/svg.js";
 export function createStateViews(container, store, options = {}) {
   const { section, heading, chooser, picture, foot, footer, legend, links, problem } = createSection();
   container.append(section);
+  const drawTable = createTable(picture, createGroup);
   const zoom = new ResizeObserver(() => picture.style.setProperty("--zoom", `${picture.getCTM()?.a || 1}`));
   const hideSliced = showWholeRows(container, heading, section);
   /** @type {StateView | undefined} */
@@ -58,6 +60,7 @@ export function createStateViews(container, store, options = {}) {
     set(container, { "aria-busy": isOutdated(views) ? "true" : null });
     if (isOutdated(views)) return;
     const hadFocus = container.contains(container.ownerDocument.activeElement);
+    const focused = hadFocus ? cellAt(container.ownerDocument.activeElement) : null;
     const chosen = chooseViews(views, description.views, {
       node: selection?.type === "node" ? selection.id : undefined,
       inUse: picked?.id,
@@ -69,6 +72,7 @@ export function createStateViews(container, store, options = {}) {
     set(container, { "data-wide": description.views.some(({ wide }) => wide) });
     if (!shown) return;
     drawChoices(shown, chosen.offered);
+    if (focused) tabStops.set(shown.id, successor(shown, focused.key, focused.group));
     drawView(shown);
     hideSliced();
     if (hadFocus && !container.contains(container.ownerDocument.activeElement))
@@ -105,7 +109,10 @@ export function createStateViews(container, store, options = {}) {
     const differing = other ? differingCells(view, versions) : new Set();
     const absent = [...differing].filter((key) => !view.groups.has(key));
     const places = versions[0] ? emptyPlaces(view, versions[0], absent) : [];
-    const stop = [tabStops.get(view.id) ?? "", ...view.groups.keys()].find((key) => view.groups.get(key)?.name);
+    const onlyThere = absent.map((key) => `Only in ${other?.name}: ${versions[0]?.groups.get(key)?.name}.`);
+    const placed = drawTable(view, [...(view.notes ?? []), ...onlyThere]);
+    const controls = new Map(focusable(view.groups));
+    const stop = [tabStops.get(view.id) ?? "", ...placed.keys(), ...controls.keys()].find((key) => controls.has(key));
     const message = hoveredMessage ?? (selection?.type === "message" ? selection.name : null);
     const isLinked = (/** @type {number} */ seq) =>
       message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq;
@@ -116,12 +123,14 @@ export function createStateViews(container, store, options = {}) {
       const differs = differing.has(key);
       const there = differs ? `. In ${other?.name}: ${versions[0]?.groups.get(key)?.name ?? "nothing"}` : "";
       const inert = Boolean(group.name) && !group.cell && lacks("python"); // Python draws what “…” stands for
+      const name = inert ? "More than fits here" : (group.name ?? "Nothing");
       return {
         key,
         group,
         differs,
         inert,
-        label: inert ? "More than fits here" : `${group.name ?? "Nothing"}${there}`,
+        label: controls.has(key) ? `${placed.get(key)?.words ?? name}${there}` : "",
+        tooltip: `${name}${there}`,
         opacity: opacities.get(key),
         tabStop: key === stop,
         linked: block ? key === block : seqs.some(isLinked),
@@ -129,8 +138,7 @@ export function createStateViews(container, store, options = {}) {
     });
     const [width, height] = view.size;
     const split = view.groups.get("footer")?.at[1] ?? height;
-    const role = stop ? "listbox" : "group";
-    set(picture, { viewBox: `0 0 ${width} ${split}`, role, "aria-label": view.question, hidden: !height });
+    set(picture, { viewBox: `0 0 ${width} ${split}`, hidden: !height });
     set(footer, { viewBox: `0 ${split} ${width} ${height - split}`, hidden: !height });
     if (picture.style.minHeight !== `${split}px`) {
       picture.style.minHeight = `${split}px`;
@@ -140,6 +148,7 @@ export function createStateViews(container, store, options = {}) {
     drawGroups(
       picture,
       items.filter(({ group }) => group.at[1] < split),
+      placed,
     );
     drawGroups(
       footer,
@@ -172,11 +181,11 @@ export function createStateViews(container, store, options = {}) {
 
   /** @param {EventTarget | null} target */
   function cellAt(target) {
-    const element = /** @type {Element} */ (target).closest("[data-group][role]");
+    const element = /** @type {Element} */ (target).closest("[data-group]");
     const view = shown;
     const key = element?.getAttribute("data-group") ?? "";
     const group = view?.groups.get(key);
-    return element && view && group ? { element, view, key, group } : null;
+    return view && group?.name ? { view, key, group } : null;
   }
 
   /** @param {Event} event */
@@ -246,9 +255,8 @@ export function createStateViews(container, store, options = {}) {
       return;
     event.preventDefault();
     if (!direction) return activate(event);
-    const next = neighbour(cell.view.groups, cell.group, direction) ?? cell.key;
-    tabStops.set(cell.view.id, next);
-    focus(elementByKey(/** @type {Element} */ (cell.element.parentNode), next));
+    const next = neighbour(focusable(cell.view.groups), cell.group, direction) ?? cell.key;
+    focus(picture.querySelector(`[data-group="${CSS.escape(next)}"] > .sv-ring`));
     draw();
   }
 
@@ -278,6 +286,10 @@ export function createStateViews(container, store, options = {}) {
   };
 }
 
+/** The focus stays on its cell. If that is gone, it goes to the one that is nearest to its place.
+ * @param {StateView} view @param {string} key @param {import("../wire.js").ViewGroup} group */
+const successor = ({ groups }, key, group) => (groups.has(key) ? key : (neighbour(focusable(groups), group) ?? ""));
+
 /** The first event brings the views, so they are also shown before it. @param {number} count */
 const shownCount = (count) => Math.max(count, 1);
 
@@ -291,8 +303,8 @@ const stopText = ({ sentence, file, line }) =>
 function createSection() {
   const heading = el("h2", { class: "sv-title" });
   const chooser = /** @type {HTMLSelectElement} */ (el("select", { "aria-label": "Choose a view" }));
-  const picture = /** @type {SVGSVGElement} */ (svg("svg", { preserveAspectRatio: "xMinYMin" }));
-  const footer = svg("svg");
+  const picture = /** @type {SVGSVGElement} */ (svg("svg", { preserveAspectRatio: "xMinYMin", role: "none" }));
+  const footer = svg("svg", { "aria-hidden": true });
   const [legend, links, problem] = ["sv-legend", "sv-links", "sv-stopped"].map((name) => el("p", { class: name }));
   const foot = el("div", { class: "sv-foot" }, footer, legend, links);
   const section = el("section", { class: "state-view" }, heading, chooser, picture, foot, problem);

@@ -3,12 +3,17 @@
  *
  * @typedef {import("../types.js").WireEvent} WireEvent
  * @typedef {import("../wire.js").ViewGroup} ViewGroup
+ * @typedef {[words: string, group: string]} Entry
  * @typedef {object} StateView
  * @property {string} id
  * @property {string} question
  * @property {[width: number, height: number]} size 0 while the view is hidden
  * @property {boolean} [omitted] a change has not been sent, so the rest is outdated
  * @property {Map<string, ViewGroup>} groups
+ * @property {string[]} [rows] of the table for screen readers; see ViewChange
+ * @property {string[]} [columns]
+ * @property {Map<string, Map<string, Entry[]>>} cells
+ * @property {string[]} [notes]
  * @property {import("../wire.js").ViewStop} [stopped]
  * @typedef {ReadonlyMap<string, StateView>} Views by their ids
  */
@@ -65,6 +70,34 @@ function inheritedCheckpoints(events) {
   return origin ? validCheckpoints(origin.events).slice(0, windowOf(origin.keep) + 1) : [new Map()];
 }
 
+/** The row that a change has led to. Each step adds up its window anew, and a row that is the same object
+ * is not drawn again. @type {WeakMap<object, {before?: Map<string, Entry[]>, row: Map<string, Entry[]>}>} */
+const changedRows = new WeakMap();
+
+/** @param {StateView["cells"]} before @param {import("../wire.js").ViewChange["cells"]} changes */
+function changedCells(before, changes) {
+  if (!changes) return before;
+  const cells = new Map(before);
+  for (const [key, change] of Object.entries(changes)) {
+    if (change) cells.set(key, changedRow(before.get(key), change));
+    else cells.delete(key);
+  }
+  return cells;
+}
+
+/** @param {Map<string, Entry[]> | undefined} before @param {Record<string, Entry[] | null>} change */
+function changedRow(before, change) {
+  const known = changedRows.get(change);
+  if (known && known.before === before) return known.row;
+  const row = new Map(before);
+  for (const [column, entries] of Object.entries(change)) {
+    if (entries) row.set(column, entries);
+    else row.delete(column);
+  }
+  changedRows.set(change, { before, row });
+  return row;
+}
+
 /** Copies only the groups of views that change.
  * @param {Views} before @param {WireEvent[]} events @param {number} start of a window @param {number} stop
  * @returns {Views} */
@@ -79,7 +112,8 @@ function after(before, events, start, stop) {
         if (group === null) groups.delete(key);
         else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
       }
-      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups });
+      const cells = changedCells(old?.cells ?? new Map(), change.cells);
+      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups, cells });
     }
   }
   return views;

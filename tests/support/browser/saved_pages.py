@@ -24,6 +24,7 @@ NEXT_CONTROL = """(pressed) => {
     for (const one of within.querySelectorAll(controls)) {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
         if (!one.checkVisibility({visibilityProperty: true}) || one.matches(".dg-arrow")) continue;
+        if (one.matches(".sv-ring")) continue; // no event has written an empty cell
         if (one.dataset.key === "led" && causality.ariaPressed === "true") continue;
         if (one.matches("form[method=dialog] > button") && within.querySelector("input")
             && !pressed.includes("remote")) continue;
