@@ -19,12 +19,17 @@ export function createButtons(notice, closed) {
       clearTimeout(timer);
       fill(notice);
       node.style.minWidth = `${node.offsetWidth}px`;
-      node.textContent = "Wait…";
+      say("Wait…");
       set(node, { "aria-busy": "true" });
-      node.textContent = await act().catch((error) => fill(notice, error.message)) || label;
+      say(await act().catch((error) => fill(notice, error.message)) || label);
       set(node, { "aria-busy": null });
-      timer = setTimeout(() => (node.textContent = label), CONFIRMATION_MS);
+      timer = setTimeout(() => say(label), CONFIRMATION_MS);
     }, label);
+    /** @param {string} words */
+    function say(words) {
+      node.textContent = words;
+      set(node, { "aria-label": words === label ? name : `${words} (${name})` });
+    }
     return node;
   }
 
