@@ -208,6 +208,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * Screen readers get a table, and then the `notes`. `rows` and `columns` are its keys in order;
  * those of the headers are empty. `cells` has what changes, by row and column; null removes it.
  * Each entry of a cell has words, and the key of the group that shows them if there is one.
+ * A number stands for the entry that the cell had at that index.
  *
  * @typedef {object} ViewChange
  * @property {string} [question]
@@ -215,7 +216,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Record<string, ViewGroup|null>} [groups]
  * @property {string[]} [rows]
  * @property {string[]} [columns]
- * @property {Record<string, Record<string, [string, string][]|null>|null>} [cells]
+ * @property {Record<string, Record<string, ([string, string]|number)[]|null>|null>} [cells]
  * @property {string[]} [notes]
  * @property {boolean} [written]
  * @property {ViewStop} [stopped]

@@ -25,7 +25,7 @@ def test_a_grid_says_who_lacks_an_entry():
 
 
 def test_the_column_of_a_node_names_its_fault():
-    assert texts_of("tendermint/?do=crash:v1@1")[0][1:3] == ["Validator 0", "Validator 1, down"]
+    assert texts_of("tendermint/?do=crash:1@1")[0][1:3] == ["Validator 0", "Validator 1, down"]
 
 
 def test_a_tally_counts_the_votes_and_names_the_voters():

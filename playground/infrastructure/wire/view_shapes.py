@@ -65,6 +65,7 @@ class ViewChange(TypedDict):
     Screen readers get a table, and then the `notes`. `rows` and `columns` are its keys in order;
     those of the headers are empty. `cells` has what changes, by row and column; null removes it.
     Each entry of a cell has words, and the key of the group that shows them if there is one.
+    A number stands for the entry that the cell had at that index.
     """
 
     question: NotRequired[str]
@@ -72,7 +73,7 @@ class ViewChange(TypedDict):
     groups: NotRequired[dict[str, ViewGroup | None]]
     rows: NotRequired[list[str]]
     columns: NotRequired[list[str]]
-    cells: NotRequired[dict[str, dict[str, list[tuple[str, str]] | None] | None]]
+    cells: NotRequired[dict[str, dict[str, list[tuple[str, str] | int] | None] | None]]
     notes: NotRequired[list[str]]
     written: NotRequired[bool]
     stopped: NotRequired[ViewStop]

@@ -17,7 +17,7 @@ from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.views.expected_forms import wrong_forms
 from protocols.views.layout.parts import Group, Shape
-from protocols.views.layout.table import HEADER, Table
+from protocols.views.layout.table import HEADER, Entry, Table
 from protocols.views.layout.view_layout import ViewLayout, lay_out
 from protocols.views.past import Past
 from protocols.views.tracker import ViewTracker
@@ -163,7 +163,9 @@ def _table_change(old: Table, new: Table) -> Json:
         was = old.rows.get(key, {})
         if was is not row and was != row:
             cells[key] = {at: None for at in was if at not in row} | {
-                at: list(map(list, cell)) for at, cell in row.items() if cell != was.get(at)
+                at: _cell_change(was.get(at, ()), cell)
+                for at, cell in row.items()
+                if cell != was.get(at)
             }
     before, after = (
         {"rows": [*one.rows], "columns": [*one.rows.get(HEADER, ())], "notes": [*one.notes]}
@@ -171,6 +173,11 @@ def _table_change(old: Table, new: Table) -> Json:
     )
     change: Json = {name: items for name, items in after.items() if items != before[name]}
     return change | {"cells": cells} if cells else change
+
+
+def _cell_change(old: tuple[Entry, ...], new: tuple[Entry, ...]) -> list[int | list[str]]:
+    places = {entry: at for at, entry in enumerate(old)}
+    return [places.get(entry, list(entry)) for entry in new]
 
 
 def _group_json(group: Group) -> Json:

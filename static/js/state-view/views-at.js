@@ -85,13 +85,15 @@ function changedCells(before, changes) {
   return cells;
 }
 
-/** @param {Map<string, Entry[]> | undefined} before @param {Record<string, Entry[] | null>} change */
+/** @param {Map<string, Entry[]> | undefined} before @param {Record<string, (Entry | number)[] | null>} change */
 function changedRow(before, change) {
   const known = changedRows.get(change);
   if (known && known.before === before) return known.row;
   const row = new Map(before);
   for (const [column, entries] of Object.entries(change)) {
-    if (entries) row.set(column, entries);
+    const old = before?.get(column) ?? [];
+    const cell = entries?.map((entry) => (typeof entry === "number" ? old[entry] : entry)).filter(Boolean);
+    if (cell) row.set(column, cell);
     else row.delete(column);
   }
   changedRows.set(change, { before, row });

@@ -24,11 +24,11 @@ test("a view is right at any position, while the run grows and after it changes"
 test("the table adds up its changes, and a row that has not changed stays the same object", () => {
   const events = [
     { a: { 1: [["x", ""]], 2: [["y", ""]] }, b: {}, c: {} },
-    { a: { 1: null }, b: null },
+    { a: { 1: null, 2: [["z", ""], 0] }, b: null },
   ].map((cells) => ({ at: 0, views: { log: { cells } } }));
   const [before, after] = [1, 2].map((count) => logAt(events, count).cells);
   assert.deepEqual([...after.keys()], ["a", "c"]);
-  assert.deepEqual([...after.get("a")], [["2", [["y", ""]]]]);
+  assert.deepEqual([...after.get("a")].flat(3), ["2", "z", "", "y", ""]);
   assert.equal(before.get("a").size, 2);
   assert.equal(after.get("c"), before.get("c"));
 });
