@@ -7,7 +7,10 @@ from pathlib import Path
 from shutil import which
 
 import pytest
+from playwright.sync_api import expect
 
+from tests.browser.test_questions import asked, open_desk, press
+from tests.support.browser.lesson import PHONE, Profile, begin
 from tests.support.browser.misbehaving_protocols import ATTEMPTS
 from tests.support.published import FileServer
 from tests.support.saved_pages import exported
@@ -140,6 +143,31 @@ def test_a_visitor_changes_the_front_pages_run_and_plays_raft(visitor: Visitor, 
     find("#actions button")
     assert find(".term").value_of_css_property("text-decoration-line") == "underline"
     assert find(".dg text").value_of_css_property("-webkit-user-select") == "none"
+
+
+def test_a_phone_joins_follows_and_votes(visitor: Visitor, site: Site, profile: Profile):
+    """The teacher uses Chromium. These browsers keep their windows a little wider than a phone."""
+    lesson, find = begin(profile, reduced_motion="reduce"), visitor.find
+    visitor.driver.set_window_size(**PHONE)
+    visitor.driver.get(f"{site.url}j/{lesson.code}")
+    find("#room-say", "You follow the teacher")
+    lesson.host.seek(10)
+    visitor.until(lambda: find("#scrubber").get_property("value") == "10")
+    open_desk(lesson).get_by_role("button", name="What does Lieutenant 1 decide?").first.click()
+    find("#question label.choice", "attack").click()
+    expect(asked(lesson.host)).to_contain_text("1 of 1")
+    press(lesson, "Reveal")
+    find("#question", "You were right")
+
+
+def test_a_shared_link_opens_and_plays_on_a_phone(visitor: Visitor, site: Site):
+    visitor.driver.set_window_size(**PHONE)
+    visitor.driver.get(f"{site.url}{LIVE_RAFT}&until=60&do=crash:s1@20#title=Zebra&e=70")
+    visitor.find("#account-title", "Zebra")
+    visitor.find(".dg-arrow")
+    before = visitor.tick()
+    visitor.find("#play").click()
+    visitor.until(lambda: visitor.tick() > before)
 
 
 def crash_and_undo(visitor: Visitor) -> None:

@@ -1,8 +1,7 @@
 // Tells a browser that it is too old, or gives an older one the styles that it needs. See scripts/oldest-browsers.js.
-// A classic script in the syntax of 2015. The bundle of theme.js begins with it, which saves a request.
+// The bundler writes it in the syntax of 2015, and also puts it before theme.js, which saves a request.
 {
   const TOO_OLD = "This browser is too old for Parley: update it, or use another device.";
-  const root = document.documentElement;
   const script = document.currentScript;
 
   /** A page with a run would wait for ever, so the sentence replaces it. Other pages can still be read. */
@@ -16,18 +15,23 @@
   };
 
   /** The bundler writes each `dvh` with this variable. */
-  const measureHeight = () => root.style.setProperty("--dvh", `${innerHeight / 100}px`);
+  const measureHeight = () => document.documentElement.style.setProperty("--dvh", `${innerHeight / 100}px`);
 
-  // Safari 15.4, Chrome 104 and Firefox 104 are the first with both. They can run the scripts.
-  if (!("findLast" in Array.prototype && CSS.supports("translate:0"))) {
-    document.addEventListener("readystatechange", sayTooOld, { once: true }); // before any module runs
-  } else if (!CSS.supports("(color:color-mix(in srgb,red,red)) and (grid-template-rows:subgrid)")) {
+  const addFallbacks = () => {
     // A saved page has these styles inline.
-    const href = script ? script.dataset.sheet : "";
+    const href = script?.dataset.sheet;
     if (href) document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href }));
-    if (!CSS.supports("top:1dvh")) {
-      for (const type of ["DOMContentLoaded", "resize"]) addEventListener(type, measureHeight);
-      measureHeight();
-    }
-  }
+    if (CSS.supports("top:1dvh")) return;
+    addEventListener("resize", measureHeight);
+    measureHeight();
+  };
+
+  const check = () => {
+    // Safari 15.4, Chrome 104 and Firefox 104 are the first with both. They can run the scripts.
+    if (!("findLast" in [] && CSS.supports("translate:0"))) sayTooOld();
+    else if (!CSS.supports("(color:color-mix(in srgb,red,red)) and (grid-template-rows:subgrid)")) addFallbacks();
+  };
+
+  // Before any module runs, but after the page's own style sheet, which must stay the first.
+  document.addEventListener("readystatechange", check, { once: true });
 }
