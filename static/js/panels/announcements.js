@@ -54,6 +54,8 @@ export function createAnnouncements(store) {
     if (isAnother) toldAtMs = performance.now();
   }
 
+  // Earlier sentences could give away what the page now hides.
+  store.watch(["sees", "hidesSituation"], () => region.replaceChildren());
   store.watch(["trace"], ({ trace, fresh, stepSituation }) => {
     // The faults with which a tour's step begins are no changes by the reader.
     if (!(fresh && stepSituation)) say(changeSentences(header, trace.header));

@@ -32,7 +32,7 @@ function hasInOrder(text, [word, ...rest]) {
 
 /** @param {Entry[]} listed @param {number} total @param {string} query */
 function summary(listed, total, query) {
-  if (total === 0) return "No message has been sent yet. Close this list and play the run.";
+  if (total === 0) return "No message has been sent yet. Close this list, then play the run or make a request.";
   const count = `${listed.length} of ${plural(total, "message")}.`;
   if (!query) return listed.length < total ? `${count} Type to find routine or earlier ones.` : count;
   return listed.length > 0 ? `${count} Enter selects: ${listed[0].text}.` : "No message matches.";

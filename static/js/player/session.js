@@ -120,7 +120,10 @@ export function createSession(parts, fragment) {
     back: (/** @type {any} */ state, /** @type {string} */ hash) => back(session, state, hash),
     revisit: (/** @type {string} */ hash) => revisit(session, hash),
     led: (/** @type {string} */ text, /** @type {number} */ count) => followHost(session, text, count),
-    showOnly: (/** @type {string} */ text) => showRun(session, text, true),
+    showOnly: (/** @type {string} */ text) => {
+      parts.store.set({ fresh: true });
+      showRun(session, text, true);
+    },
     expect: (/** @type {Wanted} */ count) => expect(session, count),
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
