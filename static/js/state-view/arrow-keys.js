@@ -7,8 +7,8 @@ export const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0,
 /** Left and right stay in the row while it has cells, and up and down skip no row. */
 const VERTICAL_WEIGHT = 100;
 
-/** @param {ViewGroup} group */
-const centre = ({ at, size = [0, 0] }) => [at[0] + size[0] / 2, at[1] + size[1] / 2];
+/** Rounded, because cells of odd and even heights share a row. @param {ViewGroup} group */
+const centre = ({ at, size = [0, 0] }) => [at[0] + size[0] / 2, Math.ceil(at[1] + size[1] / 2)];
 
 /** The groups that can have the focus: the cells, and one fold, because all folds do the same.
  * @param {Map<string, ViewGroup>} groups */
