@@ -20,7 +20,7 @@ from websockets.sync.client import connect
 from playground.infrastructure.transport.listening import listen_at
 from protocols.frontends.cli.all_cores import usable_cores
 from scripts.local_servers import wait_for
-from tests.browser.conftest import PYTHON_START_MS, Watch
+from tests.browser.conftest import Watch
 from tests.support.browser.lesson import RUN, Profile, begin
 from tests.support.browser.stage import Stage, open_search, promised
 from tests.support.installed import wheel
@@ -32,7 +32,7 @@ from tests.support.windows.wine import START_S, Command, Windows
 
 pytestmark = pytest.mark.soak
 
-SLOW = {"timeout": PYTHON_START_MS}
+SLOW = {"timeout": START_S * 1_000}
 PYTHON = r"venv\Scripts\python.exe"
 CLASS_SIZE = 100
 PRINT_DIGESTS = """
@@ -143,6 +143,7 @@ class TestClass:
     def test_two_phones_vote(self, site: Command, profile: Profile, watch: Watch):
         in_network = site.printed(r"http://\S+/(?=join/)")
         watch.origins.add(urlsplit(in_network).netloc)
+        watch.allow("Cross-Origin-Opener-Policy header has been ignored")  # over plain HTTP
         profile().new_page().request.get(RUN, **SLOW)
         lesson = begin(profile, reduced_motion="reduce")
         host, phones = lesson.host.page, [lesson.phone(base_url=in_network) for _ in range(2)]

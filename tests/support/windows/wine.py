@@ -66,7 +66,7 @@ class Command:
         for folder in Path("/proc").glob("[0-9]*"):
             with suppress(OSError):
                 words = (folder / "cmdline").read_bytes()
-                if b".exe" in words and self.mark.encode() in (folder / "environ").read_bytes():
+                if self.mark.encode() in (folder / "environ").read_bytes():
                     found.append(os.fsdecode(words).replace("\0", " "))
         return "\n".join(found)
 
@@ -131,7 +131,7 @@ class Windows:
             *("--require-hashes", "-r", ROOT / "requirements.txt"),
             cwd=self.home,
         )
-        self.run("pip", "install", "--no-index", "--no-compile", wheel)
+        self.run("pip", "install", "--quiet", "--no-index", "--no-compile", wheel)
 
     @contextmanager
     def started(self, *words: str | Path) -> Iterator[Command]:
