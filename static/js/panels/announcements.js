@@ -113,6 +113,7 @@ function wayOutSentence() {
   if (wayOut.hidden) return "";
   const key = wayOut.getAttribute("aria-keyshortcuts");
   if (key) return `Press ${key} for “${wayOut.textContent}”.`;
-  const hasLink = document.getElementById("skip-to-way-out") !== null;
+  // An embed has no skip links.
+  const hasLink = wayOut.closest(".stage") !== null;
   return `${hasLink ? "A skip link leads to the" : "There is a"} button “${wayOut.textContent}”.`;
 }

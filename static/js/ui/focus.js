@@ -52,7 +52,7 @@ export function keepFocusOnPage(fallbacks) {
 
   /** The code that made the change may still move the focus to a better place. */
   function checkSoon() {
-    frame ||= requestAnimationFrame(check);
+    if (frame === 0) frame = requestAnimationFrame(check);
   }
 
   function remember() {
