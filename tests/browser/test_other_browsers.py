@@ -166,8 +166,8 @@ def test_a_shared_link_opens_and_plays_on_a_phone(visitor: Visitor, site: Site):
     visitor.find("#account-title", "Zebra")
     visitor.find(".dg-arrow")
     before = visitor.tick()
-    visitor.find("#play").click()
-    visitor.until(lambda: visitor.tick() > before)
+    visitor.find("#watch-card button", "Play from the start").click()
+    visitor.until(lambda: 0 < visitor.tick() < before)
 
 
 def crash_and_undo(visitor: Visitor) -> None:
