@@ -120,6 +120,8 @@ def _with_colour(words: str, cell: ShownCell, headers: str) -> str:
     is_named = f" {cell.colour} ".replace(",", "").lower() in around
     if not cell.colour or is_named or cell.colour.endswith(f" {cell.text}"):
         return words
+    if cell.state == MISSING:  # “got 0 yes, colour: commit” would suggest a commit
+        return words
     return f"{words}, colour: {cell.colour}"
 
 
@@ -209,7 +211,7 @@ def _tree(state: ViewState, tree: Tree, body: Body, rows: list[ShownRow]) -> tup
     for row in rows:
         parent = "none in this view"
         if above := state.rows.get(row.detail):
-            parent = names.get(above.key) or _joined(above.cells[MAIN].text, "left out")
+            parent = names.get(above.key) or _joined(above.cells[MAIN].text, "which has no row here")
         count = children[row.detail]
         fork = f"which has {count} children" if above and count > 1 else ""
         cells[row.key] = _tree_row(state.declared, row) | {"parent": _plain(parent, fork)}
