@@ -41,7 +41,9 @@ def secrets_in(frames: list[str], title: str) -> list[str]:
     return told
 
 
-def three_players(lesson: Class, screen: Stage) -> dict[str, Stage]:
+def three_players(
+    lesson: Class, screen: Stage, accessible: Callable[[Page], None]
+) -> dict[str, Stage]:
     """Phones by the node that each of them plays; Lieutenant 1 may lie; no clock runs."""
     phones = [lesson.phone() for _ in range(3)]
     host = lesson.host.page
@@ -49,6 +51,7 @@ def three_players(lesson: Class, screen: Stage) -> dict[str, Stage]:
     lesson.host.page.locator("#room").get_by_role("button", name="Traitor game").click()
     setup = host.get_by_role("dialog", name="Traitor game")
     expect(setup).to_contain_text("3 people play one node each")
+    accessible(host)
     projected(screen, "Traitor game")
     expect(screen.page.locator("#projector-picture")).to_contain_text("Traitors may lie")
     setup.get_by_role("combobox", name="Traitors").select_option("1")
@@ -56,6 +59,7 @@ def three_players(lesson: Class, screen: Stage) -> dict[str, Stage]:
     for heard in lesson.frames.values():  # till now the class has seen the run as it is
         heard.clear()
     setup.get_by_role("button", name="Start the game").click()
+    expect(host.locator("#game-title")).to_be_focused()
     for phone in phones:
         expect(game(phone)).to_contain_text("You are")
     return {node(phone): phone for phone in phones}
@@ -87,19 +91,19 @@ def press(stage: Stage, name: str) -> None:
 
 
 def read_secrets(liar: Stage, loyal: Stage) -> None:
-    """Both cards have one size, and show the secret only while the button is held."""
+    """Both cards have one size. A pointer shows the secret while it holds; a key toggles it."""
     first, second = (game(one).locator(".game-secret") for one in (liar, loyal))
     first.get_by_role("button", name="Hold to see your secret").hover()
     liar.page.mouse.down()
     second.get_by_role("button").focus()
-    loyal.page.keyboard.down("Space")
+    loyal.page.keyboard.press("Space")
     expect(first).to_contain_text("You are a traitor.")
     expect(second).to_contain_text("You are loyal.")
     assert first.evaluate("card => card.offsetHeight") == second.evaluate(
         "card => card.offsetHeight"
     )
     liar.page.mouse.up()
-    loyal.page.keyboard.up("Space")
+    loyal.page.keyboard.press("Enter")
     for card in (first, second):
         expect(card).not_to_contain_text("You are")
 
@@ -135,6 +139,14 @@ def test_a_class_on_raft_plays_the_generals_and_comes_back(profile: Profile):
     host.page.locator("#room").get_by_role("button", name="Traitor game").click()
     host.page.get_by_role("button", name="Start the game").click()
     expect(game(phone)).to_contain_text("You are Commander")
+    expect(host.page.locator("#game-title")).to_be_focused()
+    expect(host.page.locator("#room-say")).to_contain_text("The game is on")
+    phone.page.evaluate("dispatchEvent(new Event('online'))")
+    expect(game(phone).get_by_role("status")).to_contain_text("40 seconds")
+    game(phone).get_by_text("Rules", exact=True).click()
+    expect(game(phone).get_by_text("Traitors may lie")).to_be_visible()
+    game(phone).get_by_role("group", name="to all").get_by_text("attack").press("Space")
+    expect(game(phone).get_by_role("button", name="Send")).to_be_focused()
     press(host, "End without telling")
     confirm(host.page, "End the game")
     for stage in (host, phone):
@@ -150,7 +162,7 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
         lesson.host,
         lesson.screen(color_scheme="dark", viewport={"width": 1280, "height": 720}),
     )
-    players = three_players(lesson, screen)
+    players = three_players(lesson, screen, accessible)
     commander, liar = players["Commander"], players["Lieutenant 1"]
     projected(screen, "Waiting for Commander")
     read_secrets(liar, commander)
@@ -179,6 +191,8 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     game(host).get_by_role("button", name="Play for everybody").click()
     confirm(host.page, "Let .* act")
     accuse_and_vote(host, screen, players)
+    expect(game(host).get_by_role("status")).to_contain_text("Everybody has voted")
+    accessible(liar.page)
 
     named = game(host).locator(".game-traitor")
     expect(named).to_have_count(0)
@@ -198,6 +212,8 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
         expect(result.locator(".choice[data-traitor]")).to_contain_text("2 votes")
         expect(result).to_contain_text("Lieutenant 2: “The commander told me: retreat”")
         expect(result).to_contain_text("sends nothing")
+    for stage in (host, commander):
+        expect(game(stage).get_by_role("status")).to_contain_text("The traitor was Lieutenant 1")
     accessible(screen.page)
     projected(screen, "The class wins")
     expect(host.rows().first).to_contain_text("Lieutenant 1 is a traitor")

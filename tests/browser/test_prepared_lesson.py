@@ -56,6 +56,7 @@ def test_from_the_lobby_to_the_results(profile: Profile, accessible: Callable[[P
 
     expect(headline(screen)).to_have_text("The order")
     expect(panel(phones[0])).to_contain_text("General A sends the order")
+    accessible(phones[0].page)
     at(host, 3)
     host.seek(4)
     at(screen, 4)

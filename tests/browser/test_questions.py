@@ -74,6 +74,7 @@ def test_a_class_votes_twice_and_is_answered(
     press(lesson, "Close the vote and discuss")
     for stage in (early, late, screen):
         expect(asked(stage)).to_contain_text("with your neighbour")
+    accessible(late.page)
     press(lesson, "Vote again")
     expect(asked(late)).to_contain_text("your first vote")
     vote(early, "attack")

@@ -199,13 +199,17 @@ def test_a_challenge_and_a_plain_embed_have_no_way_out(page: Page, link: str):
     expect(page.locator("#way-out")).to_be_hidden()
 
 
-def test_only_the_host_has_the_buttons_and_a_question_hides_the_situation(profile: Profile):
+def test_only_the_host_has_the_buttons_and_a_question_hides_the_situation(
+    profile: Profile, accessible
+):
     host = Stage(profile(viewport=LAPTOP).new_page())
     lesson = Class(profile, host, start_free_play(host.page, "Two-phase commit"))
     phone = lesson.phone().page
     expect(host.page.locator("#room-say")).to_have_text("1 student here")
     host.page.locator("#try-this button").first.click()
     expect(phone.locator("#situation")).to_contain_text("is down since")
+    accessible(host.page)
+    accessible(phone)
     host.page.get_by_role("button", name="Show what happens").click()
     expect(phone.locator("#situation")).to_contain_text("Waiting: ")
     expect(phone.locator("#way-out, #try-this").filter(visible=True)).to_have_count(0)

@@ -1,9 +1,9 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
 import { sameRun } from "../text/live-text.js";
-import { crowdWords, exploredRuns, lostWords, offersWords } from "./audience-texts.js";
+import { crowdWords, exploredRuns, lostWords, NOBODY, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
-import { button, byId, el, focused, icon, setText } from "../ui/dom.js";
+import { button, byId, el, focused, icon, set, setText } from "../ui/dom.js";
 import { fillChanged } from "../ui/fill-changed.js";
 import { CLOSE_CODES } from "../wire.js";
 
@@ -28,6 +28,8 @@ import { CLOSE_CODES } from "../wire.js";
 const REMOVED = "The teacher took you out of this class.";
 const GONE = "This class is over.";
 const STAYS = "The run stays here for you to play with.";
+/** A shorter check of the connection changes no text, so a screen reader says nothing. */
+const QUIET_CHECK_MS = 500;
 
 /** Why it is over. @param {number} code of the close @param {Refusal | null} refusal at the door
  * @param {string} [mode] of the page */
@@ -39,11 +41,26 @@ export function whyClosed(code, refusal, mode) {
 
 /** @param {Hands} hands */
 export function createRoomHeader(hands) {
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let checkTimer;
+
+  /** During a check, the old sentence fades out and keeps its space. @param {Place} place */
+  function drawWords(place) {
+    const words = byId("room-say");
+    const isChecking = place.checking && place.link === "open" && place.mode !== "host" && !place.over;
+    if (isChecking && checkTimer) return;
+    clearTimeout(checkTimer);
+    checkTimer = isChecking ? setTimeout(() => say("Checking the connection…"), QUIET_CHECK_MS) : undefined;
+    words.style.minHeight = isChecking ? `${words.getBoundingClientRect().height}px` : "";
+    if (isChecking) set(words, { "aria-busy": "true" });
+    else say(wordsOf(place));
+  }
+
   /** @param {Place} place */
   function draw(place) {
     const [words, buttons] = [byId("room-say"), byId("room-hands")];
     const reached = buttons.contains(focused());
-    setText(words, wordsOf(place));
+    drawWords(place);
     fillChanged(buttons, place.over || !place.me ? overHands(place)
       : place.mode === "host" ? hostHands(place, hands)
         : place.mode === "viewer" ? viewerHands(place, hands) : []);
@@ -56,15 +73,23 @@ export function createRoomHeader(hands) {
   return { draw };
 }
 
+/** @param {string} text */
+function say(text) {
+  set(byId("room-say"), { "aria-busy": null });
+  setText(byId("room-say"), text);
+}
+
 /** @param {Place} place */
-function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled, checking }) {
+function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled }) {
   if (over) return over;
   if (!me) return "Joining…";
   if (link !== "open") return "The connection is lost. Coming back…";
   if (mode === "host") {
+    // A game with another protocol loads every page again, so for a moment nobody is here.
+    if (isPlayed(state)) return crowd.here ? `The game is on: ${crowdWords(crowd)}` : "The game is on";
+    if (crowd === NOBODY) return "Joining…"; // the server has not sent its count yet
     return me.role === "cohost" ? `You are co-teacher: ${crowdWords(crowd)}` : crowdWords(crowd);
   }
-  if (checking) return mode === "screen" ? "Checking the connection…" : `You are ${me.name}. Checking the connection…`;
   const hidden = state && state.curtain !== null ? ", who hides what comes next" : "";
   if (mode === "screen") return `This screen follows the teacher${hidden}`;
   if (isPlayed(state)) return `You are ${me.name}. The class plays this run`;

@@ -27,7 +27,8 @@ export function createLostButton({ stage, place, socket }) {
   function draw() {
     const connected = place.me !== null && place.link === "open" && !place.over;
     if (!connected) press(false); // the server forgets it with the connection
-    show(button, connected && !place.state?.lobby);
+    set(button, { disabled: !connected }); // hiding it would move the page below
+    show(button, place.me !== null && !place.over && !place.state?.lobby);
   }
   return { draw };
 }

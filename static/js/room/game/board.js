@@ -5,8 +5,10 @@ import { lieList } from "./slide.js";
 import { headlineText, nodesForLatecomers, outcomeText, phaseOf, slipsWords, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
 import { accusationText } from "./vote-text.js";
+import { isEverybody } from "../polls/status-texts.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
-import { button, el, fill, set, setText } from "../../ui/dom.js";
+import { button, el, fill, set } from "../../ui/dom.js";
+import { fillChanged } from "../../ui/fill-changed.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Player} Player */
@@ -36,11 +38,14 @@ export function createBoard(lead) {
   let secretsOf = 0;
 
   /** @param {Game} game @param {import("../../types.js").Trace} trace
-   * @param {string} progress how many have accused or voted */
+   * @param {{done: number, of: number, text: string} | null} progress how many have accused or voted */
   function draw(game, trace, progress) {
-    setText(stand, game.unmasked ? endingOf(game).headline : headlineText(game));
+    const { headline, roles } = game.unmasked ? endingOf(game) : { headline: headlineText(game), roles: "" };
+    const allDone = lead && progress && isEverybody(progress.done, progress.of);
+    const news = allDone ? `Everybody has ${game.question ? "voted" : "chosen"}.` : roles;
+    fillChanged(stand, [headline, el("span", { class: "visually-hidden" }, ` ${news}`)]);
     fill(body, ...(game.unmasked ? result(game, trace, Boolean(lead)) : [
-      el("p", {}, lead || game.over ? progress : LATE),
+      el("p", {}, lead || game.over ? progress?.text : LATE),
       (Boolean(lead) || game.players.length <= 8) && cast(game),
       lead && game.open && game.lies && peekButton(game, () => draw(game, trace, progress)),
     ]));

@@ -98,7 +98,7 @@ export function createGame({ stage, place, socket, reins }) {
     root.replaceChildren(content, clock);
     byId("class-panel").scrollTo(0, 0);
     // A live region that arrives with its text is not read aloud.
-    if (!host) byId("game-title").focus();
+    byId("game-title").focus();
   }
 
   /** @param {Game} game @returns {HTMLElement} the ballot, the card or the board */
@@ -111,7 +111,7 @@ export function createGame({ stage, place, socket, reins }) {
       card.draw(game, game.you);
       return card.root;
     }
-    board.draw(game, stage.store.get().trace, progressOf(game)?.text ?? "");
+    board.draw(game, stage.store.get().trace, progressOf(game));
     return board.root;
   }
 

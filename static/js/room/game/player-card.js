@@ -1,28 +1,31 @@
 // The card of a player in the game: which node, what it knows, what it is asked, and the answer.
-import { WINNING } from "./rules.js";
+import { gameRules } from "./rules.js";
 import { createSecretCard } from "./secret-card.js";
 import {
   emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, phaseOf, withChoice,
   withSameForAll,
 } from "./text.js";
 import { isWitness, QUOTED } from "./vote-text.js";
-import { button, el, fill, focused, setText, show } from "../../ui/dom.js";
+import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
+import { fillChanged } from "../../ui/fill-changed.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Part} Part */
 /** @typedef {import("./text.js").Ask} Ask */
 /** @typedef {import("./text.js").Words} Words */
 
+const WHAT_TO_SEND = "What do you send?";
+
 /** @param {(at: number, words: Words) => void} send @param {(node: string) => void} accuse */
 export function createCard(send, accuse) {
-  const name = el("h2", { id: "game-title", tabindex: -1 });
+  const name = el("h2", { id: "game-title", tabindex: -1, "aria-describedby": "game-turn" });
   const secret = createSecretCard();
-  const stand = el("div", { class: "game-say", role: "status" });
+  const stand = el("div", { id: "game-turn", class: "game-say", role: "status" });
   const told = el("div", { class: "game-told", role: "alert" });
   const heard = el("div", {});
   const form = el("div", { class: "game-asks" });
-  const winning = el("p", { class: "small muted" }, `${WINNING} ${QUOTED}`);
-  const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard, winning);
+  const rules = el("details", { class: "small" });
+  const root = el("div", { class: "game-card" }, name, secret.root, stand, told, form, heard, rules);
   /** @type {Words} */
   let words = [];
   let drawn = "";
@@ -34,16 +37,20 @@ export function createCard(send, accuse) {
   /** @param {Game} game @param {Part} part */
   function draw(game, part) {
     setText(name, `You are ${part.title}`);
-    secret.setTraitor(part.traitor);
+    secret.setRole(game.number, part.traitor);
     show(secret.root, game.lies);
-    show(winning, game.lies && game.scored);
+    show(rules, game.lies);
+    fillChanged(rules, [el("summary", {}, "Rules"), gameRules(game.scored), el("p", { class: "muted" }, QUOTED)]);
     // The choices of a refused move stay, so that only the wrong one needs changing.
     const nextMove = JSON.stringify([game.number, part.node, part.at, part.mine, part.asks]);
     if (nextMove !== move) [words, move] = [emptyAnswer(part), nextMove];
     const key = `${move} ${part.tries}`;
     if (key !== asked) name.scrollIntoView({ block: "nearest" });
     if (key !== asked) [asked, sent] = [key, ""];
-    setText(stand, standOn(game, part, sent === key));
+    fillChanged(stand, [
+      standOn(game, part, sent === key),
+      isAsked(part) && el("span", { class: "visually-hidden" }, `. ${turnText(game, part)}`),
+    ]);
     const now = JSON.stringify([part, phaseOf(game), sent === key]);
     if (now === drawn) return;
     drawn = now;
@@ -57,19 +64,22 @@ export function createCard(send, accuse) {
   }
 
   /** @param {Part} part */
+  const isAsked = (part) => part.at !== null && part.mine && sent !== asked;
+
+  /** @param {Part} part */
   function ask(part) {
-    const open = part.at !== null && part.mine && sent !== asked;
-    const put = (/** @type {Words} */ next) => {
+    const put = (/** @type {Words} */ next, skipsToSend = false) => {
       words = next;
       ask(part);
+      if (skipsToSend) byId("game-send").focus({ preventScroll: true });
     };
-    fill(form, ...(open ? [
+    fill(form, ...(isAsked(part) ? [
       part.asks.some(({ many }) => many)
         && el("p", { class: "small" }, "What goes to whom? Where you choose nothing, nothing is sent."),
       ...part.asks.map((one, at) => question(one, at, words, put)),
       part.rule && el("p", { class: "game-rule" }, part.rule),
       button({ class: `button game-send${isComplete(words) ? " button-main" : ""}`, "data-key": "send",
-        disabled: !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
+        id: "game-send", disabled: !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
       () => answer(part), part.asks.some(({ to }) => to.length > 0) ? "Send" : "Decide"),
     ] : []));
   }
@@ -108,6 +118,16 @@ function standOn(game, part, sent) {
   return sent ? "Sending…" : "Your turn";
 }
 
+/** @param {Ask} asked */
+const legendOf = ({ prompt, to, title }) => prompt || (to.length ? title : `Your ${title.replaceAll("_", " ")}`);
+
+/** For screen readers: the time limit, the new messages and the questions. @param {Game} game @param {Part} part */
+const turnText = ({ timeout }, { heard, at, asks }) => [
+  ...(timeout ? [`The time limit is ${timeout} seconds.`] : []),
+  ...heard.filter((one) => one.at === at).map(({ said }) => said),
+  ...asks.map((one) => legendOf(one) || WHAT_TO_SEND),
+].join(" ");
+
 /** @param {Game} game @param {Part} part @param {(node: string) => void} accuse */
 const accusation = ({ suspects }, part, accuse) => el("div", { class: "game-ask" },
   ...suspects.filter(({ node }) => node !== part.node).map(({ node, title }) =>
@@ -139,19 +159,21 @@ function remembered(knows) {
     el("summary", { "data-key": "remembered" }, "What you remember"), list);
 }
 
-/** @param {Ask} asked @param {number} at @param {Words} words @param {(words: Words) => void} put */
+/** @param {Ask} asked @param {number} at @param {Words} words
+ * @param {(words: Words, skipsToSend?: boolean) => void} put */
 function question(asked, at, words, put) {
-  const { title, to, options, many, prompt } = asked;
+  const { to, options, many } = asked;
   const row = words[at] ?? [];
   const rows = row.map((word, cell) => line(
     to[cell] === undefined ? "" : `to ${to[cell]}`, `${at} ${cell}`, options,
     (value) => isChosen(word, value, many),
     (value) => put(withChoice(words, at, cell, value, many))));
   const all = to.length > 2 && line("to all", `${at} all`, options,
-    (value) => row.every((word) => word === value), (value) => put(withSameForAll(words, at, value)));
-  const head = prompt || (to.length ? title : `Your ${title.replaceAll("_", " ")}`);
+    (value) => row.every((word) => word === value),
+    (value) => put(withSameForAll(words, at, value), at === words.length - 1));
+  const head = legendOf(asked);
   return el("fieldset", { class: "game-ask" },
-    el("legend", { class: head ? "" : "visually-hidden" }, head || "What do you send?"), all, ...rows);
+    el("legend", { class: head ? "" : "visually-hidden" }, head || WHAT_TO_SEND), all, ...rows);
 }
 
 /** One choice. @param {string} label @param {string} key

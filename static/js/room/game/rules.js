@@ -1,7 +1,7 @@
 // The rules of the traitor game, which the class reads before it starts.
 import { el } from "../../ui/dom.js";
 
-export const WINNING =
+const WINNING =
   "The class wins if a traitor gets more votes than any wrong answer. Otherwise the traitors win, if one has lied.";
 
 const RULES = [
@@ -10,9 +10,12 @@ const RULES = [
   ["At the end, accuse and vote.", WINNING],
 ];
 
-export const gameRules = () =>
+/** @param {boolean} [scored] whether the game can have a winner */
+export const gameRules = (scored = true) =>
   el(
     "ol",
     { class: "game-rules", "aria-label": "Rules" },
-    ...RULES.map(([rule, detail]) => el("li", {}, el("strong", {}, rule), " ", detail)),
+    ...RULES.map(([rule, detail]) =>
+      el("li", {}, el("strong", {}, rule), " ", (scored || detail !== WINNING) && detail),
+    ),
   );

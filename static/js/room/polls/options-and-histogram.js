@@ -178,5 +178,5 @@ function cell({ counts, total }, place, mine) {
     el("span", { class: "bar-says" }, el("b", {}, count),
       el("span", { class: "visually-hidden" }, count === 1 ? " vote" : " votes"),
       el("span", { class: "percent" }, ` (${Math.round(share * 100)} %)`),
-      mine && el("span", { class: "mine" }, "you")));
+      mine && el("span", { class: "mine", role: "img", "aria-label": "including yours" }, "you")));
 }

@@ -7,6 +7,8 @@
  * @property {(number | null)[]} chosen in both votes
  * @property {boolean} sending a choice is on its way
  * @property {boolean} [revealing] the run plays towards the event that answers
+ * @property {number} voted in the vote that is open
+ * @property {number} here viewers
  */
 
 const VOTES = ["First vote", "Second vote"];
@@ -44,12 +46,18 @@ export const votesWords = (votes) => `${votes} ${votes === 1 ? "vote" : "votes"}
 export const votedWords = (voted, here) =>
   `${voted} of ${Math.max(here, voted)} ${voted === 1 && here <= 1 ? "has" : "have"} voted`;
 
+/** @param {number} done @param {number} here */
+export const isEverybody = (done, here) => done >= Math.max(here, 1);
+
 /** @param {Question} question @param {Seat} seat */
-export function stanceText(question, { mode, chosen, sending, revealing }) {
+export function stanceText(question, { mode, chosen, sending, revealing, voted, here }) {
   if (revealing) return "Watch what happens.";
   const now = openVote(question.phase);
+  if (question.phase === "reveal") return mode === "screen" ? "" : verdictOn(question, chosen);
+  if (mode === "host" && now && isEverybody(voted, here)) {
+    return now === 1 ? "Everybody has voted. Nobody sees counts yet." : "Everybody has voted.";
+  }
   if (mode !== "viewer") return LED[question.phase]?.[mode === "host" ? 0 : 1] ?? "";
-  if (question.phase === "reveal") return verdictOn(question, chosen);
   if (!now) return "Talk it over with your neighbour. Then everybody votes once more.";
   if (sending) return "Sending your choice…";
   if (typeof chosen[now - 1] === "number") {
@@ -65,7 +73,6 @@ const LED = {
   discuss: ["The class talks it over. Nobody sees any counts yet.",
     "Discuss it with your neighbour"],
   vote2: ["The class votes again.", "Vote again on your phone"],
-  reveal: ["Everybody sees the answer.", ""],
 };
 
 /** @param {Question} question @param {(number | null)[]} chosen */

@@ -4,7 +4,7 @@ import { createCountdown } from "./countdown.js";
 import { createLiveCounts } from "./live-counts.js";
 import { createPollPanel } from "./options-and-histogram.js";
 import { questionSlide } from "./question-slide.js";
-import { NEXT_PHASES, openVote } from "./status-texts.js";
+import { isEverybody, NEXT_PHASES, openVote } from "./status-texts.js";
 import { showOnProjector } from "../projector/slide.js";
 import { isOpen, isPlayed } from "../state.js";
 import { goesOn } from "../../player/live.js";
@@ -116,7 +116,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
   }
 
   /** @param {Question} question */
-  const haveAllVoted = (question) => countVotes(question) >= Math.max(place.crowd.here, 1);
+  const haveAllVoted = (question) => isEverybody(countVotes(question), place.crowd.here);
 
   /** @param {Question} question */
   function footOf(question) {

@@ -25,7 +25,9 @@ test("a viewer is told what to do, and that the choice is in", () => {
   assert.match(said("vote2", { chosen: [1, null] }), /^Vote again/);
   assert.match(said("vote2", { chosen: [1, 0] }), /choice is in: A/);
   assert.match(stanceText(QUESTION, seat({ mode: "screen" })), /phone/);
-  assert.match(stanceText(QUESTION, seat({ mode: "host" })), /class votes/);
+  assert.match(said("vote1", { mode: "host", voted: 0, here: 0 }), /class votes/);
+  assert.match(said("vote1", { mode: "host", voted: 99, here: 100 }), /class votes/);
+  assert.match(said("vote1", { mode: "host", voted: 100, here: 100 }), /^Everybody has voted/);
 });
 
 test("in the end it is said who was right, where anybody can be", () => {
@@ -34,6 +36,7 @@ test("in the end it is said who was right, where anybody can be", () => {
   assert.equal(stanceText(end, seat({ chosen: [1, 0] })), "You said A. It is B, “Node 5”.");
   assert.equal(stanceText(end, seat({ chosen: [1, null] })), "You were right: B, “Node 5”.");
   assert.equal(stanceText(end, seat()), "The right answer is B, “Node 5”.");
+  assert.equal(stanceText(end, seat({ mode: "host" })), "The right answer is B, “Node 5”.");
   assert.equal(stanceText({ ...end, answer: null }, seat()), "The result of 6 votes.");
 });
 
