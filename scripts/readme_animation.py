@@ -54,7 +54,7 @@ def _play(page: Page) -> None:
     _click(page.get_by_role("switch", name="Lieutenant 3"))
     _watch_until(page, "Lieutenants 1 and 2 attack")
     page.locator('.dg-arrow[data-name^="1~2."]').hover(force=True)
-    _click(page.get_by_role("button", name="Drop", exact=True))
+    _click(page.get_by_role("button", name="Drop: "))
     page.mouse.move(1, 1)
     _watch_until(page, "Broken")
 

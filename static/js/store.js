@@ -47,6 +47,7 @@
  * @property {string} [premise] names those faults, in place of the situation
  * @property {string} sees the page shows only what this node sees; else empty
  * @property {{text: string, label: string} | null} addedRequest what Parley has requested after the last action, and its button
+ * @property {boolean} [playsToMoment] a tour plays up to an answer or a solution
  * @property {boolean} stepping the user steps through the paused run, so each event is explained
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them

@@ -89,7 +89,7 @@ def test_a_node_says_what_it_waits_for(stage: Stage):
     heard = next(n for n, e in enumerate(EVENTS, 1) if e.name == "delivered 0~1.Order")
     stage.seek(heard)
     waits = "Waits for 2 of 2 reports of round 2 from Lieutenant 2, Lieutenant 3, since tick 3."
-    expect(stage.head("1")).to_have_attribute("title", f"Lieutenant 1: undecided\n{waits}")
+    expect(stage.head("1")).to_have_attribute("title", f"Lieutenant 1: undecided.\n{waits}")
     stage.seize("1")
     node = stage.page.locator("#node")
     expect(node).to_contain_text(waits)

@@ -136,7 +136,20 @@ def test_the_result_is_announced_when_the_run_waits(page: Page):
     assert (said[-1], said.count(result)) == (result, 1)
     page.keyboard.press("Home")
     expect(page.locator("#situation")).to_have_text("Nothing has happened yet.")
-    assert heard(page) == []
+    expect(page.get_by_role("log")).to_contain_text("Paused")
+    assert heard(page) == ["Paused at tick 0."]
+
+
+def test_a_tour_announces_only_the_end_of_an_answer_and_focuses_the_next_step(page: Page):
+    page.emulate_media(reduced_motion="no-preference")
+    page.add_init_script(LISTEN)
+    page.goto("/learn/raft-election/4")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    page.locator(".tour-option", has_text="elect a new leader").press("Enter")
+    expect(page.get_by_role("log")).to_contain_text("S3 leads term 2.")
+    assert not [one for one in heard(page) if one.startswith("S2 leads term 1.")]
+    press(page, "PageDown")
+    expect(page.locator("#tour-heading")).to_be_focused()
 
 
 def test_a_running_cluster_announces_no_routine_event_and_keeps_its_buttons(raft: Page):

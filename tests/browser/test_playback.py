@@ -1,5 +1,6 @@
 """Time in the viewer's hands: play, pause, step, seek, speed; and stillness while paused."""
 
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -95,11 +96,11 @@ def test_by_keyboard(stage: Stage):
 
 def test_the_slider_says_where_it_is(stage: Stage):
     stage.page.keyboard.press("Home")
-    expect(stage.scrubber).to_have_attribute("aria-valuetext", f"event 0 of {END}")
+    expect(stage.scrubber).to_have_attribute("aria-valuetext", f"event 0 of {END}, tick 0")
     texts = promised(RUN).texts
     for count in (1, 7, END):
         stage.seek(count)
-        said = f"event {count} of {END}: {texts[count - 1]}"
+        said = re.compile(rf"^event {count} of {END}, tick \d+: {re.escape(texts[count - 1])}$")
         expect(stage.scrubber).to_have_attribute("aria-valuetext", said)
     stage.seek(9)
     stage.scrubber.focus()

@@ -2,7 +2,7 @@
 import { reachesGoal } from "./goal.js";
 import { isRequest } from "./link.js";
 import { isSecondCopy } from "../run/twins.js";
-import { countFaults } from "../text/format.js";
+import { countFaults } from "../text/fault-counts.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */

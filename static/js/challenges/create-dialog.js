@@ -3,7 +3,7 @@
 import { countedFaults } from "./check-solution.js";
 import { allowableFaults, MOST_FAULTS, withoutFaults, writeChallenge } from "./link.js";
 import { taskText } from "./task-and-result-texts.js";
-import { faultsWord } from "../text/format.js";
+import { faultsWord } from "../text/fault-counts.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";

@@ -1,5 +1,5 @@
 /**
- * Reads and writes the link of a challenge.
+ * Writes the link of a challenge. read-link.js reads it.
  *
  * The link has the run to begin with, and behind the # the property to violate and the faults
  * that may be used: `#goal=agreement&with=drop.1,crash.2&locked`.
@@ -10,7 +10,6 @@
  * @property {boolean} locked neither parameters nor the search's help
  */
 
-import { conditionsOf } from "./goal.js";
 import { comparableStart } from "../text/run-names.js";
 
 /** A bound in a link is one digit. */
@@ -18,35 +17,6 @@ export const MOST_FAULTS = 9;
 
 /** The faults that a challenge or a search may allow: the protocol's, and twins. @param {string[]} menu */
 export const allowableFaults = (menu) => [...menu, "twin"];
-
-/** @param {string} aim as the address has it
- * @param {{properties: {name: string, type?: string}[], menu: string[]}} known
- * @returns {{challenge: Challenge} | {wrong: string}} */
-export function readChallenge(aim, { properties, menu }) {
-  const fields = new URLSearchParams(aim);
-  const goal = fields.get("goal") ?? "";
-  const names = properties.map(({ name }) => name);
-  const parts = (fields.get("with") ?? "").split(",").filter(Boolean);
-  const kinds = allowableFaults(menu);
-  const bad = parts.find((part) => !kinds.includes(part.replace(/\.[0-9]$/, "")));
-  const unknown = conditionsOf(goal).find(({ node, name }) => !node && !names.includes(name));
-  if (unknown) {
-    return { wrong: `There is no property “${unknown.name.slice(0, 40)}”. Known: ${names.join(", ")}.` };
-  }
-  const situation = conditionsOf(goal).find(({ node, name, value }) =>
-    !node && value === "violated" && properties.some((one) => one.name === name && one.type === "witness"));
-  if (situation) {
-    const { name } = situation;
-    return { wrong: `“${name}” is a situation, which cannot be violated. Write ${name}=holds to ask that it occurs.` };
-  }
-  if (bad !== undefined) {
-    const said = `“${bad.slice(0, 40)}” is not a fault of this protocol.`;
-    return { wrong: `${said} Write with=${kinds[0]}.1 (0 to ${MOST_FAULTS}); known: ${kinds.join(", ")}.` };
-  }
-  const allowed = Object.fromEntries(parts.map((part) => part.split("."))
-    .map(([kind, most = "1"]) => [kind, Number(most)]));
-  return { challenge: { goal: goal.replace(/^(\w+)=violated$/, "$1"), allowed, locked: fields.has("locked") } };
-}
 
 /** @param {Challenge} challenge */
 export function writeChallenge({ goal, allowed, locked }) {

@@ -1,5 +1,5 @@
 // The panel of a challenge: the task, how many faults are allowed and used, hints, and the result.
-import { faultsWord } from "../text/format.js";
+import { faultsWord } from "../text/fault-counts.js";
 import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */

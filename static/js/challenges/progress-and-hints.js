@@ -2,12 +2,13 @@
 // and for whether a solution with fewer faults exists, the server searches for a counterexample.
 import { challengeResult } from "./check-solution.js";
 import { unknownInGoal } from "./goal.js";
-import { challengeKey, readChallenge, withoutFaults } from "./link.js";
+import { readChallenge } from "./read-link.js";
+import { challengeKey, withoutFaults } from "./link.js";
 import { goalText, solvedText, whyUnsolved } from "./task-and-result-texts.js";
 import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
-import { SEARCHED } from "../text/format.js";
+import { SEARCHED } from "../text/fault-counts.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { copyText } from "../ui/clipboard.js";

@@ -1,4 +1,4 @@
-// The popover with the definition of a marked term. Pointing at the term, the keyboard's focus or a
+// The popover with the definition of a marked term. Pointing at the term, Enter, Space or a
 // tap opens it; Escape or going elsewhere closes it.
 import { el, set } from "../ui/dom.js";
 
@@ -12,10 +12,11 @@ const CLOSE_MS = 300;
 /** @param {Document} page @param {(word: Element) => Term | undefined} termOf a marked word
  * @param {(word: Element | null) => void} keep what must not be redrawn while it is read */
 export function createPopover(page, termOf, keep) {
-  const text = el("span", { id: "definition-text" });
+  const text = el("span");
   const link = el("a", { target: "_blank", rel: "noopener", "data-needs": "pages" }, "Glossary");
   // It can take the focus, or a tap on it would focus the panel behind it and so close it.
-  const note = el("span", { class: "definition", id: "definition", tabindex: -1 }, text, " ", link);
+  // A screen reader reads it when it gets the focus, so a live region around it must not read it too.
+  const note = el("span", { class: "definition", id: "definition", tabindex: -1, "aria-live": "off" }, text, " ", link);
   /** The word whose definition is open. @type {HTMLElement | null} */
   let word = null;
   /** Whether a tap or the keyboard opened it: the mouse then neither closes nor replaces it. */
@@ -43,8 +44,8 @@ export function createPopover(page, termOf, keep) {
       word = chosen;
       keep(word);
       text.textContent = term.sentence;
-      set(link, { href: `/glossary/#${term.anchor}` });
-      set(word, { "aria-expanded": "true", "aria-describedby": text.id });
+      set(link, { href: `/glossary/#${term.anchor}`, "aria-label": `Glossary: ${word.textContent}` });
+      set(word, { "aria-expanded": "true" });
       if (note.showPopover) {
         word.after(note); // the next stop of the Tab key, and inside the dialog if the word is in one
         set(note, { popover: "manual" });
@@ -54,13 +55,14 @@ export function createPopover(page, termOf, keep) {
     }
     refused = undefined;
     firm = byHand;
+    if (byHand) note.focus({ preventScroll: true });
   }
 
   function takeAway() {
     if (!word) return;
     if (within(page.activeElement)) word.focus();
     note.remove();
-    set(word, { "aria-expanded": "false", "aria-describedby": null });
+    set(word, { "aria-expanded": "false" });
     word = null;
   }
 
@@ -98,7 +100,7 @@ export function createPopover(page, termOf, keep) {
 
   /** @param {KeyboardEvent} event */
   function press(event) {
-    const chosen = wordAt(event.target);
+    const chosen = event.target === note ? word : wordAt(event.target);
     if (event.key === "Escape" && word) refuse();
     else if (chosen && (event.key === "Enter" || event.key === " ")) turn(chosen);
     else return;
@@ -110,10 +112,8 @@ export function createPopover(page, termOf, keep) {
   function focus({ target }) {
     const chosen = wordAt(target);
     if (within(target) || (chosen && chosen === word)) return;
-    if (!chosen) {
-      refused = undefined;
-      if (firm) close();
-    } else if (chosen.matches(":focus-visible") && termOf(chosen) !== refused) open(chosen, true);
+    if (!chosen) refused = undefined;
+    if (firm) close();
   }
 
   page.addEventListener("pointermove", move, { passive: true });

@@ -47,7 +47,7 @@ const disabled = (requests) => el("div",
 
 /** @param {Action[]} actions that are impossible for the same reason */
 const impossible = (actions) => el("p",
-  { class: "impossible", "data-action": actions.map(({ id }) => id).join(" ") },
+  { class: "impossible", tabindex: -1, "data-action": actions.map(({ id }) => id).join(" ") },
   `${actions.map(({ label }) => label).join(", ")}: not possible, ${actions[0].reason}.`);
 
 /** Several reasons would push the node's state out of sight. The fold stays open while the list is redrawn.
@@ -104,7 +104,7 @@ export function keyInActions(root, event) {
   const own = items.find((one) => one.dataset.shortcut === keyName(event).toUpperCase());
   if (by !== undefined) step(items, by);
   else if (own && (event.key !== "Enter" || target.tagName === "H2")) own.click();
-  else return false;
+  else if (event.key !== "Enter" || !target.matches("p.impossible")) return false;
   event.preventDefault();
   return true;
 }

@@ -190,7 +190,7 @@ function timers(id, { trace, description, now, next }) {
   if (whyNoSuchFault(description, "timer")) return [];
   return (now.nodes[id]?.timers ?? []).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
-    help: `set for tick ${due}`,
+    help: `(otherwise at tick ${due})`,
     change: () => ({ add: `fire:${name}@${next}`, remove: inForce(trace, `fire:${name}@`) }),
   }));
 }

@@ -2,7 +2,8 @@
 // the search may use, whether it may change the scenario, and for how long it searches; and how far a
 // search has come, in words.
 import { allowableFaults } from "../challenges/link.js";
-import { faultsWord, plural, SEARCHED } from "../text/format.js";
+import { faultsWord, SEARCHED } from "../text/fault-counts.js";
+import { plural } from "../text/format.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */

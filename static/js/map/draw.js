@@ -177,7 +177,7 @@ export function drawFlights({ lines, dots }, view, { em }, flights, chosen) {
     const label = labelOf(flight.message, view.description);
     setAttributes(element, {
       "data-hue": hue, "data-lie": flight.message.lie, "data-stage": flight.stage,
-      "data-weight": flight.message.look?.weight, "data-chosen": picked, title: label,
+      "data-weight": flight.message.look?.weight, "data-chosen": picked, "aria-current": picked, title: label,
       tabindex: flight === tabbed ? 0 : -1,
       "aria-label": messageName(flight.message, { ...view, spoilers: false }),
     });

@@ -57,6 +57,7 @@ export function shapeNode(element, body, { at, captions, r }, { chosen, tabbed, 
   setAttributes(element, {
     "data-hue": body.hue ?? body.roleHue, "data-by-role": (body.hue ?? null) === null,
     "data-lasts": body.lasts || null, "data-filled": body.filled, "data-status": body.status, "data-chosen": chosen,
+    "aria-current": chosen,
     tabindex: tabbed ? 0 : -1, title: body.title,
     // Voice control finds a button by its visible words, in their order.
     "aria-label": [!inDisc && body.initial, body.title, body.word, body.clock ?? body.detail].filter(Boolean).join(", "),

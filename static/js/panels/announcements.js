@@ -1,9 +1,11 @@
-// All that a screen reader hears of the run: changes, the situation with its way out, and the event of a step.
+// All that a screen reader hears of the run: changes, play and pause, the situation with its way out, and each step.
 // The caption is no live region, because it also shows passing sentences while a run is replaced or plays.
 import { sentencesAt } from "./narration.js";
 import { plainText } from "./situation.js";
+import { suggestionOf } from "./suggested-change.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { explainedAt } from "../run/latest-annotation.js";
 import { sameRun } from "../text/live-text.js";
 import { byId, el } from "../ui/dom.js";
 
@@ -27,6 +29,7 @@ export function createAnnouncements(store) {
   let { header } = store.get().trace;
   /** @type {Report} */
   let told = { word: "", sentences: [] };
+  let { playing: toldPlaying, count: toldCount } = store.get();
   let toldAtMs = -Infinity;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
@@ -41,6 +44,10 @@ export function createAnnouncements(store) {
   function tellSituation() {
     timer = undefined;
     const state = store.get();
+    // The tour has already told the result, which the situations on the way there would contradict.
+    if (state.playsToMoment) return;
+    if (state.playing !== toldPlaying) say([state.playing ? "Playing." : `Paused at tick ${state.tick}.`]);
+    toldPlaying = state.playing;
     const report = reportOf(state);
     if (!report) return;
     const isAnother = report.sentences[0] !== told.sentences[0];
@@ -49,16 +56,18 @@ export function createAnnouncements(store) {
       timer = setTimeout(tellSituation, SETTLED_MS);
       return;
     }
-    say(report.sentences.filter((one) => !told.sentences.includes(one)));
+    const news = report.sentences.filter((one) => !told.sentences.includes(one));
+    say(news.length === 0 && state.stepping && state.count !== toldCount ? [stepSentence(state)] : news);
+    toldCount = state.count;
     told = report;
     if (isAnother) toldAtMs = performance.now();
   }
 
   // Earlier sentences could give away what the page now hides.
   store.watch(["sees", "hidesSituation"], () => region.replaceChildren());
-  store.watch(["trace"], ({ trace, fresh, stepSituation }) => {
+  store.watch(["trace"], ({ trace, fresh, stepSituation, addedRequest }) => {
     // The faults with which a tour's step begins are no changes by the reader.
-    if (!(fresh && stepSituation)) say(changeSentences(header, trace.header));
+    if (!(fresh && stepSituation)) say(changeSentences(header, trace.header, addedRequest));
     header = trace.header;
   });
   store.watch(
@@ -68,6 +77,8 @@ export function createAnnouncements(store) {
       "count",
       "whatif",
       "playing",
+      "playsToMoment",
+      "offersActions",
       "stepSituation",
       "hidesSituation",
       "premise",
@@ -83,14 +94,24 @@ export function createAnnouncements(store) {
 }
 
 /** The faults and requests that were added to a run or removed; none if it is another run.
- * @param {Header} before @param {Header} after @returns {string[]} */
-function changeSentences(before, after) {
+ * @param {Header} before @param {Header} after @param {State["addedRequest"]} addedRequest @returns {string[]} */
+function changeSentences(before, after, addedRequest) {
   if (!before || !after || before.do === after.do || !sameSettings(before.text, after.text)) return [];
   const added = after.do.filter(({ text }) => !before.do.some((old) => old.text === text));
   const removed = before.do.filter(({ text }) => !after.do.some((kept) => kept.text === text));
   const [changes, prefix] = added.length > 0 ? [added, ""] : [removed, "Removed: "];
   if (changes.length > CHANGES_NAMED_MAX) return [`${prefix || "Added: "}${changes.length} faults and requests.`];
-  return changes.map(({ sentence }) => `${prefix}${sentence}.`);
+  return changes.map(({ text, sentence }) => {
+    if (!prefix && text === addedRequest?.text) return `Parley pressed “${addedRequest.label}” for you.`;
+    return `${prefix}${text.startsWith("request:") ? "Request to " : ""}${sentence}.`;
+  });
+}
+
+/** For a step that leaves the caption as it is, such as one that sets a timer. @param {State} state */
+function stepSentence({ trace, count, tick, sees }) {
+  const event = trace.events[count - 1];
+  const mayTell = event && !sees && !event.kind.startsWith("property-");
+  return (mayTell && event.text) || `Tick ${tick}: nothing new.`;
 }
 
 /** What there is to say; null while the caption has a placeholder, an event that nobody stepped to, or a sentence
@@ -98,22 +119,32 @@ function changeSentences(before, after) {
 function reportOf(state) {
   const { trace, scenario, count, playing, stepping, hidesSituation, premise, sees, description } = state;
   const isWanted = trace.header && sameRun(trace.header.text, scenario);
-  if (!isWanted || description.drawn || (count === 0 && !premise)) return null;
+  if (!isWanted || description.drawn || (count === 0 && !premise && !stepping)) return null;
   if (playing ? sees : !trace.done) return null;
   if (hidesSituation && !(premise || stepping || sees)) return null;
-  const [{ word, text, causes }, small] = sentencesAt(state);
+  const [{ word, text, causes, causeParts = [] }, small] = sentencesAt(state);
+  // The caption refers to faults by their numbers. A listener needs their names. A tour explains in its own words.
+  const why = !state.stepSituation && (causeParts.some(Number.isInteger) ? causes : causeParts.join(""));
   // A problem is announced when it begins, so its sentence does not say that the run has ended.
   const end = word && playing && isAtEnd(state) && trace.events.at(-1)?.text;
-  const sentences = [plainText({ word, text }), causes, !sees && wayOutSentence(), plainText(small), end];
+  const sentences = [plainText({ word, text }), why, !sees && wayOutSentence(state), plainText(small), end];
   return { word, sentences: sentences.flatMap((one) => one || []) };
 }
 
-function wayOutSentence() {
+/** @param {State} state */
+function wayOutSentence(state) {
   const wayOut = byId("way-out");
-  if (wayOut.hidden) return "";
+  // An embed has neither skip links nor a suggested change.
+  const isOnStage = wayOut.closest(".stage") !== null;
+  if (wayOut.hidden) return isOnStage ? suggestionSentence(state) : "";
   const key = wayOut.getAttribute("aria-keyshortcuts");
   if (key) return `Press ${key} for “${wayOut.textContent}”.`;
-  // An embed has no skip links.
-  const hasLink = wayOut.closest(".stage") !== null;
-  return `${hasLink ? "A skip link leads to the" : "There is a"} button “${wayOut.textContent}”.`;
+  return `${isOnStage ? "A skip link leads to the" : "There is a"} button “${wayOut.textContent}”.`;
+}
+
+/** The button of a scenario's suggested change replaces a way out that does the same. @param {State} state */
+function suggestionSentence(state) {
+  if (!state.offersActions || state.hidesSituation || state.aim) return "";
+  const label = explainedAt(state.trace, state.count)?.way_out?.label;
+  return label && label === suggestionOf(state)?.label ? `There is a button “${label}”.` : "";
 }

@@ -1,7 +1,7 @@
 // A dialog that lists the messages with numbers, so that a few keys select any of them.
 import { isBackground } from "../run/quiet-messages.js";
 import { messageName, plural } from "../text/format.js";
-import { button, el, fill, icon } from "../ui/dom.js";
+import { button, el, fill, icon, setText } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
 
 /** @typedef {import("../types.js").StoryMessage} StoryMessage */
@@ -71,7 +71,7 @@ export function openMessageChooser(state, choose) {
   function draw() {
     const query = field.value.trim();
     const listed = matching(entries, query).slice(-LISTED_MAX_MESSAGES);
-    status.textContent = summary(listed, entries.length, query);
+    setText(status, summary(listed, entries.length, query));
     fill(list, ...listed.map(row));
   }
 

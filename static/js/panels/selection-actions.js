@@ -3,7 +3,7 @@ import { actionsFor } from "../interventions/actions.js";
 import { nodesUpTo } from "../interventions/partition-names.js";
 import { viewOf } from "../player/session.js";
 import { realNodes } from "../run/twins.js";
-import { focused } from "../ui/dom.js";
+import { byId, focused } from "../ui/dom.js";
 
 /** @typedef {import("../interventions/intervention.js").Held} Held */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -49,7 +49,7 @@ export function createSelectionActions({ store, panel, toast, act, desk }) {
     const actionOf = (/** @type {Held} */ one) => actionsFor(one, viewOf(store)).find((action) => action.key === key);
     const selection = store.get().selection ?? inFocus();
     const held = key === "P" && !(selection && actionOf(selection)) ? middle(store) : selection;
-    if (!held) return toast("Select a message or a node first: click it, or move to it with Tab.");
+    if (!held) return askForSelection(key);
     const action = actionOf(held);
     if (!action) return toast(`${key} does nothing here.`);
     if (action.reason) return toast(`${action.label}: not possible, ${action.reason}.`);
@@ -57,6 +57,13 @@ export function createSelectionActions({ store, panel, toast, act, desk }) {
     if (!action.fields) return perform(action.change({}));
     select(held);
     return panel.open(action.id);
+  }
+
+  /** @param {string} key */
+  function askForSelection(key) {
+    const chooser = byId("choose-message");
+    if (key === "D" && !chooser.hidden) chooser.click();
+    else toast("Select a message or a node first: click it, or move to it with Tab.");
   }
 
   return { select, take, drop, byKey, perform };

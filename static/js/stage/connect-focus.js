@@ -10,7 +10,7 @@ const BELOW_HEADS_PX = 8;
  * @param {{closePanel: () => void, closeDrawer: () => void}} sheets */
 export function connectFocus({ store, diagram, playback, inRoom }, selection, { closePanel, closeDrawer }) {
   const chooser = button(
-    { class: "skip", "aria-haspopup": "dialog" },
+    { class: "skip", id: "choose-message", "aria-haspopup": "dialog" },
     () => openMessageChooser(store.get(), choose),
     "Choose a message to inspect or drop",
   );
@@ -40,7 +40,10 @@ export function connectFocus({ store, diagram, playback, inRoom }, selection, { 
   function choose({ name, sent }) {
     diagram.showEvent(sent);
     selection.take({ type: "message", name });
-    byId("action-list").querySelector("button")?.focus();
+    // If the message cannot be dropped, this is the reason. The next Enter must not do something else.
+    const drop = /** @type {HTMLElement | null} */ (byId("action-list").querySelector('[data-action~="drop"]'));
+    drop?.closest("details")?.setAttribute("open", "");
+    (drop ?? byId("action-list").querySelector("button"))?.focus();
   }
 }
 

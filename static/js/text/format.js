@@ -1,6 +1,5 @@
-// Puts values, messages, nodes and faults into words, for labels, panels and screen readers; and
+// Puts values, messages and nodes into words, for labels, panels and screen readers; and
 // writes values as the link's grammar has them.
-import { FAULT_WORDS } from "./fault-words.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 
@@ -40,33 +39,10 @@ export function plural(n, one, many = `${one}s`) {
 
 /** Where the playhead is, for the scrubber. @param {Trace} trace @param {number} count */
 export function positionText(trace, count) {
-  const text = trace.events[count - 1]?.text;
-  const where = `event ${count} of ${trace.events.length}`;
+  const { text, at = 0 } = trace.events[count - 1] ?? {};
+  const where = `event ${count} of ${trace.events.length}, tick ${at}`;
   return text ? `${where}: ${text}` : where;
 }
-
-/** @type {{[kind: string]: [one: string, many: string]}} */
-const WORDS = {
-  ...Object.fromEntries(Object.entries(FAULT_WORDS).map(([kind, { noun, nouns }]) => [kind, [noun, nouns]])),
-  twin: ["twin", "twins"],
-  recover: ["recovery", "recoveries"],
-  wipe: ["empty disk", "empty disks"],
-  clock: ["fast or slow clock", "fast or slow clocks"],
-  duplicate: ["extra copy", "extra copies"],
-  timer: ["early timeout", "early timeouts"],
-  delay: ["late message", "late messages"],
-  overtake: ["message out of order", "messages out of order"],
-  partition: ["network partition", "network partitions"],
-};
-
-/** What a search can let happen, in the order of its form. */
-export const SEARCHED = ["traitor", "drop", "crash", "recover", "duplicate", "timer", "powerloss", "wipe", "twin"];
-
-/** @param {string} kind */
-export const faultsWord = (kind) => WORDS[kind]?.[1] ?? kind;
-
-/** “2 lost messages”. @param {string} kind @param {number} count */
-export const countFaults = (kind, count) => plural(count, ...(WORDS[kind] ?? [kind, kind]));
 
 /**
  * @typedef {import("../types.js").Description} Description
@@ -115,7 +91,7 @@ const LOST = {
 
 /** The same for a reader who does not see where it stopped. @type {{[by: string]: string}} */
 const LOST_TO = {
-  you: "dropped by you", partition: "cut off by a partition", crash: "lost, receiver down",
+  you: "dropped", partition: "cut off by a partition", crash: "lost, receiver down",
   loss: "lost by the network", late: "too late for its round", unseen: "out of sight",
 };
 
@@ -137,12 +113,12 @@ function stage(message, count, spoilers) {
   return `${sent}, ${fate} at tick ${message.endAt}`;
 }
 
-/** Such as "Order attack, from Commander to Lieutenant 1, sent at tick 0, in flight".
+/** Such as "Order “attack”, from Commander to Lieutenant 1, sent at tick 0, in flight".
  * @param {StoryMessage} message
  * @param {{trace: Trace, description: Description|null, count: number, spoilers: boolean}} view */
 export function messageName(message, { trace, description, count, spoilers }) {
   const label = labelOf(message, description);
-  const what = label.startsWith(message.kind) ? label : `${message.kind} ${label}`;
+  const what = label.toLowerCase().includes(message.kind.toLowerCase()) ? label : `${message.kind} “${label}”`;
   const way = `from ${nodeTitle(trace, message.from)} to ${nodeTitle(trace, message.to)}`;
   return `${what}, ${way}, ${stage(message, count, spoilers)}`;
 }

@@ -49,6 +49,7 @@ export function createMoments({ store, session, playback, diagram, branches, his
       const times = diagram.times();
       stopAt = target;
       playback.setSpeed(Math.max(speed, (times[target - 1] - times[from]) / PACE / PLAY_SECONDS));
+      store.set({ playsToMoment: true });
       playback.play();
     }
   }
@@ -59,6 +60,7 @@ export function createMoments({ store, session, playback, diagram, branches, his
     const target = stopAt;
     if (target === Infinity || (playing && count < target)) return;
     stopAt = Infinity;
+    store.set({ playsToMoment: false });
     playback.setSpeed(speed);
     if (playing) queueMicrotask(() => session.seek(target));
   });

@@ -2,6 +2,7 @@
 import { drawLabelled, drawParagraphs, drawSpans, namesIn, plainText } from "../lesson/spans.js";
 import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";
 import { fillChanged } from "../ui/fill-changed.js";
+import { focusFirstUsable } from "../ui/focus.js";
 import { isOpen } from "./attempt.js";
 
 /** @typedef {import("./attempt.js").Step} Step */
@@ -125,12 +126,19 @@ function helpParts({ step: { task, exercise, hints }, attempt, offersButton }, {
       byId("tour-next").focus(); // this button disappears
       apply(task);
     }, task.button),
+    task && !offersButton
+      && button({ class: "button visually-hidden", "data-key": "nodes" }, focusNodes, "Go to the diagram: Tab selects, Enter acts"),
     task && !offersButton && el("p", { class: "small muted" }, "Select a node or an arrow to change the run."),
     ...hints.slice(0, attempt.hints).map((spans, index) =>
       el("div", { "data-key": `hint ${index}`, tabindex: -1 }, drawLabelled("Hint:", spans, detour))),
     attempt.hints < hints.length
       && button({ class: "button", "data-key": `hint ${attempt.hints}` }, hint, attempt.hints ? "Another hint" : "Show a hint"),
   ];
+}
+
+function focusNodes() {
+  const heads = /** @type {NodeListOf<HTMLElement>} */ (byId("diagram").querySelectorAll(".dg-node"));
+  focusFirstUsable([...heads, byId("diagram"), byId("map")]);
 }
 
 /** @param {StepView} view @param {Actions} actions */

@@ -10,7 +10,7 @@ import { countAfterAction } from "../player/after-change.js";
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
-import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
+import { byId, focused, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
 import { answeredByHand, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
 import { createLook } from "./look.js";
@@ -148,6 +148,8 @@ export function createTour(stage, tour, tab) {
     if (tour.embedded) tab.history.replaceState(null, "", address);
     else if (target !== number) tab.history.pushState(null, "", address);
     enter();
+    // Back and Next keep the focus, so that they can be pressed again.
+    if (!focused()?.closest(".tour-buttons")) byId("tour-heading").focus({ preventScroll: true });
     // In a low window the whole page scrolls. A frame must not move the page around it.
     tab.scrollTo(0, 0);
   }

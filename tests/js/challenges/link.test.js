@@ -3,7 +3,8 @@ import { test } from "node:test";
 
 import { challengeResult } from "../../../static/js/challenges/check-solution.js";
 import { unknownInGoal } from "../../../static/js/challenges/goal.js";
-import { challengeKey, readChallenge, withoutFaults, writeChallenge } from "../../../static/js/challenges/link.js";
+import { readChallenge } from "../../../static/js/challenges/read-link.js";
+import { challengeKey, withoutFaults, writeChallenge } from "../../../static/js/challenges/link.js";
 import { solvedText, whyUnsolved } from "../../../static/js/challenges/task-and-result-texts.js";
 
 const KNOWN = { properties: [{ name: "agreement" }], menu: ["drop", "crash"] };

@@ -46,11 +46,13 @@ test("the name of a message says where it stands at the playhead", () => {
   const trace = { header: { nodes: [{ id: "3", title: "Ann" }, { id: "1", title: "Bob" }] } };
   const at = (count, more, spoilers = true) =>
     messageName(message({ look: { label: "attack" }, ...more }), { trace, description: null, count, spoilers });
-  assert.equal(at(6), "Order attack, from Ann to Bob, sent at tick 7, in flight until tick 12");
-  assert.equal(at(6, {}, false), "Order attack, from Ann to Bob, sent at tick 7, in flight");
-  assert.equal(at(2), "Order attack, from Ann to Bob, not sent yet, due at tick 7");
-  assert.equal(at(20), "Order attack, from Ann to Bob, sent at tick 7, delivered at tick 12");
+  assert.equal(at(6), "Order “attack”, from Ann to Bob, sent at tick 7, in flight until tick 12");
+  assert.equal(at(6, {}, false), "Order “attack”, from Ann to Bob, sent at tick 7, in flight");
+  assert.equal(at(2), "Order “attack”, from Ann to Bob, not sent yet, due at tick 7");
+  assert.equal(at(20), "Order “attack”, from Ann to Bob, sent at tick 7, delivered at tick 12");
   assert.match(at(20, { fate: "dropped", by: "partition" }), /cut off by a partition at tick 12$/);
+  assert.match(at(20, { fate: "dropped", by: "you" }), /dropped at tick 12$/);
+  assert.match(at(20, { look: { label: "sealed order" } }), /^sealed order, from/);
   assert.match(at(20, { fate: "withheld" }), /withheld by the traitor at tick 7$/);
   assert.match(at(20, { fate: "flying", end: null }), /in flight at the end$/);
 });
@@ -127,6 +129,6 @@ test("values read as words, and are written as the link writes them", () => {
   assert.equal(plural(2, "event"), "2 events");
   assert.equal(nodeTitle(traceOf(), "2"), "Node 2");
   assert.equal(nodeTitle(traceOf(), "9"), "node 9");
-  assert.equal(positionText(traceOf(), 8), "event 8 of 15: Node 3 crashes.");
-  assert.equal(positionText(traceOf(), 0), "event 0 of 15");
+  assert.equal(positionText(traceOf(), 8), `event 8 of 15, tick ${traceOf().events[7].at}: Node 3 crashes.`);
+  assert.equal(positionText(traceOf(), 0), "event 0 of 15, tick 0");
 });

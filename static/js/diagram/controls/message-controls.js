@@ -16,6 +16,7 @@
  */
 
 import { actionView, messageControl } from "./quick-actions.js";
+import { messageName } from "../../text/format.js";
 import { html, setAttributes, write } from "../../ui/svg.js";
 
 /** The pointer rests so long before the buttons appear, or before they leave their message. */
@@ -54,8 +55,10 @@ export function createMessageControls(root, view, { messageAt, highlight, focus,
     if (!shown) return;
     const action = actionOf(shown);
     if (!action) return hide();
+    const message = view.story.byName.get(shown.name);
     write(drop, action.label);
     setAttributes(drop, {
+      "aria-label": message && `${action.label}: ${messageName(message, view)}`,
       "data-control": action.id,
       disabled: Boolean(action.reason),
       title: action.reason && `Not possible: ${action.reason}.`,

@@ -148,7 +148,7 @@ function paintArrows({ layers }, arrows, view, eyes) {
     if (isDrawn(group, arrow.way, arrow.label, arrow === tabbed, view.spoilers, ...Object.values(look))) return;
     shapeArrow(group, arrow);
     const name = messageName(arrow.message, view);
-    setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name });
+    setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name, "aria-current": look["data-chosen"] });
     const colour = arrow.hue !== null && arrow.message.look?.colour;
     write(group.children[0].children[0], colour ? `${name}\nColour: ${colour}` : name);
   });

@@ -35,7 +35,7 @@ export function createLayers(root) {
     FRONT.map((name) => groups[name]));
   const words = svg("svg", { class: "dg-sheet dg-front dg-said", "aria-hidden": "true" },
     SAID.map((name) => groups[name]));
-  const hold = svg("svg", { class: "dg-sheet dg-hold", role: "group", "aria-label": "Partitions" },
+  const hold = svg("svg", { class: "dg-sheet dg-hold", role: "none" },
     HOLD.map((name) => groups[name]));
   const ticks = svg("svg", { class: "dg-ticks" });
   const moving = movers();

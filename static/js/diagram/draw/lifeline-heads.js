@@ -162,7 +162,7 @@ function shapeHead(element, head, { title, status, ring }) {
     "data-status": head.status, "data-lasts": head.lasts || null, "data-ring": ring,
     "data-hue": head.hue, "data-clock": head.clock,
     "aria-label": name.filter(Boolean).join(", "),
-    title: [`${head.title}: ${line}`, head.clock, head.waits].filter(Boolean).join("\n"),
+    title: [`${head.title}: ${line}`, head.clock, head.waits].filter(Boolean).join(".\n"),
   });
 }
 
@@ -189,7 +189,7 @@ export function drawHeads({ root, nodes, copies }, all, lanes, chosen) {
     ({ id }) => html("button", { type: "button", class: "dg-copy", "data-id": id }),
     (element, head) => updateCopy(element, head, lanes, chosen));
   reconcile(nodes, heads, ({ id }) => id, makeHead, (element, head) => {
-    setAttributes(element, { "data-chosen": chosen === head.id });
+    setAttributes(element, { "data-chosen": chosen === head.id, "aria-current": chosen === head.id });
     if (isDrawn(element, lanes, room.lines, JSON.stringify(head))) return;
     titles ??= fitTitles(heads, room);
     const title = titles[heads.indexOf(head)];

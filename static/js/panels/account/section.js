@@ -70,7 +70,8 @@ export function createAccountSection(store, hands) {
     if (next.every((one, place) => one === drawn[place])) return;
     if (account !== drawn[0]) frameAfter(showNewest, 0);
     drawn = next;
-    set(byId("account"), { "data-empty": account.lines.length === 0 });
+    const isEmpty = account.lines.length === 0;
+    set(byId("account"), { "data-empty": isEmpty, "aria-labelledby": !isEmpty && "account-heading" });
     const hasOnlyNotes = account.lines.length > 0 && account.lines.every(({ sort }) => sort === "note");
     setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Your faults");
     drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });

@@ -7,7 +7,8 @@ import { narratedEvent, sentenceOf } from "../narration.js";
 import { plainText } from "../situation.js";
 import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/conflicting-events.js";
-import { faultsWord, nodeTitle } from "../../text/format.js";
+import { faultsWord } from "../../text/fault-counts.js";
+import { nodeTitle } from "../../text/format.js";
 import { button, byId, el, fill, icon, set, show } from "../../ui/dom.js";
 
 /** @typedef {import("../../store.js").Store} Store */

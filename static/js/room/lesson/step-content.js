@@ -1,7 +1,7 @@
 // What everybody sees of a lesson's step, in the panel and on the projector.
 import { votesWords } from "../polls/status-texts.js";
 import { drawLabelled, drawParagraphs } from "../../lesson/spans.js";
-import { countFaults } from "../../text/format.js";
+import { countFaults } from "../../text/fault-counts.js";
 import { el } from "../../ui/dom.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
