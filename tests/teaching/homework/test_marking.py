@@ -187,7 +187,7 @@ def test_the_page_and_the_tasks_of_lessons_accept_the_same_links(check):
             cases += [(link, known, one.text, row) for one, row in zip(runs, reports, strict=True)]
     script = f"""
         import {{ challengeResult }} from "{SCRIPTS}/challenges/check-solution.js";
-        import {{ readChallenge }} from "{SCRIPTS}/challenges/link.js";
+        import {{ readChallenge }} from "{SCRIPTS}/challenges/read-link.js";
         import {{ comparableStart }} from "{SCRIPTS}/text/run-names.js";
         console.log(JSON.stringify({json.dumps(cases)}.map(([link, known, text, report]) => {{
             const [start, aim] = link.split("#");
