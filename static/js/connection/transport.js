@@ -26,10 +26,16 @@ export function openConnection(origin, path, busy) {
   let timer = setTimeout(startPolling, pollingNoteShown() ? 0 : UPGRADE_MS);
   const wire = Object.assign(new EventTarget(), {
     readyState: /** @type {WebSocket["readyState"]} */ (WebSocket.CONNECTING),
-    send: (/** @type {string} */ frame) => (upgraded ? socket : polling)?.send(frame),
+    send,
     close,
   });
   const emit = (/** @type {string} */ type, fields = {}) => wire.dispatchEvent(Object.assign(new Event(type), fields));
+
+  /** A socket that is closing would log an error. Its close event follows. @param {string} frame */
+  function send(frame) {
+    if (!upgraded) polling?.send(frame);
+    else if (socket.readyState === WebSocket.OPEN) socket.send(frame);
+  }
 
   function opened() {
     wire.readyState = WebSocket.OPEN;
