@@ -8,8 +8,8 @@ quick_seconds: Final = 2.0
 """seconds that a job may take in the quick queue; then it starts again in the slow queue"""
 slow_seconds: Final = 15.0
 """seconds that a job may take in the slow queue"""
-start_seconds: Final = 10.0
-"""seconds that a child process has for its imports"""
+start_seconds: Final = 60.0
+"""seconds that a child process has for its imports; after an installation it must compile them"""
 answer_seconds: Final = 25.0
 """seconds that a request waits for its picture; nginx waits for 30"""
 warm_up_after_seconds: Final = 10.0
