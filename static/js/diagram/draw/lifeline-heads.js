@@ -147,6 +147,9 @@ function fitBelow(head, title, whole, brief) {
   return { status, ring: besideSmall + 2 * RING_PX.small <= room.width ? "small" : "corner" };
 }
 
+/** @param {string} text */
+const bareWords = (text) => text.replace(/[\s,·…]+/g, " ").trim();
+
 /** @param {Element} element @param {Head} head @param {{title: Fitted, status: Fitted, ring: string}} fitted */
 function shapeHead(element, head, { title, status, ring }) {
   for (const [index, { lines, type }] of [title, status].entries()) {
@@ -158,6 +161,9 @@ function shapeHead(element, head, { title, status, ring }) {
   const spoken = head.clock && head.status !== "down" ? [head.word, head.clock, head.detail] : [line, head.clock];
   const isAbbreviated = title.lines.join() === head.initial && head.initial !== head.title;
   const name = isAbbreviated ? [head.initial, ...spoken, head.title] : [head.title, ...spoken];
+  const visible = [...title.lines, ...status.lines].join(" ");
+  // A narrow head may break or shorten a word.
+  if (!bareWords(name.join(" ")).includes(bareWords(visible))) name.push(`shown as ${visible}`);
   setAttributes(element, {
     "data-status": head.status, "data-lasts": head.lasts || null, "data-ring": ring,
     "data-hue": head.hue, "data-clock": head.clock,
