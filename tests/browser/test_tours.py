@@ -401,3 +401,12 @@ def test_moments_become_a_lesson(page: Page, accessible: Callable[..., None]) ->
     choose(page, "#tour-teach")
     expect(page).to_have_url(re.compile("/room/.*/host"))
     expect(page.locator("#lesson-title")).to_have_text("My tour")
+
+
+def test_the_focus_follows_a_tour_to_another_protocol(page: Page) -> None:
+    page.goto("/learn/atomic-commit/6")
+    expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
+    expect(page.locator("#tour-heading")).not_to_be_focused()
+    with page.expect_event("load"):
+        page.locator("#tour-back").press("Enter")
+    expect(page.locator("#tour-heading")).to_be_focused()

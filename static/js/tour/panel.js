@@ -127,7 +127,7 @@ function helpParts({ step: { task, exercise, hints }, attempt, offersButton }, {
       apply(task);
     }, task.button),
     task && !offersButton
-      && button({ class: "button visually-hidden", "data-key": "nodes" }, focusNodes, "Go to the diagram: Tab selects, Enter acts"),
+      && button({ class: "button visually-hidden", "data-key": "nodes" }, focusNodes, "Go to the diagram: Tab and ↑ select, Enter acts"),
     task && !offersButton && el("p", { class: "small muted" }, "Select a node or an arrow to change the run."),
     ...hints.slice(0, attempt.hints).map((spans, index) =>
       el("div", { "data-key": `hint ${index}`, tabindex: -1 }, drawLabelled("Hint:", spans, detour))),

@@ -30,6 +30,8 @@ export function createTour(stage, tour, tab) {
   const { steps, title } = tour.lesson;
   const { spoilers: usualSpoilers, description: { slug } } = store.get();
   const storageKey = `parley.attempts.${tour.name}${tour.fragment}`;
+  /** Set while the tour moves to the page of another protocol, which then takes up the focus. */
+  const continuedKey = `parley.continued.${tour.name}`;
   const moments = createMoments(stage, () => tab.matchMedia("(prefers-reduced-motion: reduce)").matches, arrived);
   const look = createLook(stage, steps, draw);
   const mark = createMarks(byId("diagram"), byId("map"));
@@ -143,6 +145,7 @@ export function createTour(stage, tour, tab) {
     const address = addressOfPath(stepAddress(tour, target));
     // The page's parameter form and texts belong to one protocol.
     const needsOtherPage = protocolOf(steps[target - 1].moment) !== slug;
+    if (needsOtherPage) rememberInTab(continuedKey, "yes");
     // A frame shares the browser's history with the page around it, so it adds no entry.
     if (needsOtherPage) return tour.embedded ? tab.location.replace(address) : tab.location.assign(address);
     if (tour.embedded) tab.history.replaceState(null, "", address);
@@ -223,6 +226,10 @@ export function createTour(stage, tour, tab) {
 
   store.set({ stepView: store.get().description.views[0]?.name ?? "" });
   enter();
+  if (recallInTab(continuedKey, "")) {
+    rememberInTab(continuedKey, "");
+    byId("tour-heading").focus({ preventScroll: true });
+  }
   store.watch(["trace", "count"], () => queueMicrotask(observe));
   store.watch(["branches", "sees"], writeTitle); // the stage writes the run's name, which may be an answer
   store.watch(["selection"], ({ selection }) => selection || stage.openTab("tab-tour"));
