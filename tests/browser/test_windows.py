@@ -183,13 +183,14 @@ class TestOwnFile:
 
 class TestClone:
     @pytest.fixture
-    def site(self, windows: Windows) -> Iterator[Command]:
+    def site(self, windows: Windows, monkeypatch: pytest.MonkeyPatch) -> Iterator[Command]:
+        monkeypatch.setitem(windows.variables, "PYTHONUNBUFFERED", "1")  # the reloader drops -u
         for name in ("docs", "playground", "protocols", "static", "templates"):
             shutil.copytree(ROOT / name, windows.home / "clone" / name)
         shutil.copy(ROOT / "manage.py", windows.home / "clone")
         with listen_at("127.0.0.1", 0) as free:
             port = str(free.getsockname()[1])
-        with windows.started(PYTHON, "-u", r"clone\manage.py", "runserver", port) as server:
+        with windows.started(PYTHON, r"clone\manage.py", "runserver", port) as server:
             yield server
             server.stop("Ctrl+C")
         assert "Traceback" not in server.output
