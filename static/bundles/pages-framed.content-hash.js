@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{u as t,x as o}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);
+import{w as t,z as o}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);

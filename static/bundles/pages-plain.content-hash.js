@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{Ab as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{tb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
