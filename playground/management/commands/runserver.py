@@ -25,6 +25,8 @@ class Command(DaphneCommand):
         try:
             lock_database()
             prepare()
+            # Before Daphne prints the address, so that a quick visitor waits and is not refused.
+            self.descriptor = listen_at(self.addr, int(self.port)).detach()
             super().inner_run(*args, **options)
         except (SystemExit, DatabaseError, OSError) as error:
             self.stderr.write(f"Parley cannot start: {error}")
@@ -35,4 +37,4 @@ class Command(DaphneCommand):
         # Only now: its import reads the list of the static files.
         from playground.server import ParleyServer  # noqa: PLC0415
 
-        return ParleyServer(listen_at(self.addr, int(self.port)).detach(), **options)
+        return ParleyServer(self.descriptor, **options)
