@@ -211,7 +211,7 @@ def _tree(state: ViewState, tree: Tree, body: Body, rows: list[ShownRow]) -> tup
     for row in rows:
         parent = "none in this view"
         if above := state.rows.get(row.detail):
-            parent = names.get(above.key) or _joined(above.cells[MAIN].text, "which has no row here")
+            parent = names.get(above.key) or _joined(above.cells[MAIN].text, "not listed here")
         count = children[row.detail]
         fork = f"which has {count} children" if above and count > 1 else ""
         cells[row.key] = _tree_row(state.declared, row) | {"parent": _plain(parent, fork)}
