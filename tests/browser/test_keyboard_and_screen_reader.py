@@ -145,7 +145,7 @@ def test_a_tour_announces_only_the_end_of_an_answer_and_focuses_the_next_step(pa
     page.add_init_script(LISTEN)
     page.goto("/learn/raft-election/4")
     expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
-    page.locator(".tour-option", has_text="elect a new leader").press("Enter")
+    page.locator(".tour-option", has_text="new leader for term 2").press("Enter")
     expect(page.get_by_role("log")).to_contain_text("S3 leads term 2.")
     assert not [one for one in heard(page) if one.startswith("S2 leads term 1.")]
     press(page, "PageDown")

@@ -101,7 +101,8 @@ def intervene(stage: Stage, intervention: str) -> None:
             act_on_message(stage, message, "crash-after")
         case ["crash" | "powerloss" | "recover" as action, node, _]:
             stage.seize(node)
-            click_in_sight(stage.action(action))
+            # Until the last change has arrived, a sentence may say that this is not possible.
+            click_in_sight(stage.menu.locator(f'button[data-action="{action}"]'))
         case ["cut", sides, _]:
             cut(stage, sides)
         case ["clock", node, speed, _]:
