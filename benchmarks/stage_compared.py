@@ -1,4 +1,4 @@
-"""The main figures of `stage.py`, and a click, for this checkout and another one, measured in turn.
+"""The main figures of `stage.py`, for this checkout and another one, measured in turn.
 
 BASELINE=../parley-5b3d9629 ./dev bench benchmarks/stage_compared.py
 It takes about three minutes. TURNS sets how often each first diagram is measured.
@@ -8,31 +8,24 @@ With ONLY_FIRST=1 it measures only the first diagram.
 from __future__ import annotations
 
 import os
-import sys
-import tempfile
-from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
 from statistics import geometric_mean, median
 
 from playwright.sync_api import Browser, Page, sync_playwright
 
-from benchmarks.free_play import BUTTONS, CLICK
+from benchmarks.clicks import both_checkouts
 from benchmarks.stage import RUN, first_load
 from benchmarks.state_views import first_diagram_ms
 from benchmarks.support import long_runs
-from benchmarks.support.browsing import Row, drawn, frames, metrics, table, visit
+from benchmarks.support.browsing import Row, frames, metrics, table, visit
 from benchmarks.support.school import number
 from tests.support import serving
 from tests.support.chromium import launched
-from tests.support.serving import ROOT, Site, static_root
+from tests.support.serving import Site
 
 TURNS = number("TURNS", 7)
 ONLY_FIRST = number("ONLY_FIRST", 0)
 PAGES = (RUN, "raft/", "pbft/", "two-phase-commit/", "payments/")
-LIVE_RUN = "raft/?n=5&live=1&until=120&do=fire:s1.election@2#e=150"
-CLICKS = 40
-CLICK_PAUSE_MS = 200
 SCRUBS = 3
 ELEMENTS = "document.querySelectorAll('*').length"
 
@@ -55,23 +48,6 @@ def first_diagrams(browser: Browser, sites: list[Site]) -> list[Row]:
         ratios.append(new / old)
         rows.append(changed(f"first diagram of {path.partition('/')[0]}", results))
     return [*rows, ("first diagram, geometric mean", "", f"× {geometric_mean(ratios):.2f}", None)]
-
-
-def clicks(browser: Browser, sites: list[Site]) -> list[Row]:
-    """From a click on Crash or Restart to the frame that shows its effect, while the run plays."""
-
-    def click(page: Page) -> float:
-        page.locator("#play").click()
-        page.wait_for_timeout(CLICK_PAUSE_MS)
-        took = page.evaluate(CLICK, BUTTONS["Crash or Restart"])
-        page.locator("#play").click()
-        return float(took)
-
-    with visit(browser) as old, visit(browser) as new:
-        for page, site in zip((old, new), sites, strict=True):
-            page.goto(site.url + LIVE_RUN)
-            drawn(page)
-        return [changed("a click, median", [[click(old), click(new)] for _ in range(CLICKS)])]
 
 
 def most_elements(page: Page, site: Site, run: str) -> int:
@@ -110,20 +86,13 @@ def large_run(browser: Browser, sites: list[Site]) -> list[Row]:
 
 
 def main() -> None:
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
     serving.SERVER = "benchmarks.support.playground_with_models"
-    with ExitStack() as stack:
-        sites = []
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
-            folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            sites.append(Site(static_root(folder / "static", root), folder / "log", root))
-            stack.callback(sites[-1].stop)
-        browser = launched(stack.enter_context(sync_playwright()))
+    with both_checkouts() as sites, sync_playwright() as playwright:
+        browser = launched(playwright)
         table(first_load(browser, sites[-1]))
         table(first_diagrams(browser, sites))
-        for measure in () if ONLY_FIRST else (clicks, large_run):
-            table(measure(browser, sites))
+        if not ONLY_FIRST:
+            table(large_run(browser, sites))
     print(f"load average {os.getloadavg()[0]:.1f}, CPUs {os.cpu_count()}")
 
 
