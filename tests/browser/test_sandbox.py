@@ -262,8 +262,8 @@ def test_a_damaged_snapshot_is_replaced(page):
         const { keepSnapshot, readSnapshot } = await import("/static/js/sandbox/snapshot-store.js");
         const html = await (await fetch("/sandbox/frame.html")).text();
         const [, version] = html.match(/"version": "(.*?)"/);
-        if (damage) await keepSnapshot(version, new Blob([new Uint8Array(1000)]));
-        return (await readSnapshot(version)).size;
+        if (damage) await keepSnapshot({ version, snapshot: new Blob([new Uint8Array(1000)]) });
+        return (await readSnapshot()).snapshot.size;
     }"""
     assert without_editor(page).evaluate(kept, True) == 1000
     assert "description" in load(page, source_of(TEMPLATE))

@@ -40,7 +40,7 @@ def frame(request: HttpRequest) -> HttpResponse:
     addresses = {key: static(f"vendor/pyodide/{name}") for key, name in PYODIDE.items()}
     for key, file in _modules().items():
         addresses[key] = reverse("sandbox_modules", args=[key, file.digest])
-    version = digest_of(f"{addresses}{setup['worker']}")  # of all that a snapshot depends on
+    version = digest_of(f"{addresses}{setup}")  # of all that a browser keeps with its snapshot
     manifest = {"addresses": addresses, "sizes": _sizes(), "version": version, "setup": setup}
     policy = f"sandbox allow-scripts; {frame_policy()}; frame-ancestors 'self'"
     return HttpResponse(

@@ -16,8 +16,8 @@ import { createSourceBar } from "./source-bar.js";
 
 /** @typedef {import("./package-files.js").Source} Source */
 /** @typedef {import("./mistake-line.js").Mistake} Mistake */
-/** A file has `scroll` once it has been shown.
- * @typedef {{state: EditorView["state"], scroll?: ReturnType<EditorView["scrollSnapshot"]>}} OpenFile */
+/** A file has `scroll` once it has been shown. Creating a `state` parses the text, so an unchanged file has none before.
+ * @typedef {{text: string, state?: EditorView["state"], scroll?: ReturnType<EditorView["scrollSnapshot"]>}} OpenFile */
 
 /** The pause in typing after which newly imported files are downloaded. */
 const DOWNLOAD_DELAY_MS = 400;
@@ -49,17 +49,19 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   let wasEdited = false;
 
   const fileAt = (/** @type {string} */ path) => /** @type {OpenFile} */ (files.get(path));
-  const textOf = (/** @type {string} */ path) => files.get(path)?.state.doc.toString() ?? "";
+  const textOf = (/** @type {string} */ path) => files.get(path)?.text ?? "";
+  const stateOf = (/** @type {string} */ path) => fileAt(path).state ?? newState(path, textOf(path));
   const editedPaths = () => [...files.keys()].filter((path) => textOf(path) !== known[path]);
   const currentSource = () => editedSource(main, Object.fromEntries([...files.keys()].map((path) => [path, textOf(path)])), known);
   const withShared = () => [...own, ...importedSharedFiles(own, textOf)];
   const groups = () => fileGroups(own, ruleServices, textOf);
   const changes = () => [...files].flatMap(([path, { state }]) =>
-    changesOf(state, known[path] ?? "").map((change) => ({ ...change, path })));
+    (state ? changesOf(state, known[path] ?? "").map((change) => ({ ...change, path })) : []));
 
   const followEdits = EditorView.updateListener.of(({ state, docChanged }) => {
     fileAt(selected).state = state;
     if (!docChanged) return;
+    fileAt(selected).text = state.doc.toString();
     wasEdited = true;
     drawBar();
     clearTimeout(downloadTimer);
@@ -69,10 +71,16 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
 
   /** @param {string} path @param {string} text */
   function addFile(path, text) {
+    const state = text === known[path] ? undefined : newState(path, text);
+    files.set(path, { state, text: state?.doc.toString() ?? text }); // CodeMirror unifies the ends of lines
+  }
+
+  /** @param {string} path @param {string} text */
+  function newState(path, text) {
     const comparison = path in known ? comparedWith(known[path]) : [];
     const related = own.includes(path) || isShared(path)
       ? relatedCode(() => withShared().filter((other) => other !== path).map(textOf).join("\n")) : [];
-    files.set(path, { state: pythonState(text, `Source of ${path}`, [comparison, related, essayFolding, followEdits]) });
+    return pythonState(text, `Source of ${path}`, [comparison, related, essayFolding, followEdits]);
   }
 
   function downloadImports() {
@@ -117,7 +125,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
     if (path === selected) return;
     fileAt(selected).scroll = view.scrollSnapshot();
     selected = path;
-    view.setState(fileAt(path).state);
+    view.setState(stateOf(path));
     const { scroll } = fileAt(path);
     if (scroll) view.dispatch({ effects: scroll });
     else openFile(view, opensAtRules(path));
@@ -150,7 +158,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   const bar = createSourceBar({ select, goTo, restore, search: () => openSearchPanel(view) });
   const host = el("div", { class: "code-field", role: "tabpanel", "aria-label": "Source" });
   root.append(el("div", { class: "source-editor" }, bar.element, host));
-  const view = createPythonView(host, fileAt(selected).state);
+  const view = createPythonView(host, stateOf(selected));
   if (firstChange) view.dispatch({ effects: EditorView.scrollIntoView(firstChange.restore.from, { y: "center" }) });
   else openFile(view, opensAtRules(selected));
   drawBar();

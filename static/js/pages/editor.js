@@ -85,8 +85,10 @@ function startEditor({ source, originals, isForeign }) {
   /** @param {Source} next */
   function runAndWarn(next) {
     const running = run(next);
+    // The checks take longer than the run, and the library's tests show that its own code passes them.
+    const isEdited = Object.keys(next.files).length > 0;
     // The sandbox itself reports a request that fails.
-    void running.then((hasLoaded) => (hasLoaded ? sandbox.call("warnings", {}) : [])).catch(() => []).then(status.warnings);
+    void running.then((hasLoaded) => (hasLoaded && isEdited ? sandbox.call("warnings", {}) : [])).catch(() => []).then(status.warnings);
     return running;
   }
 

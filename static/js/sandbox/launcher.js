@@ -6,7 +6,8 @@ import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 
 /** @typedef {{worker: string, shapes: Record<string, any>}} Setup the worker's script, and the schemas of its replies */
 /** @typedef {import("./python-files.js").FileList & {version: string, setup?: Setup}} Manifest without `setup`, a file has it */
-/** @typedef {{frame: HTMLIFrameElement, version: string, setup: Setup, files: Record<string, Blob>, snapshot?: Blob}} Prepared */
+/** @typedef {{setup: Setup, files: Record<string, Blob>}} Download */
+/** @typedef {{frame: HTMLIFrameElement, manifest: Manifest, download: Download, snapshot?: Blob}} Prepared */
 
 /** A frame that has loaded and is silent shows an error page, may not run its script, or is on a busy device.
  * After this time, a request for the frame's page tells whether the server can be reached. */
@@ -40,16 +41,24 @@ async function newFrame() {
   return /** @type {HTMLIFrameElement} */ (frame.cloneNode());
 }
 
+/** @param {Manifest} manifest @returns {Promise<Download>} */
+async function downloadOf(manifest) {
+  const files = await pythonFiles(manifest);
+  return { files, setup: manifest.setup ?? JSON.parse(await files.setup.text()) };
+}
+
+/** @param {Download} download @param {Manifest} manifest */
+const isComplete = ({ files }, { sizes }) => Object.entries(sizes).every(([key, bytes]) => files[key]?.size === bytes);
+
 /** @returns {Promise<Prepared>} */
 async function prepare() {
   if (!("DecompressionStream" in window)) throw new Error(TOO_OLD, LASTING); // it came with Safari 16.4
   const frame = await newFrame();
   document.body.append(frame);
   try {
-    const manifest = await manifestOf(frame);
-    const [snapshot, files] = await Promise.all([readSnapshot(manifest.version), pythonFiles(manifest)]);
-    const setup = manifest.setup ?? JSON.parse(await files.setup.text());
-    return { frame, version: manifest.version, setup, files, snapshot };
+    const [manifest, kept] = await Promise.all([manifestOf(frame), readSnapshot()]);
+    const { snapshot, download } = kept?.version === manifest.version ? kept : {};
+    return { frame, manifest, snapshot, download: download && isComplete(download, manifest) ? download : await downloadOf(manifest) };
   } catch (error) {
     frame.remove();
     throw error;
@@ -60,7 +69,8 @@ async function prepare() {
  * @param {Prepared} prepared @param {Blob} [snapshot] @returns {Promise<MessagePort>} */
 async function startWorker(prepared, snapshot) {
   const { port1: port, port2 } = new MessageChannel();
-  prepared.frame.contentWindow?.postMessage({ script: prepared.setup.worker, files: prepared.files, snapshot }, "*", [port2]);
+  const { frame, manifest, download } = prepared;
+  frame.contentWindow?.postMessage({ script: download.setup.worker, files: download.files, snapshot }, "*", [port2]);
   const first = await new Promise((resolve) => {
     port.onmessage = ({ data }) => resolve(data);
     setTimeout(resolve, START_SECONDS * 1000, { isLate: true });
@@ -68,13 +78,16 @@ async function startWorker(prepared, snapshot) {
   if (!first.ready) {
     port.postMessage(null);
     if (first.forbidden) throw new Error(FORBIDDEN, LASTING);
-    if (snapshot) return startWorker(prepared);
+    if (snapshot) {
+      prepared.download = await downloadOf(manifest); // a kept file may be what is damaged
+      return startWorker(prepared);
+    }
     if (first.isLate) throw new Error(noAnswerIn(START_SECONDS));
     throw new Error(`It needs a current browser with WebAssembly (${first.failed ?? "the worker crashed"}).`);
   }
   if (first.snapshot) {
     prepared.snapshot = first.snapshot;
-    keepSnapshot(prepared.version, first.snapshot);
+    keepSnapshot({ version: manifest.version, snapshot: first.snapshot, download });
   }
   return port;
 }
@@ -91,7 +104,7 @@ export function createLauncher(onProgress) {
         prepared = await prepare();
         onProgress(prepared.snapshot ? "Starting Python…" : "Starting Python. The first time takes a few seconds…");
       }
-      return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.setup.shapes };
+      return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.download.setup.shapes };
     } catch (error) {
       const { message, cause } = /** @type {Error} */ (error);
       throw new Error(`Python could not start. ${message}`, { cause: { stopped: true, mayStartLater: cause !== LASTING.cause } });

@@ -1,4 +1,7 @@
-// Keeps one snapshot of Python's memory in IndexedDB. It only saves time, so failures are ignored.
+// Keeps one snapshot of Python's memory in IndexedDB, with the unpacked files from which it was made. It only saves
+// time, so failures are ignored.
+
+/** @typedef {{version: string, snapshot: Blob, download?: import("./launcher.js").Download}} Kept */
 
 const DATABASE = "parley-sandbox";
 const STORE = "snapshots";
@@ -26,12 +29,11 @@ async function withStore(mode, act) {
   }
 }
 
-/** @param {string} version @returns {Promise<Blob | undefined>} */
-export async function readSnapshot(version) {
+/** @returns {Promise<Kept | undefined>} */
+export function readSnapshot() {
   const late = new Promise((resolve) => setTimeout(resolve, READ_MS));
-  const kept = await Promise.race([withStore("readonly", (store) => store.get(KEY)).catch(() => {}), late]);
-  return kept?.version === version ? kept.snapshot : undefined;
+  return Promise.race([withStore("readonly", (store) => store.get(KEY)).catch(() => {}), late]);
 }
 
-/** Replaces the snapshot of any other version. @param {string} version @param {Blob} snapshot */
-export const keepSnapshot = (version, snapshot) => withStore("readwrite", (store) => store.put({ version, snapshot }, KEY)).catch(() => {});
+/** Replaces the snapshot of any other version. @param {Kept} kept */
+export const keepSnapshot = (kept) => withStore("readwrite", (store) => store.put(kept, KEY)).catch(() => {});

@@ -64,6 +64,7 @@ async function runWorker(worker, start, port) {
     compiled ??= start.files.wasm.arrayBuffer().then((bytes) => WebAssembly.compile(bytes));
     worker.postMessage({ ...start, module: await compiled });
   } catch (error) {
+    compiled = undefined; // the next start brings the file anew
     port.postMessage({ failed: String(error) });
   }
 }
