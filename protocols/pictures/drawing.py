@@ -19,7 +19,7 @@ from protocols.pictures.event_labels import caption_of
 from protocols.pictures.label_space import LabelSpace
 from protocols.pictures.layout import MARGIN_PX, NUMBER_PX, Layout, place_events, place_lanes
 from protocols.pictures.legend import draw_legend, unexplained
-from protocols.pictures.options import PictureOptions
+from protocols.pictures.options import PictureOptions, site_name
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import (
     caption,
@@ -236,7 +236,7 @@ def _footer(run: Run, options: PictureOptions, width: int, y: float) -> Iterator
     theme, name = THEMES[options.theme], run.scenario.protocol.title
     if len(selected_events(run, options)) < len(run.events):
         name += f", {tick_range(*selected_ticks(run, options))}"
-    site = options.origin.partition("://")[2] or "Parley"
+    site = site_name(options)
     yield Line(0, y, width, y, theme.line, 1)
     for x, text, anchor in ((MARGIN_PX, name, "start"), (width - MARGIN_PX, site, "end")):
         fitting = shorten(text, width / 2 - MARGIN_PX - 4, TEXT_PX)

@@ -14,7 +14,7 @@ from protocols.graphics.text_width import wrap
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.pictures.drawn_shapes import HEADS, ROW, draw_events, draw_lifelines, grid_of
-from protocols.pictures.options import PictureOptions
+from protocols.pictures.options import PictureOptions, site_name
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
 from protocols.pictures.view_picture import moved
@@ -47,7 +47,7 @@ def drawn_frames(run: Run, figure: Figure, options: PictureOptions, count: int) 
     answers = _answers(
         figure, Text(MARGIN_PX, top + grid.height + 22, "", "", size=13), room, theme
     )
-    footer = Text(grid.width - MARGIN_PX, answers[-1].y + 24, _site(options), theme.muted)
+    footer = Text(grid.width - MARGIN_PX, answers[-1].y + 24, site_name(options), theme.muted)
     fixed.append(footer._replace(anchor="end"))
     size, count = (ceil(grid.width), ceil(footer.y + 16)), min(count, ceil(grid.height / ROW))
     for frame in range(1, count):
@@ -73,7 +73,7 @@ def drawn_slide(run: Run, figure: Figure, options: PictureOptions) -> str:
         *moved(diagram, 0, 8, scale),
         *answers,
         *_paragraph(_title(figure), heading, width - 2 * MARGIN_PX, lines_max=2),
-        Text(width - MARGIN_PX, height - 12, _site(options), theme.muted, anchor="end"),
+        Text(width - MARGIN_PX, height - 12, site_name(options), theme.muted, anchor="end"),
     ]
     return _document(run, figure, options, SLIDE_PX, shapes)
 
@@ -126,10 +126,6 @@ def _given(figure: Figure) -> Iterator[str]:
         counts = zip(figure["processes"], figure["cut"], strict=True)
         included = ", ".join(f"{count} of {title}" for title, count in counts)
         yield f"The cut includes this many events: {included}."
-
-
-def _site(options: PictureOptions) -> str:
-    return options.origin.partition("://")[2] or "Parley"
 
 
 def _heading(figure: Figure, theme: Theme, y: float, size: float) -> Text:

@@ -86,17 +86,13 @@ def draw_event(event: FigureEvent, point: Point, theme: Theme) -> Iterator[Shape
     yield Text(*point, event["letter"], ink, bold=True, size=14)
 
 
-def _line(start: Point, end: Point, colour: str, width: float, dashes: str = "") -> Line:
-    upper, lower = sorted((start, end), key=lambda point: point[1])
-    return Line(*upper, *lower, colour, width, dashes)
-
-
 def _cut(figure: Figure, grid: Grid, theme: Theme) -> Iterator[Shape]:
     points = [grid.point(*one) for one in enumerate(figure["cut_rows"])]
     if not points:
         return
     for start, end in pairwise([(0, points[0][1]), *points, (grid.width, points[-1][1])]):
-        yield _line(start, end, theme.text, 1.8, "7 5")
+        upper, lower = sorted((start, end), key=lambda point: point[1])
+        yield Line(*upper, *lower, theme.text, 1.8, "7 5")
     yield Text(4, points[0][1] - 9, "cut", theme.text, anchor="start")
 
 

@@ -30,7 +30,7 @@ from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Period, Timeline
 from protocols.pictures.twins import TWIN_STATUS, twins_among
 from protocols.pictures.view_picture import painted
-from protocols.views.layout.parts import Group, cell_shapes, stacked
+from protocols.views.layout.parts import Group, cell_shapes, centred, stacked
 
 TITLE_PX: Final = 13
 TITLE_LINE_PX: Final = 17
@@ -62,10 +62,8 @@ def draw_twin_heads(titles: list[Text], lanes: Lanes, theme: Theme) -> Iterator[
 def _node_titles(timeline: Timeline, lanes: Lanes, y: float, theme: Theme) -> Iterator[Text]:
     for node, place in timeline.lifelines.items():
         lines = wrap(place.seat.title, lanes.room(node) - 8, TITLE_PX, bold=True, lines_max=2)
-        for row, line in enumerate(lines):
-            yield Text(
-                lanes.x[node], y + row * TITLE_LINE_PX, line, theme.text, True, size=TITLE_PX
-            )
+        like = Text(lanes.x[node], y, "", theme.text, True, size=TITLE_PX)
+        yield from stacked(lines, like, TITLE_LINE_PX)
 
 
 def draw_axis(layout: Layout, theme: Theme) -> Iterator[Shape]:
@@ -128,10 +126,8 @@ def _draw_partition(
         for head_y in heads:
             yield Symbol(x + side * WALL_PX, head_y, TRIANGLE, theme.text, theme.text, angle)
     for row, ends in enumerate(listed_links(more["groups"], lanes.x)):
-        (x, x2), y = (
-            (lanes.x[node] for node in ends),
-            top + LINK_BELOW_CAPTION_PX + row * CUT_LINK_PX,
-        )
+        x, x2 = (lanes.x[node] for node in ends)
+        y = top + LINK_BELOW_CAPTION_PX + row * CUT_LINK_PX
         yield Line(x, y, x2, y, theme.text, 2, "8 5")
         if more["oneway"]:
             yield Symbol(x2, y, TRIANGLE, theme.text, theme.text, 0 if x < x2 else 180)
@@ -161,7 +157,7 @@ def draw_notes(layout: Layout, theme: Theme) -> Iterator[Shape]:
         if lines:
             yield box._replace(fill=fill, stroke=border)
             like = Text(box.x, box.y, "", colour, is_bold(note.kind), size=NOTE_PX)
-            yield from _centred(lines, like, NOTE_LINE_PX)
+            yield from centred(lines, like, NOTE_LINE_PX)
         if note.cell and place:
             padding = 2 * BROKEN_PADDING_PX * note.cell.broken
             width, height = place.width - padding, place.height - padding
@@ -220,7 +216,7 @@ def draw_captions(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[
             colour = theme.muted
             yield Line(left, y, right, y, theme.line if kind == "round-started" else colour, 1)
         yield box
-        yield from _centred(lines, Text(box.x, y, "", colour, bold=True), LINE_HEIGHT_PX)
+        yield from centred(lines, Text(box.x, y, "", colour, bold=True), LINE_HEIGHT_PX)
 
 
 def _nodes_in_violation(timeline: Timeline, number: int) -> list[str]:
@@ -235,11 +231,6 @@ def _clear_of(xs: list[float], width: float, left: float, right: float) -> float
         if end - start >= width + 12:
             return (start + end) / 2
     return (left + right) / 2
-
-
-def _centred(lines: list[str], style: Text, line_height: float) -> Iterator[Text]:
-    for row, line in enumerate(lines):
-        yield style._replace(y=style.y + (row - (len(lines) - 1) / 2) * line_height, text=line)
 
 
 def final_state(timeline: Timeline, node: str, theme: Theme) -> tuple[str, str, str]:

@@ -76,6 +76,11 @@ def sender_notes(options: PictureOptions) -> Notes:
     return read_notes("#" + options.words.removeprefix("#"))
 
 
+def site_name(options: PictureOptions) -> str:
+    """For a picture's footer: the host of `options.origin`, or else “Parley”."""
+    return options.origin.partition("://")[2] or "Parley"
+
+
 def parse_ticks(text: str) -> tuple[int, int] | None:
     """The first and the last tick in a text such as “10-40”; None for any other text.
 

@@ -126,10 +126,8 @@ def _nodes(run: Run) -> Iterator[MapNode]:
         elif fault in (*STOPS, "traitor"):
             words, look = "", "traitor" if fault == "traitor" else "stopped"
         elif node in violating:
-            words, look = (
-                words if words.startswith(violating[node]) else violating[node],
-                "violates",
-            )
+            words = words if words.startswith(violating[node]) else violating[node]
+            look = "violates"
         elif status and status["lasts"] == "holding":
             look = "holds"
         hue = status["hue"] if status else None

@@ -12,6 +12,7 @@ from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.simulation.event import Event
 from protocols.pictures.event_labels import former_liars
 from protocols.pictures.selection import is_violation
+from protocols.pictures.timeline import SENDS
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until
 from protocols.run import Run
 
@@ -181,11 +182,7 @@ def _causal_past(events: Sequence[Event], outcomes: dict[str, int]) -> Iterator[
 
     The latest comes first.
     """
-    starts = {
-        event.message: number
-        for number, event in enumerate(events)
-        if event.kind in ("message-sent", "message-duplicated", "message-withheld")
-    }
+    starts = {event.message: number for number, event in enumerate(events) if event.kind in SENDS}
     frontier = dict(outcomes)
     for number, event in reversed(list(enumerate(events))):
         sender, receiver = event.sender or "", event.receiver or ""

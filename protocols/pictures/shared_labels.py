@@ -11,6 +11,7 @@ from typing import Final
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Seat, with_second_copies
 from protocols.kernel.common.twins import PRIME, identity
+from protocols.kernel.common.wording import listed
 from protocols.pictures.event_labels import Note
 from protocols.pictures.messages import Arrow
 from protocols.pictures.phase_bands import Band
@@ -108,8 +109,8 @@ def group_name(protocol: Protocol, nodes: Collection[str], besides: str = "") ->
     has_noun = REGULAR_NOUN.fullmatch(stem) and all(
         _stem(one) == stem and one.title.startswith(f"{stem} ") for one in some
     )
-    *names, last = (one.title.removeprefix(f"{stem} " if has_noun else "") for one in some)
-    named = (f"{stem}s " if has_noun else "") + f"{', '.join(names)} and {last}"
+    names = (one.title.removeprefix(f"{stem} " if has_noun else "") for one in some)
+    named = (f"{stem}s " if has_noun else "") + listed(names)
     if len(some) <= NAMED_NODES_MAX and len(named) <= NAMES_MAX_CHARS:
         return named
     return f"{len(some)} {stem.lower() if has_noun else 'node'}s"

@@ -10,7 +10,8 @@ from typing import Final
 from protocols.graphics.shapes import Box, Line, Shape, Text
 from protocols.graphics.text_width import text_width, wrap
 from protocols.pictures.drawn_exports import drawn_figure, drawn_slide
-from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, site_name
+from protocols.pictures.preview_map import fitted
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import Headline, caption, selected_events
 from protocols.pictures.slide_diagram import draw_latest
@@ -61,7 +62,7 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     source = f"{protocol.title}, tick {run.events[number].at}"
     if mutation := protocol.mutations.get(protocol.mutation):
         source += f". {mutation.plate()}"
-    site = options.origin.partition("://")[2] or "Parley"
+    site = site_name(options)
     room = view_width - 2 * MARGIN if left < WIDTH else WIDTH / 2
     guilt = wrap(read_guilt(run, selected.stop).text, room, SOURCE_SIZE, bold=True)
     lines = wrap(f"{source} · {site}", room, SOURCE_SIZE, lines_max=3)
@@ -142,10 +143,8 @@ def _view(
     """Its question and its cells, and the height at which they end."""
     x, room, layout = left + MARGIN, WIDTH - left - 2 * MARGIN, lay_out(state)
     lines = wrap(state.question, room, QUESTION_SIZE, bold=True, lines_max=3)
-    pitch, like = (
-        QUESTION_SIZE * LINE_HEIGHT_EM,
-        Text(x, span[0] + 28, "", theme.text, True, "start"),
-    )
+    pitch = QUESTION_SIZE * LINE_HEIGHT_EM
+    like = Text(x, span[0] + 28, "", theme.text, True, "start")
     top = like.y + len(lines) * pitch
     scale = min(room / layout.width, (span[1] - top) / max(layout.height, 1), VIEW_SCALE_MAX)
     question = stacked(lines, like._replace(size=QUESTION_SIZE), pitch)
@@ -156,10 +155,7 @@ def _situation(situation: Headline, theme: Theme) -> Iterator[Shape]:
     """The sentence in the largest size that fits. A problem has a box and a coloured first word."""
     middle, x = (SITUATION_TOP + HEIGHT) / 2, MARGIN + 12
     room, colour = WIDTH - 2 * x, situation.colour(theme)
-    for size, lines_max in SITUATION_SIZES:
-        lines = wrap(situation.text, room, size, True, lines_max)
-        if " ".join(lines) == situation.text:
-            break
+    size, lines = fitted(situation.text, room, SITUATION_SIZES)
     like = Text(x, middle, "", theme.text, True, "start", size)
     first, *others = centred(lines, like, size * LINE_HEIGHT_EM)
     yield Line(0, SITUATION_TOP, WIDTH, SITUATION_TOP, theme.line, 1)

@@ -15,7 +15,7 @@ from protocols.kernel.authoring.state_view import FINAL, HELD
 from protocols.kernel.common.errors import Malformed
 from protocols.pictures.beginning import until_last_panel
 from protocols.pictures.drawn_exports import drawn_figure
-from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes, site_name
 from protocols.pictures.selection import headline, preset_title
 from protocols.pictures.story import read_story
 from protocols.pictures.story_shapes import draw_number, missing_notes
@@ -92,7 +92,7 @@ def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     missing = missing_notes(_count_missing_notes(run, options, panels, arrangement))
     shapes = [
         *directed(_title(title, theme), sender_notes(options).title, ROOM),
-        *_subtitle(subtitle, options.origin.partition("://")[2] or "Parley", theme),
+        *_subtitle(subtitle, site_name(options), theme),
         *_draw_panels(panels, bodies, arrangement, theme),
         *_legend(_legend_entries(panels, bodies, theme), f"{remark} {missing}".strip(), theme),
     ]

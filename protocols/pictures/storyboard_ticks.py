@@ -13,9 +13,9 @@ from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.scenario.intervention import Choose, Delay, Deliver, Fire, Say
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.options import PANELS_MAX
+from protocols.pictures.selection import is_violation
 from protocols.pictures.story import Moment
 from protocols.run import Run
-from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.situation import FAULTS
 from protocols.views.default_view import views_of
 
@@ -83,12 +83,7 @@ def storyboard_ticks(
     live ends with its last violation.
     """
     events, is_live = run.events, run.scenario.live
-    violations = [
-        number
-        for number in selected
-        if events[number].kind == "property-violated"
-        and not is_only_pending(run.scenario.protocol, events[number], is_live=is_live)
-    ]
+    violations = [number for number in selected if is_violation(run, events[number])]
     if violations and not is_live:
         selected = range(selected.start, violations[-1] + 1)
 

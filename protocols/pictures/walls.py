@@ -25,10 +25,8 @@ class Cross(NamedTuple):
 
 def wall_gaps(partition: Event, nodes: Iterable[str]) -> list[int]:
     """The gaps between the groups of a partition; none if it is partial."""
-    groups, order = (
-        dict(partition.more)["groups"],
-        [one for one in nodes if not is_second_copy(one)],
-    )
+    groups = dict(partition.more)["groups"]
+    order = [one for one in nodes if not is_second_copy(one)]
     if is_partial(groups, order):
         return []
     sides = {node: side for side, group in enumerate(groups) for node in group}

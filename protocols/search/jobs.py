@@ -24,17 +24,6 @@ from protocols.search.analysis.shortest_violation import shrunk
 from protocols.search.counterexample.twins import twins_of
 from protocols.search.mutation_setting import without_faults
 
-__all__ = [
-    "DEFAULT_SECONDS",
-    "DEFAULT_SEEDS",
-    "Find",
-    "Job",
-    "KeepUndecided",
-    "Measure",
-    "Shrink",
-    "run_job",
-]
-
 DEFAULT_SECONDS: Final = 10
 DEFAULT_SEEDS: Final = measurement.SEEDS
 

@@ -118,7 +118,6 @@ def the_jobs() -> Jobs:
     results = RedisResults(settings.REDIS_URL)
     if not settings.LAB_WORKERS:
         return Jobs(results, LocalExecutor(results, ProcessPool()))
-    celery_app = import_module(
-        "playground.features.lab.celery_app"
-    )  # with Celery, which only this needs
+    # It imports Celery, which only this needs.
+    celery_app = import_module("playground.features.lab.celery_app")
     return Jobs(results, celery_app.CeleryExecutor(results))

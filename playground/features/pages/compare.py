@@ -22,7 +22,7 @@ from playground.features.pages.compare_link import (
     shared_accidents,
 )
 from playground.features.pages.errors import unknown
-from playground.features.pages.link_preview import preview_path, results, vary_by_crawler
+from playground.features.pages.link_preview import preview_path, story_for, vary_by_crawler
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.protocol_list import description
 from protocols import catalogue, header
@@ -40,7 +40,7 @@ def compare(request: HttpRequest, left: str, right: str) -> HttpResponse:
         return costs_page(request, left, right)
     found = read_pair(left, right, request.META["QUERY_STRING"])
     known = not found.pieces and right in partners(left)
-    sentences = results(request, found.scenarios, known=known)
+    sentences = [story_for(request, one, known=known).result for one in found.scenarios]
 
     def context() -> dict[str, Any]:
         return told(found) | _preview(found, sentences) | {"costs": costs_address(left, right)}

@@ -58,15 +58,9 @@ class Pair(NamedTuple):
     @property
     def text(self) -> str:
         """The canonical link, without the leading slash."""
-        return address(self)
-
-
-def address(pair: Pair) -> str:
-    """The canonical link to a pair."""
-    known = shared_accidents(*pair.slugs)
-    kept = [f"{ACCIDENT}={pair.accident}"] if known else []
-    kept += [piece.text for piece in pair.pieces]
-    return f"compare/{pair.slugs[0]}/{pair.slugs[1]}/" + (f"?{'&'.join(kept)}" if kept else "")
+        kept = [f"{ACCIDENT}={self.accident}"] if shared_accidents(*self.slugs) else []
+        kept += [piece.text for piece in self.pieces]
+        return f"compare/{self.slugs[0]}/{self.slugs[1]}/" + (f"?{'&'.join(kept)}" if kept else "")
 
 
 @cache

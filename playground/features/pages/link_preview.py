@@ -10,7 +10,6 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
@@ -53,11 +52,6 @@ def story_for(request: HttpRequest, scenario: Scenario, *, known: bool) -> Story
         with suppress(Refused, RenderBug):
             return rendered_story(scenario.text, request_address(request), RESULT_SECONDS)
     return Story()
-
-
-def results(request: HttpRequest, scenarios: Sequence[Scenario], *, known: bool) -> list[str]:
-    """The result of each run as a sentence, or "" where `story_for` has none."""
-    return [story_for(request, one, known=known).result for one in scenarios]
 
 
 def known_story(scenario: str) -> Story:

@@ -88,7 +88,6 @@ from protocols.kernel import (
     Mutation,
     Protocol,
     Seat,
-    Timing,
     View,
     Violation,
     faults,
@@ -116,7 +115,6 @@ class AbdRegister(Protocol, parts=(display, situation)):
     title = "ABD register"
     family = "Replication"
     shelf = 59
-    timing = Timing.ASYNCHRONOUS
     links = "may lose, duplicate and reorder messages; clients repeat unanswered requests"
     faults = faults(*(fault for fault in Fault if fault is not Fault.TRAITOR))
     horizon = 150

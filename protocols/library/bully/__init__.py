@@ -94,7 +94,6 @@ from protocols.kernel import (
     Budget,
     Fault,
     FreePlay,
-    Network,
     Protocol,
     Seat,
     Timing,
@@ -135,7 +134,6 @@ class Bully(Protocol, parts=(display, situation)):
         Fault.CRASH, Fault.RECOVER, Fault.DELAY, Fault.DROP, Fault.DUPLICATE, Fault.PARTITION,
         Fault.PAUSE, Fault.TIMER,
     )  # fmt: skip
-    network = Network(1, 1)
     roles = (Peer,)
     layout = "clique"
     messages = (Election, Ok, Coordinator, AreYouThere, Here)

@@ -32,19 +32,12 @@ if TYPE_CHECKING:
     from . import Bully
 
 
-@display_of(Election).drawn_as
-def election_drawn_as(message: Election, sending: Sending) -> Arrow:
+def _drawn_as(message: Message, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
 
 
-@display_of(Ok).drawn_as
-def ok_drawn_as(message: Ok, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
-
-
-@display_of(Coordinator).drawn_as
-def coordinator_drawn_as(message: Coordinator, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(colour=sending.name_of(sending.sender))
+for _kind in (Election, Ok, Coordinator):
+    display_of(_kind).drawn_as(_drawn_as)
 
 
 @message_phase

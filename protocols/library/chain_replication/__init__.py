@@ -117,6 +117,7 @@ from protocols.services.client_updates import (
     value_of,
 )
 from protocols.services.shared_accidents import accidents_of
+from protocols.services.verb_agreement import with_verb
 
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
@@ -323,9 +324,10 @@ class ChainReplication(Protocol, parts=(display, situation)):
             names = listed(view.nodes[one].title for one in dead)
             return f"{names} crashed, but the master has not removed {names} from the chain yet."
         if busy:
-            return f"{' and '.join(busy)} still wait{_s(busy)} for an Ack or for the new chain."
+            wait = "waits" if len(busy) == 1 else "wait"
+            return f"{' and '.join(busy)} still {wait} for an Ack or for the new chain."
         if empty:
-            return f"{listed(empty)} still wait{_s(empty)} for the history."
+            return f"{with_verb(empty, 'still waits', 'still wait')} for the history."
         return None
 
     free_play = FreePlay("rejoin=1&do=request:c1:update:value=a@0")
@@ -347,7 +349,3 @@ def _told(server: Server) -> str:
     """The updates of a server's history, in words."""
     updates = ", then ".join(map(value_of, server.history))
     return f"update {updates}" if updates else "nothing"
-
-
-def _s(subjects: list[str]) -> str:
-    return "s" if len(subjects) == 1 else ""

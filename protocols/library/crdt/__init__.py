@@ -83,7 +83,6 @@ from protocols.kernel import (
     Network,
     Protocol,
     Seat,
-    Timing,
     View,
     Violation,
     choice,
@@ -116,7 +115,6 @@ class Crdt(Protocol, parts=(display, situation)):
     title = "CRDTs"
     family = "Replication"
     shelf = 59
-    timing = Timing.ASYNCHRONOUS
     links = "may lose, duplicate, reorder and delay messages"
     faults = frozenset(Fault) - {Fault.TRAITOR}
     network = Network(1, 3)

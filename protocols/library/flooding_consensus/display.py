@@ -83,7 +83,8 @@ def labels(protocol: FloodingConsensus, step: Step) -> Cell | None:
     return None
 
 
-def _status(me: Peer) -> Status:
+@display_of(Peer).shown_as
+def peer_shown_as(me: Peer) -> Status:
     """The proposal, then the decision."""
     if me.decision is not None:
         proposed, colour = f"proposed {me.proposal}", _colour(me.decision)
@@ -91,16 +92,6 @@ def _status(me: Peer) -> Status:
     if not me.known:
         return Status("undecided", f"proposed {me.proposal}")
     return Status(f"proposes {me.proposal}", colour=_colour(me.winner))
-
-
-@display_of(RoundPeer).shown_as
-def round_peer_shown_as(me: RoundPeer) -> Status:
-    return _status(me)
-
-
-@display_of(TimeoutPeer).shown_as
-def timeout_peer_shown_as(me: TimeoutPeer) -> Status:
-    return _status(me)
 
 
 @display_of(RoundPeer).waits_for

@@ -121,12 +121,11 @@ def labels(protocol: Nakamoto, step: Step) -> str | Cell | None:
 @display_of(Shop).shown_as
 def shop_shown_as(me: Shop) -> Status:
     """Whether the goods are delivered, and whether the chain still contains the payment."""
+    reason = f"needs {quantity(me.protocol.enough, 'confirmation')}"
     if me.served < me.payments:
-        reason = f"needs {quantity(me.protocol.enough, 'confirmation')}"
         return Status("waiting", f"payment {me.payments}", Lasting.WAITING, reason)
     if me.goods == DELIVERED:
         return Status("delivered", "paid" if me.confirmations else "payment lost")
-    reason = f"needs {quantity(me.protocol.enough, 'confirmation')}"
     return Status("waiting", quantity(me.confirmations, "block"), Lasting.WAITING, reason)
 
 

@@ -109,9 +109,7 @@ from protocols.kernel import (
     Fault,
     FreePlay,
     Mutation,
-    Network,
     Seat,
-    Timing,
     View,
     Violation,
     choice,
@@ -153,10 +151,8 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
     title = "Paxos"
     family = "Consensus"
     shelf = 26
-    timing = Timing.ASYNCHRONOUS
     links = "may lose, duplicate, delay and reorder messages"
     faults = faults(*(fault for fault in Fault if fault is not Fault.TRAITOR))
-    network = Network(1, 1)
     horizon = 150
     roles = (Proposer, Acceptor, Learner)
     layout = "layers: Proposer / Acceptor / Learner"

@@ -71,7 +71,6 @@ class AppendReply(Message, tint="term"):
 class Server(Node["Raft"]):
     """Follows a leader, asks for votes as a candidate, or leads; stores a copy of the log."""
 
-    alike: ClassVar[bool] = True
     chips: ClassVar[tuple[str, ...]] = ("role", "commit")
     display: ClassVar[dict[str, str]] = {"log": "list"}
 

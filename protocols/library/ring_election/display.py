@@ -37,8 +37,7 @@ if TYPE_CHECKING:
 @display_of(Reply).in_words
 def reply_in_words(message: Reply, name_of: Callable[[str], str]) -> str:
     """The distance is a power of two."""
-    steps = 2**message.phase
-    reach = f"{steps} step{'s' * (steps > 1)}"
+    reach = quantity(2**message.phase, "step")
     return f"No node within {reach} on this side has a higher number than {message.number}"
 
 

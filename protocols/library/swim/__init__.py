@@ -91,7 +91,6 @@ from protocols.kernel import (
     Fault,
     FreePlay,
     Mutation,
-    Network,
     Protocol,
     Seat,
     Timing,
@@ -128,7 +127,6 @@ class Swim(Protocol, parts=(display, situation)):
     timing = Timing.SYNCHRONOUS
     links = "messages may be lost or late, but live members may then be declared dead"
     faults = frozenset(Fault) - {Fault.TRAITOR}
-    network = Network(1, 1)
     horizon = 60
     roles = (Member,)
     layout = "clique"

@@ -77,7 +77,6 @@ from protocols.kernel import (
     FreePlay,
     Protocol,
     Seat,
-    Timing,
     View,
     Violation,
     faults,
@@ -122,7 +121,6 @@ class TokenRing(Protocol, parts=(display, situation)):
     title = "Token ring"
     family = "Mutual exclusion"
     shelf = 40
-    timing = Timing.ASYNCHRONOUS
     links = "one tick per message; the switches decide which lost or late messages are tolerated"
     faults = frozenset(Fault) - {Fault.TRAITOR, Fault.OVERTAKE}
     horizon, layout = 200, "ring: Resource"

@@ -122,7 +122,8 @@ def lines_of(search: Search, clock: Clock) -> Iterator[Line]:
         elif now - told >= EVERY:
             rate = round((one.moves - moves) / (now - told))
             best = told_of(one.best)
-            yield {"progress": {**_progress(one, now - begun), "rate": rate, "best": best}}
+            counts = _counts(one, now - begun)
+            yield {"progress": {"method": one.method, **counts, "rate": rate, "best": best}}
             told, moves = now, one.moves
 
 
@@ -222,10 +223,6 @@ def _asked(search: Search) -> dict[str, Any]:
 def _counts(one: protocols.Progress | protocols.Finding, seconds: float) -> dict[str, Any]:
     names = ("walks", "moves", "states", "depth", "clean")
     return {"seconds": round(seconds, 2), **{name: getattr(one, name) for name in names}}
-
-
-def _progress(one: protocols.Progress, seconds: float) -> dict[str, Any]:
-    return {"method": one.method, **_counts(one, seconds)}
 
 
 def _finding(one: protocols.Finding, found: Attack | None, seconds: float) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import second_copy
-from protocols.kernel.common.wording import listed
+from protocols.kernel.common.wording import capitalised, listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
 from protocols.kernel.simulation.event import Event, channel_of
@@ -191,9 +191,8 @@ def enough(found: Iterable[ShownFault]) -> str:
     parts = [_counted(counts[what], *words) for what, words in WORDS.items() if counts[what]]
     if not parts:
         return ""
-    said = listed(parts)
     alone = len(parts) == 1 and parts[0].startswith("one ")
-    return f"{said[0].upper()}{said[1:]} {'is' if alone else 'are'} enough."
+    return f"{capitalised(listed(parts))} {'is' if alone else 'are'} enough."
 
 
 def _counted(number: int, one: str, many: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from protocols import Scenario, describe
+from protocols.kernel.common.wording import capitalised
 
 NETWORK_LABELS: Final = {
     "seed": "Seed",
@@ -19,8 +20,9 @@ NETWORK_LABELS: Final = {
 
 def button_label(start: Scenario, settings: Mapping[str, str]) -> str:
     """What the button says that applies these settings to `start`; empty if there are none."""
-    label = ", ".join(_instruction(start, key, value) for key, value in settings.items())
-    return label[:1].upper() + label[1:]
+    return capitalised(
+        ", ".join(_instruction(start, key, value) for key, value in settings.items())
+    )
 
 
 def setting_sentence(start: Scenario, key: str, value: str) -> str:

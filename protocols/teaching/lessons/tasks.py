@@ -15,6 +15,7 @@ import protocols
 from protocols import Fault, Run, Scenario
 from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
 from protocols.kernel.common.errors import Malformed, Refused
+from protocols.kernel.common.wording import capitalised
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor, Twin
 from protocols.search.analysis.goals import reaches, with_goal
 from protocols.search.analysis.solve_challenge import asked, counted_faults, shrink_within
@@ -198,7 +199,7 @@ def _changes(
     for one in sorted(_missing(solved, start), key=first_effect):
         current = current.add(str(one))
         sentence = intervention_sentence(one, solved.protocol, solved.do)
-        yield f"{sentence[0].upper()}{sentence[1:]}.", current
+        yield f"{capitalised(sentence)}.", current
 
 
 def _first_difference(old: Scenario, new: Scenario, runs: Runs) -> int:
