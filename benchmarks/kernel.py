@@ -137,7 +137,7 @@ def message_passing() -> None:
         simpy = spread([one.parley / one.simpy for one in turns])
         pydistsim = spread([one.parley / one.pydistsim for one in turns])
         print(f"{contest.name:<22}{rates}  {simpy:>18}  {pydistsim:>20}")
-    print("Aims: at least 2 times simpy, at least 15 times pydistsim.\n")
+    print()
 
 
 def snapshots() -> None:
@@ -183,7 +183,7 @@ def branches() -> None:
     print(
         f"A branch of {len(run.events):,} events, {len(costs)} places along the run: the first new"
         f" event after {median(costs) * 1e3:.2f} ms, replay {median(wholes) * 1e3:.0f} ms:"
-        f" 1/{1 / median(ratios):.0f} (worst 1/{1 / max(ratios):.0f}). Aim: at most 1/10."
+        f" 1/{1 / median(ratios):.0f} (worst 1/{1 / max(ratios):.0f})."
     )
 
 

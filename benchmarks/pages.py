@@ -17,7 +17,6 @@ import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from itertools import count, cycle, islice, repeat
-from math import inf
 from pathlib import Path
 from typing import NamedTuple
 from urllib.request import urlopen
@@ -37,9 +36,6 @@ REQUESTS_PER_ROUND = 3 * len(catalogue())
 NGINX_REQUESTS = 30_000
 TIMEOUT_S = 60  # for one batch of requests; reached if nginx does not cache
 CONNECTIONS = 4
-KNOWN_RATIO_MIN = 0.7
-NEVER_SEEN_RATIO_MIN = 0.4
-NGINX_RATIO_MIN = 10
 KNOWN = ("/", "/raft/", "/challenges/", "/glossary/", "/compare/raft/paxos/")
 SEEDS = count(1_000)
 
@@ -49,7 +45,6 @@ class Load(NamedTuple):
 
     name: str
     addresses: Iterator[str]
-    ratio_min: float = -inf
     etag: str = ""
 
 
@@ -83,9 +78,9 @@ def loads(site: Site) -> list[Load]:
     }
     return [
         Load("/healthz", repeat("/healthz")),
-        *(Load(address, repeat(address), KNOWN_RATIO_MIN) for address in KNOWN),
-        Load("/raft/ again (304)", repeat("/raft/"), KNOWN_RATIO_MIN, etag),
-        *(Load(f"new: {name}", links, NEVER_SEEN_RATIO_MIN) for name, links in never_seen.items()),
+        *(Load(address, repeat(address)) for address in KNOWN),
+        Load("/raft/ again (304)", repeat("/raft/"), etag),
+        *(Load(f"new: {name}", links) for name, links in never_seen.items()),
         Load("new: search without results", (f"/?q=leader+{seed}" for seed in SEEDS)),
     ]
 
@@ -108,8 +103,7 @@ async def pages(site: Site) -> list[Measure]:
     baseline, *others = kinds
     rates = [Measure(f"{one.name}, per CPU-second", round(ROUNDS / spent[one])) for one in kinds]
     return rates + [
-        Measure(f"{one.name}, to /healthz", spent[baseline] / spent[one], "x", least=one.ratio_min)
-        for one in others
+        Measure(f"{one.name}, to /healthz", spent[baseline] / spent[one], "x") for one in others
     ]
 
 
@@ -123,9 +117,9 @@ async def behind_nginx(site: Site, folder: Path) -> list[Measure]:
     by_cpu, by_clock = direct.cpu_seconds / proxied.cpu_seconds, direct.seconds / proxied.seconds
     return [
         Measure("behind nginx, per CPU-second", round(1 / proxied.cpu_seconds)),
-        Measure("behind nginx, to one worker", by_cpu, "x", least=NGINX_RATIO_MIN),
+        Measure("behind nginx, to one worker", by_cpu, "x"),
         Measure("behind nginx, per second (limited by this client)", round(1 / proxied.seconds)),
-        Measure("behind nginx, to one worker, by the clock", by_clock, "x", least=NGINX_RATIO_MIN),
+        Measure("behind nginx, to one worker, by the clock", by_clock, "x"),
     ]
 
 

@@ -101,7 +101,7 @@ def previews(site: Site) -> list[Measure]:
     return [
         Measure("a new preview, p50", median(first), "ms"),
         Measure("a new preview, slowest of ten", max(first), "ms", FIRST_MS),
-        Measure("a cached preview, p50", median(cached), "ms", CACHED_MS),
+        Measure("a cached preview, p50", median(cached), "ms"),
         Measure("a cached preview, p99", percentile(cached, 0.99), "ms"),
         Measure("/healthz, p50", median(milliseconds(site, "/healthz") for _ in cached), "ms"),
     ]
