@@ -31,6 +31,7 @@
  * @typedef {object} StoryMessage
  * @property {string} name
  * @property {string} base the name without its copy number
+ * @property {number} [settled] so many of the first messages had all ended when it was sent
  * @property {string} kind
  * @property {string} from
  * @property {string} to

@@ -61,6 +61,7 @@ import { createFoldOpening } from "./fold-opening.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
 import { nodeControlCount } from "./controls/quick-actions.js";
+import { drawnOnce } from "../player/draw-order.js";
 import { countAt, keepPace } from "../player/playback.js";
 import { flagOf, shiftOf } from "../run/causal-steps.js";
 import { ALL_FOLDS, rangeAt } from "../run/folds.js";
@@ -91,6 +92,15 @@ export function createDiagram(root, callbacks = {}) {
   let tools = /** @type {Tools} */ ({});
   /** @type {ReturnType<NonNullable<Tools["createDragging"]>> | undefined} */
   let drag;
+  /** While a drawing is due: the count of the last one, and whether the playback has placed the playhead since.
+   * @type {{count: number, isPlaced?: boolean} | null} */
+  let due = null;
+  const drawDue = drawnOnce(() => {
+    const { count, isPlaced } = due ?? { count: view.count };
+    due = null;
+    draw(isPlaced ? now() : present());
+    animateEvents(frame, marks, count, view.count);
+  });
   const ended = new AbortController();
   const opening = createFoldOpening(view, () => advance(view.count, view.fraction, view.rate, view.spot ?? undefined), ended.signal);
 
@@ -258,14 +268,12 @@ export function createDiagram(root, callbacks = {}) {
     if ("controls" in next || "faults" in next || "hidesTwins" in next) makeRoomInHeads();
     // A changed run can move a resting playhead out of sight, although its count is the same.
     const displaced = !turned && !next.unfolded && view.rate === 0 && now() > stood && stood >= eye.sight().from && stood <= eye.sight().to;
-    if (view.count !== before || displaced) {
-      sizePaper(frame, marks, view);
-      revealPlayhead(); // now, or all would be drawn where nobody looks
-    }
-    draw();
+    sizePaper(frame, marks, view);
+    if (view.count !== before || displaced) revealPlayhead(); // now, or all would be drawn where nobody looks
+    due ??= { count: before };
+    drawDue();
     if (turned && times.length > 0) eye.shift(shiftOf(times, marks.scale.times, Math.min(view.count, times.length), eye.sight()));
     if (retimed) callbacks.onTimes?.();
-    animateEvents(frame, marks, before, view.count);
     if (view.selection !== selection) uncoverSelection();
   }
 
@@ -287,8 +295,9 @@ export function createDiagram(root, callbacks = {}) {
     }
     // Scrolling comes first, or a jump would draw the old place and then the new one.
     if (turned || refolds || shifted || rate > 0) revealPlayhead();
-    (turned || refolds ? draw : move)(now());
-    animateEvents(frame, marks, before, count);
+    if (!(turned || refolds || due)) return move(now());
+    due = { count: before, ...due, isPlaced: true };
+    drawDue();
   }
 
   /** Moves only the focus: neither the selection nor the paper. @param {Selection} selection */

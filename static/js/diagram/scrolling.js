@@ -5,6 +5,7 @@
  * @typedef {import("./draw/layers.js").Frame} Frame
  */
 
+import { afterPaint } from "../player/draw-order.js";
 import { afterFirstFrame, isFirstFrame } from "../player/first-frame.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { FAST, frameAfter } from "../player/playback.js";
@@ -34,7 +35,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
   let drawn = { from: 0, to: 0 };
   let width = 0;
   let tall = 0;
-  /** @type {number | null} how far it is scrolled; null: to be asked again */
+  /** @type {number | null} how far it is scrolled; null: not asked yet */
   let scrolled = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} runs while the paper is jumping */
   let jumping;
@@ -86,10 +87,10 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     return { from: (first - MARGIN) * strip, to: (first + STRIPS + 1 + MARGIN) * strip };
   }
 
-  const look = () => {
+  const look = afterPaint(() => {
     const { from, to } = wanted();
     if (from !== drawn.from || to !== drawn.to) redraw();
-  };
+  });
   if (isFirstFrame()) afterFirstFrame(look);
 
   /** @param {number} y @param {boolean} smooth */
@@ -102,7 +103,7 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
       return;
     }
     scroller.scrollTo({ top: Math.max(y, 0), behavior: "auto" });
-    scrolled = null;
+    scrolled = scroller.scrollTop;
     if (near) return;
     clearTimeout(jumping);
     jumping = setTimeout(() => {

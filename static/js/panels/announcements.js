@@ -3,6 +3,7 @@
 import { sentencesAt } from "./narration.js";
 import { plainText } from "./situation.js";
 import { suggestionOf } from "./suggested-change.js";
+import { afterPaint } from "../player/draw-order.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { explainedAt } from "../run/latest-annotation.js";
@@ -65,11 +66,14 @@ export function createAnnouncements(store) {
 
   // Earlier sentences could give away what the page now hides.
   store.watch(["sees", "hidesSituation"], () => region.replaceChildren());
-  store.watch(["trace"], ({ trace, fresh, stepSituation, addedRequest }) => {
-    // The faults with which a tour's step begins are no changes by the reader.
-    if (!(fresh && stepSituation)) say(changeSentences(header, trace.header, addedRequest));
-    header = trace.header;
-  });
+  store.watch(
+    ["trace"],
+    afterPaint(({ trace, fresh, stepSituation, addedRequest }) => {
+      // The faults with which a tour's step begins are no changes by the reader.
+      if (!(fresh && stepSituation)) say(changeSentences(header, trace.header, addedRequest));
+      header = trace.header;
+    }),
+  );
   store.watch(
     [
       "trace",
@@ -97,8 +101,9 @@ export function createAnnouncements(store) {
  * @param {Header} before @param {Header} after @param {State["addedRequest"]} addedRequest @returns {string[]} */
 function changeSentences(before, after, addedRequest) {
   if (!before || !after || before.do === after.do || !sameSettings(before.text, after.text)) return [];
-  const added = after.do.filter(({ text }) => !before.do.some((old) => old.text === text));
-  const removed = before.do.filter(({ text }) => !after.do.some((kept) => kept.text === text));
+  const [old, kept] = [before, after].map((header) => new Set(header.do.map(({ text }) => text)));
+  const added = after.do.filter(({ text }) => !old.has(text));
+  const removed = before.do.filter(({ text }) => !kept.has(text));
   const [changes, prefix] = added.length > 0 ? [added, ""] : [removed, "Removed: "];
   if (changes.length > CHANGES_NAMED_MAX) return [`${prefix || "Added: "}${changes.length} faults and requests.`];
   return changes.map(({ text, sentence }) => {

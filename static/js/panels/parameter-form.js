@@ -1,4 +1,5 @@
 // The parameter form in the drawer.
+import { afterPaint } from "../player/draw-order.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, el, set } from "../ui/dom.js";
 import { submit } from "../ui/submit.js";
@@ -11,7 +12,7 @@ import { submit } from "../ui/submit.js";
 /** @param {Store} store @param {Open} change */
 export function createParameterForm(store, change) {
   byId("setup").addEventListener("htmx:after:swap", () => answered(store, change));
-  store.watch(["trace"], drawForm);
+  store.watch(["trace"], afterPaint(drawForm));
   takeOffers();
   loadHtmxWithDrawer();
 }

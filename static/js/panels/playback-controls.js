@@ -1,4 +1,5 @@
 // The playback controls: buttons, speed, and the slider.
+import { afterPaint } from "../player/draw-order.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { isFault } from "../run/account.js";
@@ -23,7 +24,7 @@ const isAtRest = (state) => isLive(state.trace) && isAtEnd(state) && !limitOf(st
 /** @param {Store} store @param {Player} player */
 export function createPlaybackControls(store, player) {
   listenToControls({ ...player, toggle: () => (store.get().playing && isAtRest(store.get())) || player.toggle() });
-  store.watch(["account", "trace"], drawNotches);
+  store.watch(["account", "trace"], afterPaint(drawNotches));
   store.watch(["trace", "count", "tick", "playing", "link", "sees"], drawPlace);
   store.watch(["playing", "trace", "count"], (state) => drawPlay(state.playing, isAtRest(state)));
   store.watch(["speed"], (state) => void (inputById("speed").value = String(state.speed)));

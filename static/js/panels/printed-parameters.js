@@ -1,4 +1,5 @@
 // The parameters of the run as the printed page lists them.
+import { afterPaint } from "../player/draw-order.js";
 import { formatValue } from "../text/format.js";
 import { byId, el, fill } from "../ui/dom.js";
 
@@ -7,7 +8,7 @@ import { byId, el, fill } from "../ui/dom.js";
 
 /** @param {Store} store */
 export function createPrintedParameters(store) {
-  store.watch(["trace"], drawChips);
+  store.watch(["trace"], afterPaint(drawChips));
 }
 
 /** So many parameters are all written out. */

@@ -3,6 +3,7 @@
 import { isPastLimit } from "../interventions/intervention.js";
 import { isLive } from "../player/live.js";
 import { viewOf } from "../player/session.js";
+import { latestAnnotation } from "../run/latest-annotation.js";
 import { interventionsOf } from "../text/run-names.js";
 import { button, byId, el, set, setText, show } from "../ui/dom.js";
 
@@ -17,12 +18,9 @@ function buttonsAt(view) {
   const { trace, count } = view;
   const { events } = trace;
   if (!isLive(trace)) return [];
-  const buttons = /** @type {const} */ (["button", "further_buttons"]).flatMap((key) => {
-    if (!events[0]?.[key]) return [];
-    let seq = Math.max(count - 1, 0);
-    while (!events[seq]?.[key]) seq -= 1;
-    return events[seq][key] ?? [];
-  });
+  const buttons = /** @type {const} */ (["button", "further_buttons"]).flatMap(
+    (key) => (events[0]?.[key] && latestAnnotation(events, key, Math.max(count, 1))) ?? [],
+  );
   const stopped = { do: [], why_not: "The run has reached its limit." };
   return isPastLimit(view) ? buttons.map((one) => ({ ...one, ...stopped })) : buttons;
 }

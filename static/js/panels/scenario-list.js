@@ -1,4 +1,5 @@
 // The list of scenarios in the drawer, and the scenario's name in the top bar and the page's title.
+import { afterPaint } from "../player/draw-order.js";
 import { isLive } from "../player/live.js";
 import { runTitle } from "../text/run-names.js";
 import { byId, set, setText } from "../ui/dom.js";
@@ -11,7 +12,7 @@ import { byId, set, setText } from "../ui/dom.js";
 /** @param {Store} store @param {Open} open */
 export function createScenarioList(store, open) {
   byId("presets").addEventListener("click", (event) => choose(event, store.get().description, open));
-  store.watch(["branches", "description", "title", "sees", "held"], drawPresets);
+  store.watch(["branches", "description", "title", "sees", "held"], afterPaint(drawPresets));
 }
 
 /** A plain click opens the preset here; any other is left to the browser.

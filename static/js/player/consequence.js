@@ -1,7 +1,8 @@
 // Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
 // If a fault meets an idle system in free play, the main button is pressed once.
+import { afterPaint } from "./draw-order.js";
 import { countWhile } from "../run/binary-search.js";
-import { situationAt } from "../run/latest-annotation.js";
+import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { tickOf } from "./after-change.js";
 import { goesOn, isLive } from "./live.js";
@@ -46,7 +47,7 @@ function requestIfIdle({ trace: { events }, story }, tick) {
     (moment && (at > tick || moment.sort !== "outcome")) || situation?.word;
   const isBusy = eventsFrom(events, tick).some((one) => isNews(one) || (isLoud(one) && !isRetry(one)));
   if (isBusy || situationAt(events, count)?.word) return null;
-  const button = events.findLast((one, seq) => one.button && seq < count)?.button;
+  const button = latestAnnotation(events, "button", count);
   return button?.do[0] ? { text: `${button.do[0]}@${tick + 1}`, label: button.label } : null;
 }
 
@@ -83,7 +84,10 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(isFaultNow) };
   }
 
-  function follow() {
+  // The frames that follow an action's first one reach the store only after the paint.
+  const follow = afterPaint(followNow);
+
+  function followNow() {
     if (!awaited || !isShown()) return;
     const { trace, tick: now } = store.get();
     awaited.tick ??= now;

@@ -1,6 +1,8 @@
 // Decides where the playhead stands when a run opens or changes, and reads and writes its place in
 // the address.
 import { countAfterAction } from "./after-change.js";
+import { countWhile } from "../run/binary-search.js";
+import { commonCount } from "../run/trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
@@ -93,9 +95,14 @@ export function countToShow(wanted, events, asked) {
   if (unless && events.some(isViolation)) return bestCount(events);
   const last = before[count - 1]?.at ?? 0;
   const { tick = last } = wanted;
-  if (before.length > 0 && tick === last && before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;
-  const later = events.findIndex((event) => event.at > tick);
-  return later < 0 ? events.length : later;
+  if (before.length > 0 && tick === last && beginsWith(events, wanted)) return count;
+  return countWhile(events, ({ at }) => at <= tick);
+}
+
+/** @param {WireEvent[]} events @param {Stand} stand whose past they may begin with */
+function beginsWith(events, { events: before, count }) {
+  const kept = commonCount(events, before);
+  return before.slice(kept, count).every((event, offset) => same(event, events[kept + offset]));
 }
 
 /** 0 if it is not among the events. @param {{message: string, arrived?: string}} wanted @param {WireEvent[]} events */
@@ -114,7 +121,7 @@ export function isAmong(wanted, events) {
  * @param {Stand} stand @param {WireEvent[]} events */
 export function sameMomentIn(stand, events) {
   const { count, events: before } = stand;
-  if (before.slice(0, count).every((event, seq) => same(event, events[seq]))) return count;
+  if (beginsWith(events, stand)) return count;
   const tick = before[count - 1]?.at ?? 0;
   const into = count - before.findIndex(({ at }) => at === tick);
   const [from, to] = [firstFrom(events, tick), firstFrom(events, tick + 1)];
@@ -122,10 +129,7 @@ export function sameMomentIn(stand, events) {
 }
 
 /** @param {WireEvent[]} events @param {number} tick */
-function firstFrom(events, tick) {
-  const found = events.findIndex(({ at }) => at >= tick);
-  return found < 0 ? events.length : found;
-}
+const firstFrom = (events, tick) => countWhile(events, ({ at }) => at < tick);
 
 /** @param {WireEvent} one @param {WireEvent | undefined} other */
 export function same(one, other) {

@@ -6,9 +6,12 @@
  * Only a live run slows down there, so that one sees its timeouts run down.
  */
 
+import { afterPaint } from "./draw-order.js";
+import { countWhile } from "../run/binary-search.js";
 import { rangeAt } from "../run/folds.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
 import { fractionAtTick } from "../run/ticks.js";
+import { commonCount } from "../run/trace.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 
 export { tickAt } from "../run/ticks.js";
@@ -52,16 +55,7 @@ export const pacesOf = (drawn) => paces.get(drawn) ?? drawn;
 
 /** How many of the sorted times are at or before a place.
  * @param {ArrayLike<number>} times @param {number} place */
-export function countAt(times, place) {
-  let lo = 0;
-  let hi = times.length;
-  while (lo < hi) {
-    const mid = (lo + hi) >> 1;
-    if (times[mid] <= place) lo = mid + 1;
-    else hi = mid;
-  }
-  return lo;
-}
+export const countAt = (times, place) => countWhile(times, (time) => time <= place);
 
 /** How far a place is from event `count` towards the next, from 0 to 1.
  * @param {ArrayLike<number>} times @param {number} count @param {number} place */
@@ -86,7 +80,7 @@ function slowedDown(places, events, times) {
   return times;
 }
 
-/** How many items two lists begin with. @param {ArrayLike<unknown>} one @param {ArrayLike<unknown>} other */
+/** How many items two lists begin with. @param {ArrayLike<number>} one @param {ArrayLike<number>} other */
 function commonLength(one, other) {
   const most = Math.min(one.length, other.length);
   let count = one === other ? most : 0;
@@ -206,13 +200,15 @@ export function createPlayback({
     onState(playing);
   }
 
-  /** @param {number} now */
-  function tick(now) {
+  // A step in the frame that shows an action's effect would draw the page a second time.
+  const tick = afterPaint((/** @type {number} */ now) => {
+    if (!playing) return;
+    withdraw();
     advance(now);
     withdraw = frame(tick, rest());
     if (count >= times.length && !open) become(false);
     else tell();
-  }
+  });
 
   /** @param {number} n */
   function seek(n, fraction = 0) {
@@ -233,8 +229,9 @@ export function createPlayback({
     const shift = fractionAt(times, count, place);
     const events = more.live;
     const even = pacesOf(next);
-    const common = events && slowed ? Math.min(commonLength(even, paced), commonLength(events, slowed.events)) : 0;
-    slowed = events && { events, times: slowedDown(even, events, slowed?.times.slice(0, common) ?? []) };
+    const kept = slowed?.times ?? [];
+    if (events && slowed) kept.length = Math.min(kept.length, commonLength(even, paced), commonCount(events, slowed.events));
+    slowed = events && { events, times: slowedDown(even, events, kept) };
     [drawn, paced] = [next, even];
     times = slowed?.times ?? even;
     glance = more.live ? LIVE_GLANCE : GLANCE;

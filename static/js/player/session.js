@@ -3,6 +3,7 @@
 import { actingIn } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { createConsequence } from "./consequence.js";
+import { afterPaint, drawTogether, paintFirst } from "./draw-order.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, limitOf, playbackOptions, sameSettings, untilNeeded } from "./live.js";
@@ -77,6 +78,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {ReturnType<typeof createLongRun>} long
  * @property {Hold} [hold] halts a teacher's run at a fault
  * @property {() => void} draw
+ * @property {() => void} drawRest of a changed run, whose first frame has shown the effect
  */
 /** @typedef {Pick<FrameTrace, "keep">} Beginning of another list of events */
 /** @typedef {Stand & import("./frame-buffer.js").Intake} Session the store's trace may lag behind */
@@ -96,6 +98,7 @@ export function createSession(parts, fragment) {
       request: (text) => send(session, { added: [text], removed: [], sameUndo: true }),
     }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
+    drawRest: afterPaint(() => session.draw()),
   };
   // If playback went on until the server answers, an action would take effect in the past.
   parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
@@ -172,13 +175,14 @@ function takeFrames(session, frame) {
   if (session.ignoresUntil || session.follows) return;
   const changes = frame.header ? takeArrived(session.sent, frame.revision) : [];
   if (frame.done) session.extendsAfter = 0;
+  if (changes.length > 0 && isLive(session.trace) && !session.parts.isHidden()) paintFirst();
   takeFrame(session, frame, {
     gap: () => request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent])),
     began: (next) => startRun(session, next, frame, changes),
-    draw: () => (frame.header || !isFarFromWanted(session)) && showEverywhere(session, session.trace),
+    draw: () => (frame.header ? showEverywhere(session, session.trace) : isFarFromWanted(session) || session.drawRest()),
   });
   // “Start a new run” may bring the run that is here already, which `takeFrame` does not draw.
-  if (frame.done && session.wanted !== null && isLive(session.trace)) session.draw();
+  if (frame.done && session.wanted !== null && isLive(session.trace)) session.drawRest();
   else if (session.hold?.isAwaited()) session.draw();
   session.long.heard();
   session.consequence.follow();
@@ -211,7 +215,11 @@ function stopFollowing(session) {
 /** The run as it is now, everywhere on the page. @param {Session} session @param {Trace} whole */
 function showEverywhere(session, whole) {
   const trace = session.hold ? session.hold.visible(whole, session.sent.length === 0) : whole;
-  if (!trace) return;
+  if (trace) drawTogether(() => showTrace(session, trace));
+}
+
+/** @param {Session} session @param {Trace} trace */
+function showTrace(session, trace) {
   const { store, diagram, playback } = session.parts;
   const before = store.get();
   const story = readStory(trace, before.story);

@@ -4,7 +4,7 @@ import { sameRun } from "../text/live-text.js";
 import { crowdWords, exploredRuns, lostWords, NOBODY, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
 import { button, byId, el, focused, icon, set, setText } from "../ui/dom.js";
-import { fillChanged } from "../ui/fill-changed.js";
+import { fillChanged } from "../ui/refill.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("./types.js").Place} Place */

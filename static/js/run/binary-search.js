@@ -1,7 +1,7 @@
 // Binary search in a sorted list.
 
 /** How many items pass the test. Those that do must come first.
- * @template T @param {readonly T[]} items @param {(item: T) => boolean} passes */
+ * @template T @param {ArrayLike<T>} items @param {(item: T) => boolean} passes */
 export function countWhile(items, passes) {
   let [low, high] = [0, items.length];
   while (low < high) {

@@ -16,6 +16,7 @@
  * @property {number[]} future on each lifeline the first event of the future; Infinity: none
  */
 
+import { countWhile } from "./binary-search.js";
 import { conflictingEvents } from "./conflicting-events.js";
 
 /** @param {Clocks} clocks @param {Focus} focus @returns {Cone} */
@@ -41,14 +42,7 @@ function first({ rows, ids, lines, lane: lanes }, seq, lane) {
   const own = lanes[seq];
   const line = lines[lane];
   const count = rows[seq * ids.length + own];
-  let low = 0;
-  let high = line.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (rows[line[middle] * ids.length + own] >= count) high = middle;
-    else low = middle + 1;
-  }
-  return line[low] ?? Infinity;
+  return line[countWhile(line, (other) => rows[other * ids.length + own] < count)] ?? Infinity;
 }
 
 /** @param {Cone} cone @param {number|null} seq @returns {Side} */
@@ -83,16 +77,7 @@ export function coneSizes(cone, until = cone.clocks.length) {
 }
 
 /** How many of the ascending numbers are no greater. @param {number[]} line @param {number} seq */
-function countTo(line, seq) {
-  let low = 0;
-  let high = line.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (line[middle] <= seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const countTo = (line, seq) => countWhile(line, (other) => other <= seq);
 
 /** What is looked at: the message under the pointer, else what is in hand, else the event at the
  * playhead. @param {Story} story @param {{selection: Selection|null, count: number}} view

@@ -4,8 +4,10 @@ import { countWhile } from "./binary-search.js";
 import { originOf } from "./trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
-/** @typedef {"situation" | "tries" | "moment" | "guilt"} Key */
+/** @typedef {(typeof KEYS)[number]} Key */
 /** @typedef {{read: number} & Record<Key, number[]>} Index the events that have each annotation */
+
+const KEYS = /** @type {const} */ (["situation", "tries", "moment", "guilt", "button", "further_buttons"]);
 
 /** @type {WeakMap<WireEvent[], Index>} */
 const indexes = new WeakMap();
@@ -15,14 +17,8 @@ function inherited(events) {
   const origin = originOf(events);
   const old = origin && indexes.get(origin.events);
   const read = Math.min(old?.read ?? 0, origin?.keep ?? 0);
-  const kept = (/** @type {Key} */ key) => old?.[key].filter((seq) => seq < read) ?? [];
-  return {
-    read,
-    situation: kept("situation"),
-    tries: kept("tries"),
-    moment: kept("moment"),
-    guilt: kept("guilt"),
-  };
+  const kept = (/** @type {Key} */ key) => old?.[key].slice(0, lastBelow(old[key], read) + 1) ?? [];
+  return /** @type {Index} */ ({ read, ...Object.fromEntries(KEYS.map((key) => [key, kept(key)])) });
 }
 
 /** @param {WireEvent[]} events */
@@ -30,11 +26,7 @@ function indexOf(events) {
   const index = indexes.get(events) ?? inherited(events);
   indexes.set(events, index);
   for (; index.read < events.length; index.read += 1) {
-    const { situation, tries, moment, guilt } = events[index.read];
-    if (situation) index.situation.push(index.read);
-    if (tries) index.tries.push(index.read);
-    if (moment) index.moment.push(index.read);
-    if (guilt) index.guilt.push(index.read);
+    for (const key of KEYS) if (events[index.read][key]) index[key].push(index.read);
   }
   return index;
 }

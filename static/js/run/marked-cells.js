@@ -5,9 +5,9 @@
  * @typedef {import("../types.js").WireEvent} WireEvent
  * @typedef {import("../wire.js").CellMark & {known: number}} MarkedCell `known`: the event that carries it
  * @typedef {object} MarkedCells
- * @property {Map<WireEvent, MarkedCell[]>} at the cells of an event, in the order in which they become known
- * @property {number} late how many cells became known after their event, as those of a violation do
+ * @property {Map<number, MarkedCell[]>} added by their event: the cells that another event carries, and the broken ones
  * @property {number} read events
+ * @property {number} late the last event that has added a cell, as a violation does; -1 if none has
  */
 
 import { originOf } from "./trace.js";
@@ -20,24 +20,35 @@ export function markedCells(events) {
   const cells = readings.get(events) ?? commonCells(events);
   readings.set(events, cells);
   for (; cells.read < events.length; cells.read += 1) {
-    for (const mark of events[cells.read].marks ?? []) {
-      const event = (mark.broken && eventWithSameCell(events, mark)) || events[mark.seq];
-      cells.at.set(event, [...(cells.at.get(event) ?? []), { ...mark, known: cells.read }]);
-      if (mark.seq < cells.read) cells.late += 1;
+    const known = cells.read;
+    for (const mark of events[known].marks ?? []) {
+      if (isPlainAt(mark, known)) continue;
+      const same = mark.broken ? seqWithSameCell(events, mark) : -1;
+      const seq = same < 0 ? mark.seq : same;
+      cells.added.set(seq, [...(cells.added.get(seq) ?? []), { ...mark, known }]);
+      cells.late = Math.max(known, seq);
     }
   }
   return cells;
 }
 
+/** The cells of an event, in the order in which they become known.
+ * @param {WireEvent[]} events @param {number} seq @returns {MarkedCell[]} */
+export function cellsAt(events, seq) {
+  const own = events[seq].marks?.filter((mark) => isPlainAt(mark, seq)).map((mark) => ({ ...mark, known: seq }));
+  return (own ?? []).concat(markedCells(events).added.get(seq) ?? []);
+}
+
+/** @param {import("../wire.js").CellMark} mark @param {number} seq */
+const isPlainAt = (mark, seq) => mark.seq === seq && !mark.broken;
+
 /** A broken cell replaces the plain one that shows the same text at its node and tick.
  * @param {WireEvent[]} events @param {import("../wire.js").CellMark} broken */
-function eventWithSameCell(events, { seq, text }) {
+function seqWithSameCell(events, { seq, text }) {
   const { at, node } = events[seq];
-  return events.findLast(
+  return events.findLastIndex(
     (event, number) =>
-      event.at === at &&
-      event.node === node &&
-      event.marks?.some((one) => one.seq === number && !one.broken && one.text === text),
+      event.at === at && event.node === node && event.marks?.some((one) => isPlainAt(one, number) && one.text === text),
   );
 }
 
@@ -45,7 +56,6 @@ function eventWithSameCell(events, { seq, text }) {
 function commonCells(events) {
   const origin = originOf(events);
   const before = origin && readings.get(origin.events);
-  if (!before || before.late > 0) return { at: new Map(), late: 0, read: 0 };
-  const read = Math.min(origin.keep, before.read);
-  return { at: new Map([...before.at].filter(([, [{ known }]]) => known < read)), late: 0, read };
+  if (!before || before.late >= origin.keep) return { added: new Map(), late: -1, read: 0 };
+  return { ...before, added: new Map(before.added), read: Math.min(origin.keep, before.read) };
 }

@@ -4,8 +4,9 @@
  * list ended, and after a change it takes over what was read before the change.
  */
 
+import { countWhile } from "./binary-search.js";
 import { createEventIndex, seqIndex } from "./event-index.js";
-import { originOf } from "./trace.js";
+import { beginningOf, originOf } from "./trace.js";
 import { baseName, eventName, readName } from "../text/message-names.js";
 
 export { stateAt } from "./state.js";
@@ -50,7 +51,7 @@ function commonStory(events, previous) {
   while (length > 0 && previous.events[length]?.at === previous.events[length - 1].at) length -= 1;
   const story = {
     events, length,
-    messages: previous.messages.slice(0, previous.messages.findLastIndex(({ sent }) => sent < length) + 1),
+    messages: beginningOf(previous.messages, sentBefore(previous.messages, length)),
     byName: previous.byName.before(length),
     causes: previous.causes.before(length),
     spans: periodsBefore(previous.spans, length),
@@ -58,13 +59,21 @@ function commonStory(events, previous) {
     rounds: periodsBefore(previous.rounds, length),
     violations: previous.violations.filter(({ seq }) => seq < length),
   };
-  story.messages.forEach((one, place) => {
-    if (one.end !== null && one.end < length) return;
+  for (let place = settledBefore(story.messages, length); place < story.messages.length; place += 1) {
+    const one = story.messages[place];
+    if (one.end !== null && one.end < length) continue;
     story.messages[place] = { ...one, end: null, endAt: null, fate: "flying", by: null };
     story.byName.set(one.name, story.messages[place]);
-  });
+  }
   return story;
 }
+
+/** How many messages are sent before an event. @param {StoryMessage[]} messages @param {number} seq */
+export const sentBefore = (messages, seq) => countWhile(messages, ({ sent }) => sent < seq);
+
+/** At least so many of the first messages have all ended before an event.
+ * @param {StoryMessage[]} messages @param {number} seq */
+export const settledBefore = (messages, seq) => messages[sentBefore(messages, seq) - 1]?.settled ?? 0;
 
 /** As they were after `count` events.
  * @template {{fromSeq: number, toSeq: number|null}} Period
@@ -101,8 +110,10 @@ function message(story, event, seq) {
   const name = event.message ?? "";
   const base = baseName(name);
   const known = envelope(story.byName.get(base), event, name);
+  let settled = story.messages.at(-1)?.settled ?? 0;
+  while (settled < story.messages.length && story.messages[settled].end !== null) settled += 1;
   return {
-    name, base, ...known,
+    name, base, ...known, settled,
     sent: seq, sentAt: event.at, end: null, endAt: null,
     fate: "flying", by: null,
     copy: name !== base, lie: known.honest !== null, look: event.arrow ?? null,

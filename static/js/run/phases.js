@@ -32,6 +32,7 @@
  * @property {() => void} reopen takes back the end of the last tick, which may get more events
  */
 
+import { countWhile } from "./binary-search.js";
 import { originOf } from "./trace.js";
 
 const CHECKPOINT_EVENTS = 128;
@@ -162,11 +163,6 @@ function endTick(reading, at) {
 
 /** The band of the interval that begins at a tick. @param {PhaseBand[]} bands @param {number} at */
 export function bandAt(bands, at) {
-  let [low, high] = [0, bands.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (bands[middle].toAt <= at) low = middle + 1;
-    else high = middle;
-  }
-  return bands[low]?.fromAt <= at ? bands[low] : undefined;
+  const band = bands[countWhile(bands, ({ toAt }) => toAt <= at)];
+  return band?.fromAt <= at ? band : undefined;
 }

@@ -79,12 +79,20 @@ function statesOf(trace) {
   return states;
 }
 
-/**
- * @param {Trace} trace
- * @param {number} count
- * @returns {State}
- */
+/** The last answer for each trace, because the panels and the diagram all ask for the playhead.
+ * @type {WeakMap<Trace, {count: number, length: number, state: State}>} */
+const latest = new WeakMap();
+
+/** Callers share the result, and must not change it. @param {Trace} trace @param {number} count @returns {State} */
 export function stateAt(trace, count) {
+  const [known, { length }] = [latest.get(trace), trace.events];
+  const state = known?.count === count && known.length === length ? known.state : computeState(trace, count);
+  latest.set(trace, { count, length, state });
+  return state;
+}
+
+/** @param {Trace} trace @param {number} count @returns {State} */
+function computeState(trace, count) {
   const states = statesOf(trace);
   const end = Math.min(Math.max(count, 0), trace.events.length);
   const from = Math.min(Math.floor(end / EVERY), states.length - 1);

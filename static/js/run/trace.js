@@ -41,14 +41,26 @@ const origins = new WeakMap();
  * @param {WireEvent[]} events */
 export const originOf = (events) => origins.get(events);
 
+/** How many events a list is known to share with an earlier one. @param {WireEvent[]} events @param {WireEvent[]} before */
+export function commonCount(events, before) {
+  const origin = origins.get(events);
+  return events === before ? events.length : origin?.events === before ? origin.keep : 0;
+}
+
+/** Like `slice`, but the copy keeps the room of the whole list, so it is not copied again at the next `push`.
+ * @template T @param {T[]} list @param {number} count at most its length */
+export function beginningOf(list, count) {
+  const copy = list.slice();
+  copy.length = count;
+  return copy;
+}
+
 /** Only a list that is cut is copied; one that grows stays the same list, so readers can go on.
  * @param {WireEvent[]} events @param {number} keep @param {WireEvent[]} added */
 function extended(events, keep, added) {
-  if (keep === events.length) {
-    for (const event of added) events.push(event);
-    return events;
-  }
-  const cut = events.slice(0, keep).concat(added);
+  const cut = keep === events.length ? events : beginningOf(events, keep);
+  for (const event of added) cut.push(event);
+  if (cut === events) return events;
   origins.delete(events); // or each list would keep all earlier ones in memory
   if (keep > 0) origins.set(cut, { events, keep });
   inheritLaterViews(cut, events, keep);

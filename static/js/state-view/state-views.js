@@ -12,6 +12,7 @@ import { plural } from "../text/format.js";
 import { joinUntil, runOf } from "../text/live-text.js";
 import { el, set, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
+import { isDrawn } from "../ui/skip-unchanged.js";
 import { reconcile, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("./views-at.js").StateView} StateView */
@@ -73,8 +74,12 @@ export function createStateViews(container, store, options = {}) {
     if (!shown) return;
     drawChoices(shown, chosen.offered);
     if (focused) tabStops.set(shown.id, successor(shown, focused.key, focused.group));
-    drawView(shown);
-    hideSliced();
+    // Only a selection, a pointer and a comparison make the picture depend on more than the view.
+    const isPlain = !(selection || picked || pointed || hoveredMessage || options.other?.());
+    if (!(isDrawn(picture, shown, tabStops.get(shown.id), isPlain) && isPlain)) {
+      drawView(shown);
+      hideSliced();
+    }
     if (hadFocus && !container.contains(container.ownerDocument.activeElement))
       focus(container.querySelector("[tabindex='0']") ?? container);
   }

@@ -24,6 +24,8 @@ import { WINDOW_EVENTS } from "../wire.js";
 
 /** Events that a user can step back without waiting. */
 const STEPS_BACK = 16;
+/** The results of so many changes are kept at most. */
+const RESULTS_MAX = 4 * WINDOW_EVENTS;
 
 /** A streamed run grows in place, and a changed run is a new list. `known` has the views before each window,
  * given so many `parts` of later views. @type {WeakMap<WireEvent[], {known: Views[], parts: number}>} */
@@ -51,7 +53,7 @@ export function missingViews(events, count) {
   const ends = [0, WINDOW_EVENTS, -STEPS_BACK].map((offset) =>
     Math.min((windowOf(Math.max(count - 1 + offset, 0)) + 1) * WINDOW_EVENTS, events.length),
   );
-  const end = ends.find((one) => isOutdated(viewsAt(events, one)));
+  const end = [...new Set(ends)].find((one) => isOutdated(viewsAt(events, one)));
   return end === undefined ? null : end - 1;
 }
 
@@ -70,10 +72,6 @@ function inheritedCheckpoints(events) {
   return origin ? validCheckpoints(origin.events).slice(0, windowOf(origin.keep) + 1) : [new Map()];
 }
 
-/** The row that a change has led to. Each step adds up its window anew, and a row that is the same object
- * is not drawn again. @type {WeakMap<object, {before?: Map<string, Entry[]>, row: Map<string, Entry[]>}>} */
-const changedRows = new WeakMap();
-
 /** @param {StateView["cells"]} before @param {import("../wire.js").ViewChange["cells"]} changes */
 function changedCells(before, changes) {
   if (!changes) return before;
@@ -87,8 +85,6 @@ function changedCells(before, changes) {
 
 /** @param {Map<string, Entry[]> | undefined} before @param {Record<string, (Entry | number)[] | null>} change */
 function changedRow(before, change) {
-  const known = changedRows.get(change);
-  if (known && known.before === before) return known.row;
   const row = new Map(before);
   for (const [column, entries] of Object.entries(change)) {
     const old = before?.get(column) ?? [];
@@ -96,27 +92,44 @@ function changedRow(before, change) {
     if (cell) row.set(column, cell);
     else row.delete(column);
   }
-  changedRows.set(change, { before, row });
   return row;
 }
 
-/** Copies only the groups of views that change.
- * @param {Views} before @param {WireEvent[]} events @param {number} start of a window @param {number} stop
+/** @param {Views} before @param {WireEvent[]} events @param {number} start of a window @param {number} stop
  * @returns {Views} */
 function after(before, events, start, stop) {
-  const [views, later] = [new Map(before), laterViews(events)?.bySeq];
+  const later = laterViews(events)?.bySeq;
+  let views = before;
   for (let seq = start; seq < stop; seq += 1) {
-    for (const [id, { whole, written: _, ...change }] of Object.entries(later?.get(seq) ?? events[seq].views ?? {})) {
-      if (whole && !(views.has(id) || change.size || change.stopped)) continue; // it has not appeared yet
-      const old = whole ? undefined : views.get(id);
-      const groups = old && old.groups !== before.get(id)?.groups ? old.groups : new Map(old?.groups);
-      for (const [key, group] of Object.entries(change.groups ?? {})) {
-        if (group === null) groups.delete(key);
-        else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
-      }
-      const cells = changedCells(old?.cells ?? new Map(), change.cells);
-      views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups, cells });
-    }
+    const changes = later?.get(seq) ?? events[seq].views;
+    if (changes) views = changedViews(views, changes);
   }
+  return views;
+}
+
+/** What a change has led to. Each step adds up its window anew, and a view that is the same object is not drawn again.
+ * @type {WeakMap<object, {before: Views, views: Views}>} */
+let results = new WeakMap();
+let resultCount = 0;
+
+/** @param {Views} before @param {NonNullable<WireEvent["views"]>} changes @returns {Views} */
+function changedViews(before, changes) {
+  const known = results.get(changes);
+  if (known?.before === before) return known.views;
+  const views = new Map(before);
+  for (const [id, { whole, written: _, ...change }] of Object.entries(changes)) {
+    if (whole && !(views.has(id) || change.size || change.stopped)) continue; // it has not appeared yet
+    const old = whole ? undefined : views.get(id);
+    const groups = new Map(old?.groups);
+    for (const [key, group] of Object.entries(change.groups ?? {})) {
+      if (group === null) groups.delete(key);
+      else groups.set(key, group.shapes ? group : { ...groups.get(key), at: group.at });
+    }
+    const cells = changedCells(old?.cells ?? new Map(), change.cells);
+    views.set(id, { question: "", size: [0, 0], ...old, stopped: undefined, ...change, id, groups, cells });
+  }
+  resultCount = (resultCount + 1) % RESULTS_MAX;
+  if (resultCount === 0) results = new WeakMap();
+  results.set(changes, { before, views });
   return views;
 }

@@ -1,7 +1,7 @@
 // Draws one step of a tour in the side panel.
 import { drawLabelled, drawParagraphs, drawSpans, namesIn, plainText } from "../lesson/spans.js";
 import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";
-import { fillChanged } from "../ui/fill-changed.js";
+import { fillChanged } from "../ui/refill.js";
 import { focusFirstUsable } from "../ui/focus.js";
 import { isOpen } from "./attempt.js";
 

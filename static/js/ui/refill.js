@@ -1,6 +1,19 @@
 // Redraws a part of a panel without replacing its controls. A new button would lose a click that has begun, and a
 // screen reader would read it again.
-import { fill, set } from "./dom.js";
+import { el, fill, set } from "./dom.js";
+
+/** Copies, because the glossary changes the elements on the page. @type {WeakMap<Element, Node>} */
+const drawn = new WeakMap();
+
+/** Like `fill`, but keeps the old elements and their listeners if the markup and `subject` are the same.
+ * @param {Element} root @param {import("./dom.js").Child[]} children
+ * @param {number} [subject] the step or question that the listeners act on */
+export function fillChanged(root, children, subject) {
+  const wanted = el("div", { "data-subject": subject }, ...children);
+  if (drawn.get(root)?.isEqualNode(wanted)) return;
+  drawn.set(root, wanted.cloneNode(true));
+  fill(root, ...children);
+}
 
 /** @param {Element} element */
 const kindOf = (element) => `${element.tagName} ${element.className} ${element.getAttribute("data-key")}`;

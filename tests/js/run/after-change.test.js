@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { layout } from "../../../static/js/diagram/layout/layout.js";
 import { createPlayback } from "../../../static/js/player/playback.js";
 import { periodsOf } from "../../../static/js/run/lasting-statuses.js";
-import { markedCells } from "../../../static/js/run/marked-cells.js";
+import { cellsAt } from "../../../static/js/run/marked-cells.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { phasesOf } from "../../../static/js/run/phases.js";
 import { stateAt } from "../../../static/js/run/state.js";
@@ -59,6 +59,7 @@ function liveRun() {
       seq % 50 ? event : { ...event, marks: [{ seq, text: "1a", label: "commits 1a", state: "final" }] },
     ),
   );
+  trace.events[270].marks = [{ seq: 150, text: "1a", label: "loses 1a", broken: true }];
   trace.header.live = true;
   return trace;
 }
@@ -76,7 +77,7 @@ const READINGS = {
   phases: ({ events }) => ({ bands: phasesOf(events).bands }),
   story: (trace, previous) => readStory(trace, previous),
   periods: (trace) => periodsOf(trace.events),
-  cells: (trace) => markedCells(trace.events),
+  cells: ({ events }) => events.map((_, seq) => cellsAt(events, seq)),
   states: (trace) => [200, 260, 520, Infinity].map((count) => stateAt(trace, count)),
   views: (trace) => [200, 260, 520, Infinity].map((count) => viewsAt(trace.events, count)),
 };
@@ -133,6 +134,7 @@ test("a change does not read the early events again", () => {
   const before = readAll(old);
   const fail = { get: () => assert.fail("an early event was read") };
   Object.defineProperties(old.events[20], { at: fail, views: fail, status: fail, marks: fail });
+  Object.defineProperties(before.story.messages[1], { end: fail });
   readAll(changed(old, 515), before);
 });
 

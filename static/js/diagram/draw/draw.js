@@ -18,9 +18,10 @@ import { drawFolds } from "./folds.js";
 import { drawHighlights } from "./highlights.js";
 import { drawFaultNumbers } from "./fault-numbers.js";
 import { drawPhases } from "./phases.js";
-import { isDrawn } from "./skip-unchanged.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
 import { drawStatusBars } from "./status-bars.js";
 import { crossedArrows, drawWalls } from "./walls.js";
+import { showsRest } from "../layout/arrows.js";
 import { SETTLE } from "../layout/time-scale.js";
 import { bandsIn, laneEnd } from "../layout/rounds-and-faults.js";
 import { boxOf } from "../layout/label-placement.js";
@@ -144,9 +145,13 @@ function paintArrows({ layers }, arrows, view, eyes) {
   const quiet = arrows.filter(({ weight, y0, y1 }) => weight === "quiet" && y1 >= eyes.sight.from && y0 <= eyes.sight.to);
   setAttributes(layers.arrows, { "data-many-quiet": quiet.length > MANY_QUIET });
   reconcile(layers.arrows, arrows, keyOf, makeArrow, (group, arrow) => {
+    const { message, way, thin, inBand } = arrow;
+    // Each change of a run makes new ways, and nearly all are equal to the old ones.
+    const isShaped = isDrawn(group.children[0], message, message.fate, message.end, thin, inBand,
+      way.x0, way.y0, way.x1, way.y1, showsRest(arrow), way.rest?.x, way.rest?.y, way.bends);
+    if (!isShaped) shapeArrow(group, arrow);
     const look = lookOf(arrow, count, eyes);
-    if (isDrawn(group, arrow.way, arrow.label, arrow === tabbed, view.spoilers, ...Object.values(look))) return;
-    shapeArrow(group, arrow);
+    if (isDrawn(group, arrow === tabbed, view.spoilers, ...Object.values(look)) && isShaped) return;
     const name = messageName(arrow.message, view);
     setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name, "aria-current": look["data-chosen"] });
     const colour = arrow.hue !== null && arrow.message.look?.colour;
@@ -164,7 +169,7 @@ function paintArrows({ layers }, arrows, view, eyes) {
 const paintLabels = ({ layers }, labels, { count }, eyes) =>
   reconcile(layers.labels, labels, ({ arrow, label }) => (label.margin ? `margin ${arrow.key}` : arrow.key), makeLabel, (group, { arrow, label, seq }) => {
     const look = lookOf({ ...arrow, seq }, count, eyes);
-    if (isDrawn(group, label, ...Object.values(look))) return;
+    if (isDrawn(group, label.x, label.y, label.angle, label.tight, ...Object.values(look))) return;
     shapeLabel(group, label);
     setAttributes(group, look);
   }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word} ${JSON.stringify(label.margin)}`);

@@ -14,7 +14,7 @@
  */
 import { FAULT_WORDS } from "../../text/fault-words.js";
 
-import { isDrawn } from "./skip-unchanged.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
 import { fitStatus, fitTitles } from "../layout/head-texts.js";
 import { PHONE_PX } from "../layout/lifelines.js";
 import { waitsWord } from "../../node-state/waiting.js";
@@ -188,6 +188,7 @@ function updateCopy(element, { id, title, initial, ownWord, side }, lanes, chose
 export function drawHeads({ root, nodes, copies }, all, lanes, chosen) {
   const heads = all.filter(({ id }) => !isSecondCopy(id));
   const room = { width: headWidth(lanes) - HEAD_PX.padding, lines: root.hasAttribute("data-low") ? 2 : 3, measure };
+  const allTitles = heads.map(({ title }) => title).join();
   /** @type {Fitted[] | undefined} */
   let titles;
   setAttributes(copies, { "data-open": all.some(({ id, side }) => side && id === chosen) });
@@ -196,7 +197,7 @@ export function drawHeads({ root, nodes, copies }, all, lanes, chosen) {
     (element, head) => updateCopy(element, head, lanes, chosen));
   reconcile(nodes, heads, ({ id }) => id, makeHead, (element, head) => {
     setAttributes(element, { "data-chosen": chosen === head.id, "aria-current": chosen === head.id });
-    if (isDrawn(element, lanes, room.lines, JSON.stringify(head))) return;
+    if (isDrawn(element, lanes.column.get(head.id), lanes.gap, room.width, room.lines, allTitles, JSON.stringify(head))) return;
     titles ??= fitTitles(heads, room);
     const title = titles[heads.indexOf(head)];
     shapeHead(element, head, { title, ...fitBelow(head, title, room, lanes.gap < DETAIL_PX) });

@@ -8,7 +8,8 @@
  */
 
 import { drawHeads, headsOf } from "./lifeline-heads.js";
-import { isDrawn } from "./skip-unchanged.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
+import { originOf } from "../../run/trace.js";
 import { nodesAt } from "../../run/twins.js";
 import { setAttributes } from "../../ui/svg.js";
 
@@ -20,11 +21,13 @@ export function drawPaper(frame, marks, view, state) {
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view */
 export function sizePaper({ root, paper, sheet, heads, axis, ticks }, marks, view) {
-  const size = { width: marks.lanes.width, height: paperHeight(marks, view) };
+  // A changed run first comes only up to its effect. A shorter paper would scroll back, and then forth again.
+  const least = marks.live && !marks.done && originOf(marks.events) ? Number(sheet.getAttribute("height")) : 0;
+  const size = { width: marks.lanes.width, height: Math.max(paperHeight(marks, view), least) };
   if (isDrawn(paper, marks.lanes, size.height, view.spoilers)) return;
   // The other sheets overflow instead: a new size makes the browser lay out all their texts again.
   setAttributes(sheet, size);
-  setAttributes(ticks, { width: marks.lanes.axis, height: size.height });
+  setAttributes(ticks, { width: marks.lanes.axis, height: 1 });
   for (const each of [paper, heads]) each.style.width = `${size.width}px`;
   for (const each of [paper, axis]) each.style.height = `${size.height}px`;
   setAttributes(root, {

@@ -11,7 +11,7 @@
  */
 
 import { restPath } from "./arrows.js";
-import { isDrawn } from "./skip-unchanged.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
 import { gapAfter, partitionLines } from "../layout/lifelines.js";
 import { linkEnds } from "../layout/walls.js";
 import { partitionsAt } from "../../run/cut-links.js";

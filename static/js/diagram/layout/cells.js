@@ -8,7 +8,7 @@
 import { box } from "./boxes.js";
 import { isFree, occupy, SMALLER } from "./label-placement.js";
 import { roomAt } from "./lifelines.js";
-import { markedCells } from "../../run/marked-cells.js";
+import { cellsAt } from "../../run/marked-cells.js";
 
 /** `ring`: how far the outline of a broken cell lies outside it. `tag`: the width of its “!”. */
 export const CELL_PX = { height: 20, dot: 11, padding: 6, ring: 3, tag: 14 };
@@ -18,8 +18,8 @@ export const BELOW_PX = 21;
 /** The cells of an event: its last decisive moment, and the first violation, which replaces it.
  * @param {Marks} marks @param {number} seq @param {number} x @param {number} line @returns {Mark[]} */
 export function cellMarks({ events, settings: { measure }, lanes, ground, cellWidths }, seq, x, line) {
-  const all = markedCells(events).at.get(events[seq]);
-  if (!all) return [];
+  const all = cellsAt(events, seq);
+  if (all.length === 0) return [];
   const plain = all.filter((cell) => !cell.broken);
   const broken = all.find((cell) => cell.broken);
   const y = isFree(ground, box(x, line, 2, 2)) ? line : line + BELOW_PX;

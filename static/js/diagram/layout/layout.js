@@ -16,7 +16,6 @@
  * @typedef {import("./layout-types.js").Settings} Settings
  */
 
-import { countWhile } from "../../run/binary-search.js";
 import { addLabels, queueLabel } from "./arrow-labels.js";
 import { piecesOf, readableWay, restOf, wayOf } from "./arrows.js";
 import { placeCellCaptions } from "./captions.js";
@@ -32,6 +31,7 @@ import { BAND_PX, bottom, branchScale, emptyScale, extendScale, SETTLE } from ".
 import { labelWithheld } from "./withheld.js";
 import { chipTexts, shownChips } from "../../node-state/chips.js";
 import { markedCells } from "../../run/marked-cells.js";
+import { sentBefore, settledBefore } from "../../run/messages-and-faults.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
 import { identity, realNodes } from "../../run/twins.js";
@@ -166,7 +166,7 @@ function inheritedScale(previous, { events, header }, settings, folds) {
   if (origin?.events !== previous.events || !previous.live || !header?.live) return undefined;
   const byTicks = [previous.settings, settings].every(({ ruler, steps }) => !ruler && !steps);
   const { late } = markedCells(events);
-  const sameCells = late === previous.lateCells && (late === 0 || events === previous.events);
+  const sameCells = late === previous.lateCells && late < origin.keep;
   const keep = Math.min(origin.keep, firstDifference(previous.scale.folds, folds.parts));
   return byTicks && sameHeights(previous.settings, settings) && sameCells
     ? branchScale(previous.scale, events, keep) : undefined;
@@ -216,6 +216,7 @@ function addMarks(marks, story, fields, count) {
 function addArrows(marks, story, last, done) {
   const first = tickStart(marks.events, marks.settings.first ?? 0);
   const { messages } = story;
+  marks.read ||= settledBefore(messages, first);
   while (messages[marks.read]?.sent < last) {
     const message = messages[marks.read];
     const band = bandOver(marks.scale, message.sent);
@@ -223,9 +224,6 @@ function addArrows(marks, story, last, done) {
     if (!band && (message.end ?? Infinity) >= first) addArrow(marks, story, message, done);
   }
 }
-
-/** How many messages are sent before an event. @param {StoryMessage[]} messages @param {number} seq */
-const sentBefore = (messages, seq) => countWhile(messages, ({ sent }) => sent < seq);
 
 /** The messages that come out of a band are found by their ends, so no event of a band is read.
  * @param {Marks} marks @param {Story} story @param {number} start the first new event @param {boolean} done */

@@ -13,6 +13,8 @@
 import { box } from "./boxes.js";
 import { isFolded } from "./folds.js";
 import { cheapest, occupy, without } from "./label-placement.js";
+import { countWhile } from "../../run/binary-search.js";
+import { rangeAt } from "../../run/folds.js";
 import { bandAt, phasesOf } from "../../run/phases.js";
 import { wrap } from "../../text/format.js";
 
@@ -41,13 +43,30 @@ function footOf(marks, bands, index) {
 /** @param {Marks} marks @param {PhaseBand} band */
 const isInFold = ({ scale }, { from, to }) => isFolded(scale, from) && isFolded(scale, to ?? scale.y.length - 1);
 
+/** The indexes of the bands from `first` down to a height. Of those that begin in one fold, only the last can reach out of it.
+ * @param {Marks} marks @param {number} first @param {number} foot */
+function unfoldedBands({ events, scale }, first, foot) {
+  const { bands } = phasesOf(events);
+  const indexes = [];
+  for (let index = first; scale.y[bands[index]?.from] <= foot + BAND_PX.beyond; index += 1) {
+    const fold = rangeAt(scale.folds, bands[index].from);
+    if (fold) index = countWhile(bands, ({ from }) => from < fold.to) - 1;
+    indexes.push(index);
+  }
+  return indexes;
+}
+
 /** Gives a place to the names of the bands that have none yet. @param {Marks} marks */
 export function placePhaseNames(marks) {
   const { bands } = phasesOf(marks.events);
-  const placed = bands.findLastIndex(({ from }) => from < (marks.settings.first ?? 0) || marks.phaseNames.has(from));
-  for (let index = placed + 1; bands[index]?.from < marks.marked; index += 1) {
+  const last = Math.max((marks.settings.first ?? 0) - 1, [...marks.phaseNames.keys()].at(-1) ?? -1);
+  for (const index of unfoldedBands(
+    marks,
+    countWhile(bands, ({ from }) => from <= last),
+    Infinity,
+  )) {
     const band = bands[index];
-    if (isFolded(marks.scale, band.from)) continue;
+    if (band.from >= marks.marked || isFolded(marks.scale, band.from)) continue;
     const foot = band.to === null ? Infinity : footOf(marks, bands, index);
     const name = nameBetween(marks, band, topOf(marks, band), foot, marks.ground);
     marks.phaseNames.set(band.from, name);
@@ -90,7 +109,12 @@ function nameBetween({ lanes, settings }, { phase: { name, detail } }, top, foot
  * @returns {ShownPhase[]} */
 export function phasesIn(marks, from, to, count, seen) {
   const { bands } = phasesOf(marks.events);
-  return bands.flatMap((band, index) => {
+  const first = Math.max(
+    countWhile(bands, (band) => topOf(marks, band) < from - BAND_PX.beyond - BAND_PX.apart) - 1,
+    0,
+  );
+  return unfoldedBands(marks, first, to).flatMap((index) => {
+    const band = bands[index];
     const y0 = topOf(marks, band);
     if (band.from >= count || !(y0 <= to) || isInFold(marks, band)) return [];
     const foot = footOf(marks, bands, index);

@@ -20,7 +20,9 @@ import { addLine, occupy, SMALLER } from "./label-placement.js";
 import { lifelinesOf, xAt } from "./lifelines.js";
 import { sideCaptions } from "./twins.js";
 import { linkEnds, sidesOf, wallsOf, wallTexts } from "./walls.js";
+import { countWhile } from "../../run/binary-search.js";
 import { conflictingEvents } from "../../run/conflicting-events.js";
+import { sentBefore, settledBefore } from "../../run/messages-and-faults.js";
 import { bandAt, phasesOf } from "../../run/phases.js";
 import { shorten } from "../../text/format.js";
 import { violationTitle } from "../../text/titles.js";
@@ -145,13 +147,15 @@ function twinSides(marks, story) {
   });
 }
 
-/** @param {Marks} marks @param {Story} story @returns {Band[]} */
-const violations = (marks, story) => story.violations.map(({ property, seq }) => {
-  const text = violationTitle(marks.settings.description, property);
+/** @param {Marks} marks @param {Story} story @param {number} from @param {number} to @returns {Band[]} */
+const violations = (marks, story, from, to) => story.violations.flatMap(({ property, seq }) => {
   const y = placeOf(marks, seq);
+  if (y < from || y > to) return [];
+  const text = violationTitle(marks.settings.description, property);
   const involved = [...conflictingEvents(story, seq), ...(story.events[seq].marks ?? []).map((cell) => cell.seq)];
   const xs = [...new Set(involved.flatMap((at) => xAt(marks.lanes, story.events[at]?.node, seq) ?? []))].sort((a, b) => a - b);
-  const passing = story.messages.filter(({ sent, end }) => sent < seq && end !== null && end > seq)
+  const passing = story.messages.slice(settledBefore(story.messages, seq), sentBefore(story.messages, seq))
+    .filter(({ end }) => end !== null && end > seq)
     .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
   const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
   return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
@@ -226,11 +230,11 @@ export function reserveBandTexts(marks, story, fromSeq) {
  */
 export const bandsIn = (marks, story, from, to) =>
   [rounds, partitions, healings, spans, twinSides, violations, breaks, ending]
-    .flatMap((read) => read(marks, story))
+    .flatMap((read) => read(marks, story, from - 40, to + 40))
     .concat(headings(marks, from - 40, to + 40))
     .filter(({ y0, y1 }) => y1 >= from - 40 && y0 <= to + 40);
 
 /** The numbers of the axis that stand in a stretch of the page.
  * @param {Marks} marks @param {number} from @param {number} to */
-export const ticksIn = (marks, from, to) =>
-  marks.scale.ticks.filter((tick) => tick.y >= from && tick.from <= to);
+export const ticksIn = ({ scale: { ticks } }, from, to) =>
+  ticks.slice(countWhile(ticks, ({ y }) => y < from), countWhile(ticks, (tick) => tick.from <= to));

@@ -12,8 +12,9 @@ import { hasSymbol, labelsFoot, lineAt, lookOf, placeOnTickLine, TOP, withholds 
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
-import { markedCells } from "../../run/marked-cells.js";
+import { cellsAt } from "../../run/marked-cells.js";
 import { isBackground, isQuietTimer } from "../../run/quiet-messages.js";
+import { beginningOf } from "../../run/trace.js";
 
 /** Numbers on the axis stand no closer than a line of text. */
 const LINE = 18;
@@ -49,14 +50,13 @@ export const emptyScale = (events, ruler = null, folds = []) => ({
  * @param {(event: WireEvent) => boolean} hasChip whether a chip will hang below the event
  */
 export function extendScale(scale, hasChip) {
-  const cells = markedCells(scale.events).at;
   for (let seq = scale.y.length; seq < scale.events.length; seq += 1) {
     const event = scale.events[seq];
     const part = rangeAt(scale.folds, seq);
     const isDue = part ? seq === part.from : seq % CHECKPOINT_EVENTS === 0;
     // The end of a run moves the place of the event before it.
     if (isDue && event.kind !== "run-ended") scale.checkpoints.push(checkpointOf(scale));
-    if (!part) place(scale, event, seq, { cell: cells.has(event), chip: hasChip(event) });
+    if (!part) place(scale, event, seq, { cell: cellsAt(scale.events, seq).length > 0, chip: hasChip(event) });
     else if (part.sort === "round") placeInRound(scale, part, seq);
     else placeBand(scale, part, seq);
     seq = scale.y.length - 1;
@@ -80,7 +80,7 @@ export function branchScale(scale, events, keep) {
   const { count, sizes, rest } = scale.checkpoints[last];
   return {
     ...scale, ...structuredClone(rest), events,
-    y: scale.y.slice(0, count), times: scale.times.slice(0, count),
+    y: beginningOf(scale.y, count), times: beginningOf(scale.times, count),
     breaks: scale.breaks.slice(0, sizes.breaks), ticks: scale.ticks.slice(0, sizes.ticks),
     headings: scale.headings.filter(({ seq }) => seq < count),
     sends: scale.sends.before(count), checkpoints: scale.checkpoints.slice(0, last),

@@ -2,6 +2,7 @@
 import { faultTick } from "../../interventions/intervention.js";
 import { viewOf } from "../../player/session.js";
 import { accountAt, isFault, lastCount, linesAt } from "../../run/account.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
 
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../../store.js").Store} Store */
@@ -29,8 +30,6 @@ function shownLines(state) {
 /** @param {Store} store @param {(view: {faultRows: State["account"]["lines"]}) => void} updateDiagram */
 export function followAccount(store, updateDiagram) {
   store.watch(["account"], ({ account }) => updateDiagram({ faultRows: account.lines.filter(isFault) }));
-  /** @type {unknown[]} */
-  let basis = [];
   store.watch(["trace", "count", "spoilers", "notes", "hidesSituation", "held", "offersActions", "aim"], (state) => {
     const { trace, notes, hidesSituation, held } = state;
     const count = toldCount(state);
@@ -43,19 +42,8 @@ export function followAccount(store, updateDiagram) {
     const told = accountAt(trace, count);
     // Most moves of the playhead pass no line. A note may stand at any tick.
     const reached = notes.size > 0 ? count : told.lines.filter(({ seq }) => seq < count).length;
-    const next = [
-      trace,
-      told,
-      held,
-      notes,
-      hidesSituation,
-      offersRepairs,
-      isOver,
-      reached,
-      count >= lastCount(trace.events),
-    ];
-    if (next.every((one, place) => one === basis[place])) return;
-    basis = next;
+    const isAtLast = count >= lastCount(trace.events);
+    if (isDrawn(store, trace, told, held, notes, hidesSituation, offersRepairs, isOver, reached, isAtLast)) return;
     const lines = shownLines(state).map((line) => (canRepair(line) ? line : { ...line, repair: null }));
     const account = { title: lines.some(isFault) && !held ? told.title : "", lines };
     if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });

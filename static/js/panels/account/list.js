@@ -1,6 +1,7 @@
 // Draws the lines of the account, with the sender's notes.
 import { isFault, leadOf } from "../../run/account.js";
 import { button, el, fill, set } from "../../ui/dom.js";
+import { isDrawn } from "../../ui/skip-unchanged.js";
 import { reconcile } from "../../ui/svg.js";
 import { faultNumber, withFaultNumbers } from "./number.js";
 
@@ -81,10 +82,9 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
     (line) => (line ? lineItem(line, notes.get(line.key), hands) : /** @type {HTMLElement} */ (hands.afterNewest)),
     (item, line) => {
       if (!line) return;
-      fill(
-        /** @type {Element} */ (item.querySelector(".account-detail")),
-        ...withFaultNumbers(line.parts ?? [line.detail]),
-      );
+      const detail = line.parts ?? [line.detail];
+      if (!isDrawn(item, JSON.stringify(detail)))
+        fill(/** @type {Element} */ (item.querySelector(".account-detail")), ...withFaultNumbers(detail));
       set(item, {
         "data-box": parts[lines.indexOf(line)] || null,
         "data-newest": newest?.group.includes(line) && (line === newest.row ? "row" : "group"),

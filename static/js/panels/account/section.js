@@ -1,4 +1,5 @@
 // “Your faults” in the side panel: the account, and below it the interventions that have no row there.
+import { afterPaint } from "../../player/draw-order.js";
 import { isLive } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
 import { plural } from "../../text/format.js";
@@ -76,7 +77,10 @@ export function createAccountSection(store, hands) {
     setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Your faults");
     drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });
   });
-  store.watch(["trace", "account", "watchEnd", "hidesSituation"], () => drawOtherChanges(store, act));
+  store.watch(
+    ["trace", "account", "watchEnd", "hidesSituation"],
+    afterPaint(() => drawOtherChanges(store, act)),
+  );
   store.watch(["addedRequest"], () => frameAfter(showNewest, 0));
   store.watch(["title", "account"], ({ title, account }) => {
     setText(byId("account-title"), title || account.title);

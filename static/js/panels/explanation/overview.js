@@ -1,5 +1,6 @@
 // The side panel below the state view while nothing is selected: the event that the user has stepped to, and
 // folded below the account the scenario's text, the properties and the fault budget.
+import { afterPaint } from "../../player/draw-order.js";
 import { NOT_JUDGED } from "../../text/verdict.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";
@@ -59,14 +60,14 @@ export function createOverview(store, hands) {
       { id: "why-fold", class: "earlier", open: causesOpen }, el("summary", { "data-key": "causes" }, "What led to this"), rule, chain));
   }
 
-  store.watch(["trace", "count"], drawProperties);
+  store.watch(["trace", "count"], afterPaint(drawProperties));
   store.watch(["trace", "count", "selection", "stepping"], drawStep);
-  store.watch(["trace", "branches", "aim"], drawScenario);
-  store.watch(["trace"], (state) => {
+  store.watch(["trace", "branches", "aim"], afterPaint(drawScenario));
+  store.watch(["trace"], afterPaint((state) => {
     const warning = state.trace.header?.given_state;
     fill(byId("bug"), bugNotice(state, hands), warning && el("p", { class: "muted small" }, warning));
     fill(byId("budget"), ...budget(state.trace));
-  });
+  }));
   openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);
 }
 

@@ -8,7 +8,7 @@ import { accusationText } from "./vote-text.js";
 import { isEverybody } from "../polls/status-texts.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, el, fill, set } from "../../ui/dom.js";
-import { fillChanged } from "../../ui/fill-changed.js";
+import { fillChanged } from "../../ui/refill.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Player} Player */

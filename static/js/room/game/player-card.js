@@ -7,7 +7,7 @@ import {
 } from "./text.js";
 import { isWitness, QUOTED } from "./vote-text.js";
 import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
-import { fillChanged } from "../../ui/fill-changed.js";
+import { fillChanged } from "../../ui/refill.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("./text.js").Part} Part */

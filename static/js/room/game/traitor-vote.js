@@ -2,7 +2,7 @@
 import { QUOTED, voteOptions } from "./vote-text.js";
 import { letter, votesWords } from "../polls/status-texts.js";
 import { button, el, setText } from "../../ui/dom.js";
-import { fillChanged } from "../../ui/fill-changed.js";
+import { fillChanged } from "../../ui/refill.js";
 
 /** @typedef {import("./text.js").Game} Game */
 

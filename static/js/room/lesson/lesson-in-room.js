@@ -13,7 +13,7 @@ import { namesIn } from "../../lesson/spans.js";
 import { chooseView } from "../../lesson/step-look.js";
 import { joinUntil } from "../../text/live-text.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
-import { fillChanged } from "../../ui/fill-changed.js";
+import { fillChanged } from "../../ui/refill.js";
 import { removePanel } from "../remove-panel.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */

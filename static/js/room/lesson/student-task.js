@@ -4,7 +4,7 @@ import { isSolved } from "../../exercises/progress.js";
 import { hasSettings, withSettings } from "../../lesson/settings.js";
 import { joinUntil, sameRun } from "../../text/live-text.js";
 import { button, el, setText } from "../../ui/dom.js";
-import { fillChanged } from "../../ui/fill-changed.js";
+import { fillChanged } from "../../ui/refill.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
 

@@ -1,0 +1,56 @@
+// The order of the work after a change of the run: what the user sees is drawn once, and all else waits
+// until the browser has painted that.
+
+/** A frame that is scrolled out of sight is not painted. */
+const PAINT_MAX_MS = 100;
+
+/** While it is held, calls wait for the release, and each one replaces the earlier call of its function. */
+function createQueue() {
+  /** @type {Map<Function, unknown[]> | null} */
+  let waiting = null;
+  return {
+    /** @returns {() => void} releases it, unless it was held already */
+    hold() {
+      const own = new Map();
+      waiting ??= own;
+      return () => {
+        if (waiting !== own) return;
+        waiting = null;
+        for (const [act, given] of own) act(...given);
+      };
+    },
+    /** @template {unknown[]} Given @param {(...given: Given) => unknown} act @returns {(...given: Given) => void} */
+    wrap(act) {
+      return (...given) => {
+        waiting?.delete(act);
+        if (waiting) waiting.set(act, given);
+        else act(...given);
+      };
+    },
+  };
+}
+
+const [seen, unseen] = [createQueue(), createQueue()];
+
+/** The same function, but within `drawTogether` it is called only at the end. */
+export const drawnOnce = seen.wrap;
+
+/** The same function, but after `paintFirst` it is called only when the page has been painted. */
+export const afterPaint = unseen.wrap;
+
+/** @param {() => void} change */
+export function drawTogether(change) {
+  const release = seen.hold();
+  try {
+    change();
+  } finally {
+    release();
+  }
+}
+
+export function paintFirst() {
+  if (typeof requestAnimationFrame === "undefined") return; // Node
+  const release = unseen.hold();
+  requestAnimationFrame(() => setTimeout(release));
+  setTimeout(release, PAINT_MAX_MS);
+}
