@@ -28,6 +28,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import DatabaseError
 
 from playground.asgi import application, long_polling
+from playground.features.pages.tour_list import tour_cards
 from playground.features.rooms.live.process_hub import the_hub
 from playground.features.rooms.model import room_limits
 from playground.infrastructure.config.environment import assigned_port
@@ -80,6 +81,8 @@ class ParleyServer(Server):
         """Everything is set up, but the event loop does not run yet."""
         if settings.STATIC_ARCHIVE and not settings.DEBUG:
             static_archive.add_release(Path(settings.STATIC_ROOT), Path(settings.STATIC_ARCHIVE))
+        tour_cards()  # loads all protocols too, so that the first visitor waits for neither
+        gc.freeze()
         self.http_factory.protocol = HttpConnection
         self.ws_factory.protocol = GuardedSocket
         self.listener = Listener(self.descriptor, self.http_factory, self.connections_max, reactor)

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from functools import cache
 from itertools import groupby
 from typing import Any, NamedTuple
 
+from playground.features.pages.prebuilt import prebuilt
 from protocols import Run, header
 from protocols.comparison.costs import Cost, measure
 
@@ -25,7 +25,7 @@ class Arrow(NamedTuple):
     kind: str
 
 
-@cache
+@prebuilt
 def drawing(slug: str, f: int, workload: str) -> dict[str, Any] | None:
     """None if the protocol has no such run, because it replaces no leader."""
     cost = measure(slug, f, workload)

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import cache
 from typing import Final, NamedTuple
 
+from playground.features.pages.prebuilt import prebuilt
 from protocols import parse
 from protocols.comparison.claims import COLUMNS as CLAIM_COLUMNS
 from protocols.comparison.claims import claim, last_commit
@@ -62,7 +62,7 @@ def longest_bar(numbers: list[int]) -> int:
     return second if 0 < OUTLIER_FACTOR * second < largest else largest
 
 
-@cache
+@prebuilt
 def row_cells(slug: str, f: int) -> Mapping[str, Cell]:
     """By column, without bars."""
     row, command = rows()[slug], measure(slug, f, "command")

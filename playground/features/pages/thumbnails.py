@@ -1,18 +1,18 @@
 """Small pictures of real runs for cards, as inline SVG that follows the theme.
 
-Each is drawn once per process. It is decoration: a run that fails, as one may if an own protocol
-has replaced the library's, gives an empty text. The page sets the size of `svg.thumbnail`.
+They are decoration: a run that fails, as one may if an own protocol has replaced the library's,
+gives an empty text. The page sets the size of `svg.thumbnail`.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable
-from functools import cache
 from typing import Final
 
 from django.utils.safestring import SafeString
 
+from playground.features.pages.prebuilt import prebuilt
 from playground.infrastructure.monitoring.bug_log import log_bug
 from protocols import Refused, Run, parse
 from protocols.pictures import thumbnail as drawing
@@ -22,33 +22,41 @@ EVENTS_MAX: Final = 400
 EVENTS_PER_STEP: Final = 20
 
 
-@cache
 def thumbnail(
     scenario_text: str, *, first_tick: int = 0, last_tick: int | None = None, tall: bool = False
 ) -> SafeString:
     """The run's arrows between two ticks. It is 200 by 130 units, or a square if `tall`."""
+    return SafeString(_arrows(scenario_text, first_tick, last_tick, tall))
+
+
+def view_thumbnail(scenario_text: str, *, last_tick: int | None = None) -> SafeString:
+    """The run's first state view at the end of a tick, by default the last."""
+    return SafeString(_view(scenario_text, last_tick))
+
+
+@prebuilt
+def _arrows(text: str, first_tick: int, last_tick: int | None, tall: bool) -> str:
     return _drawn(
-        scenario_text,
+        text,
         last_tick,
         lambda run, count: drawing.arrows_thumbnail(run, first_tick, count, tall=tall),
     )
 
 
-@cache
-def view_thumbnail(scenario_text: str, *, last_tick: int | None = None) -> SafeString:
-    """The run's first state view at the end of a tick, by default the last."""
-    return _drawn(scenario_text, last_tick, drawing.view_thumbnail)
+@prebuilt
+def _view(text: str, last_tick: int | None) -> str:
+    return _drawn(text, last_tick, drawing.view_thumbnail)
 
 
-def _drawn(text: str, last_tick: int | None, draw: Callable[[Run, int], str]) -> SafeString:
+def _drawn(text: str, last_tick: int | None, draw: Callable[[Run, int], str]) -> str:
     try:
         run = Run(parse(text.partition("#")[0]))
-        return SafeString(draw(run, _simulate(run, last_tick)))
+        return draw(run, _simulate(run, last_tick))
     except Refused:
-        return SafeString()
+        return ""
     except Exception as error:
         log_bug(text, error)
-        return SafeString()
+        return ""
 
 
 def _simulate(run: Run, last_tick: int | None) -> int:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from functools import cache
 from typing import Final
 
 from django.utils.safestring import SafeString
 
+from playground.features.pages.prebuilt import prebuilt
 from playground.features.pages.thumbnails import thumbnail
 from playground.features.pages.tour_list import TourCard
 from protocols import Run, parse
@@ -20,20 +20,24 @@ ARROWS_PER_NODE: Final = 3
 """Few enough to tell them apart. The picture still shows all that are sent in its last tick."""
 
 
-@cache
 def tour_thumbnail(card: TourCard) -> SafeString:
     """One of the tour's runs, around its first lost message or lie."""
     text = telling_run(card.runs or [card.scenario])
+    first_tick, last_tick = _shown_ticks(text)
+    picture = thumbnail(text, first_tick=first_tick, last_tick=last_tick, tall=True)
+    # The card's width depends on the length of its track.
+    return SafeString(picture.replace("<svg ", '<svg preserveAspectRatio="none" ', 1))
+
+
+@prebuilt
+def _shown_ticks(text: str) -> tuple[int, int | None]:
     run = Run(parse(text))
     run.extend(EVENTS_MAX)
     ended = [one for one in read_timeline(run, range(len(run.events))).arrows if one.end_at]
     arrows = [one for one in ended if one.look.weight != "quiet"] or ended
     shown = around_first_fault(arrows, ARROWS_PER_NODE * len(run.scenario.protocol.places))
     first_tick = min((one.sent_at for one in shown), default=0)
-    last_tick = max((one.end_at or 0 for one in shown), default=None)
-    picture = thumbnail(text, first_tick=first_tick, last_tick=last_tick, tall=True)
-    # The card's width depends on the length of its track.
-    return SafeString(picture.replace("<svg ", '<svg preserveAspectRatio="none" ', 1))
+    return first_tick, max((one.end_at or 0 for one in shown), default=None)
 
 
 def telling_run(runs: list[str]) -> str:

@@ -39,7 +39,7 @@ def table(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def picture(_request: HttpRequest, slug: str, f: int, column: str) -> HttpResponse:
-    """A cell's thumbnail. Drawing all of them takes seconds, so the page asks for each."""
+    """A cell's thumbnail. All of them would make the page large, so the page asks for each."""
     if slug not in rows() or f not in FAULT_COUNTS or column not in COLUMNS:
         raise Http404(slug)
     cell = row_cells(slug, f)[column]

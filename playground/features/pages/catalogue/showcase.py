@@ -1,7 +1,4 @@
-"""The front page's six protocols and three real failures, and the runs that it shows as thumbnails.
-
-The runs are short, because the first request waits for them.
-"""
+"""The front page's six protocols and three real failures, and the runs of its thumbnails."""
 
 from __future__ import annotations
 
