@@ -9,7 +9,10 @@ import sys
 from collections.abc import Sequence
 from typing import Any, Final
 
-__all__ = ["STOP_SIGNALS", "PipeEnd", "start_module"]
+__all__ = ["STOP_SIGNALS", "PipeEnd", "start_module", "usable_cores"]
+
+PROCESSES_MAX: Final = 16
+"""of one command; each keeps its own runs in memory"""
 
 if sys.platform == "win32":
     from multiprocessing.connection import PipeConnection as PipeEnd
@@ -30,6 +33,12 @@ else:
 
     def _child_options(inherited: Sequence[int]) -> dict[str, Any]:
         return {"pass_fds": inherited, "start_new_session": True}
+
+
+def usable_cores() -> int:
+    """How many processes a command should keep busy."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min(cores or 1, PROCESSES_MAX)
 
 
 def start_module(

@@ -18,7 +18,7 @@ from playwright.sync_api import Page, expect
 from websockets.sync.client import connect
 
 from playground.infrastructure.transport.listening import listen_at
-from protocols.frontends.cli.all_cores import usable_cores
+from protocols.operating_system.processes import usable_cores
 from scripts.local_servers import wait_for
 from tests.browser.conftest import Watch
 from tests.support.browser.lesson import RUN, Profile, begin

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import gc
-import os
 import sys
 from argparse import ArgumentParser
 from collections.abc import Sequence
+from concurrent.futures import BrokenExecutor
 from pathlib import Path
 from typing import Final
 
@@ -15,13 +14,11 @@ from protocols import Refused, errors, own_slugs, own_warnings, use_source
 from protocols.frontends.cli.progress import progress_line
 from protocols.operating_system.shell import expanded, is_windows, quoted
 from protocols.own_file.commands import run_command
-from protocols.own_file.loading import Source, existing_file, names_file, names_folder, read_source
+from protocols.own_file.loading import existing_file, names_file, names_folder, read_source
 from protocols.own_file.watchdog import start_watchdog
 
 USAGE: Final = "publish FOLDER [TOUR.md ...] [PROTOCOL.py]"
 LESSON_SUFFIXES: Final = (".md", ".markdown", ".txt")
-GC_OBJECTS: Final = 100_000
-"""between two collections. Simulations make many objects and hardly any cycles."""
 REFUSED, MISTAKE, INTERRUPTED = 2, 4, 130
 """exit statuses, as in the other commands"""
 
@@ -40,6 +37,8 @@ def main(arguments: Sequence[str], program: str) -> int:
     except OSError as error:
         place = error.filename2 or error.filename or options.folder
         status, sentence = REFUSED, f"“{place}”: {error.strerror}. Correct this and publish again."
+    except BrokenExecutor:
+        status, sentence = REFUSED, "A process has ended, maybe for lack of memory. Publish again."
     except KeyboardInterrupt:
         return INTERRUPTED
     else:
@@ -78,11 +77,10 @@ def _publish(name: str, words: list[str]) -> None:
     folder = Path(name).expanduser()
     own_files(folder)  # refuses before the long work
     lessons = [_lesson_file(word) for word in words if _names_lesson(word)]
-    source = _load_protocol([word for word in words if not _names_lesson(word)])
+    _load_protocol([word for word in words if not _names_lesson(word)])
     sys.stdout.write("Recording the runs and writing the pages. This can take a few minutes.\n")
     sys.stdout.flush()
-    gc.set_threshold(GC_OBJECTS)
-    files = _site_files(lessons, source)
+    files = _site_files(folder, lessons)
     for path in write_folder(folder, files):
         sys.stderr.write(
             f"Warning: {path} is no longer needed. It stays, because it was changed.\n"
@@ -106,7 +104,7 @@ def _lesson_file(word: str) -> Path:
     return Path(word)
 
 
-def _load_protocol(words: list[str]) -> Source | None:
+def _load_protocol(words: list[str]) -> None:
     for word in words:
         if not (names_file(word) or names_folder(word)):
             allowed = "A tour's name ends with .md, and a protocol's with .py or .zip."
@@ -115,26 +113,26 @@ def _load_protocol(words: list[str]) -> Source | None:
         hint = "Give one file; it may contain several protocols."
         raise Refused(f"“{words[1]}” is a second protocol file.", hint)
     if not words:
-        return None
+        return
     source = read_source(existing_file(words[0]))
     start_watchdog()
     use_source(*source, trial_run=True)
     sys.stderr.writelines(f"Warning: {one.sentence}\n" for one in own_warnings())
-    return source
 
 
-def _site_files(lessons: list[Path], source: Source | None) -> dict[str, bytes]:
+def _site_files(folder: Path, lessons: list[Path]) -> dict[str, bytes]:
     """Django is imported only now, because the views need its settings."""
-    os.environ["DJANGO_SETTINGS_MODULE"] = "playground.features.static_site.settings"
-    import django  # noqa: PLC0415
     from django.urls import resolve  # noqa: PLC0415
 
-    django.setup()
+    from playground.features.static_site.workers import set_up_django, workers  # noqa: PLC0415
+
+    set_up_django()
     from playground.features.static_site.contents import site_files  # noqa: PLC0415
+    from playground.features.static_site.parts import Parts  # noqa: PLC0415
 
     for slug in own_slugs():
         # Teach and “Which protocol?” leave their address to an own protocol.
         if resolve(f"/{slug}/").url_name not in ("stage", "teach", "which_protocol"):
             raise Refused(f"/{slug}/ is one of Parley's pages.", "Rename your protocol's file.")
-    with progress_line() as show:  # a log needs no line for work of a known length
-        return site_files(lessons, source, show if sys.stderr.isatty() else lambda _: None)
+    with progress_line() as show, workers() as start:
+        return site_files(Parts(folder, start, show), lessons)

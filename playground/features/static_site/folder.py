@@ -77,12 +77,18 @@ def _obstacle(folder: Path, path: str, digests: list[str]) -> str:
     file = folder / path
     if not os.path.lexists(file):
         return ""
-    if file.is_symlink() or not file.is_file():
-        return path
-    content = file.read_bytes()
+    return path if file.is_symlink() or own_content(file, digests) is None else ""
+
+
+def own_content(file: Path, digests: list[str]) -> bytes | None:
+    """What was written to the file; None if it is missing or has none of these digests."""
+    if not digests or not file.is_file():
+        return None
+    if _digest(content := file.read_bytes()) in digests:
+        return content
     # Git may check a text file out with the line ends of Windows.
-    is_own = _digest(content) in digests or _digest(content.replace(b"\r\n", b"\n")) in digests
-    return "" if is_own else path
+    content = content.replace(b"\r\n", b"\n")
+    return content if _digest(content) in digests else None
 
 
 def _read_list(file: Path) -> Digests:

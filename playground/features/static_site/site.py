@@ -1,4 +1,4 @@
-"""Collects the files of a published folder in memory, and adapts the server's pages to it."""
+"""Makes the parts of a published folder: recordings, and the server's pages adapted to it."""
 
 from __future__ import annotations
 
@@ -18,22 +18,20 @@ from django.utils.safestring import SafeString
 
 from playground.features.pages.page_cache import RENDER_ONCE
 from playground.features.sandbox.frame_page import digest_of, script_sources
-from playground.features.sandbox.without_server import frame_template
-from playground.features.static_site.assets import asset_files, inline_text
+from playground.features.static_site.assets import inline_text
+from playground.features.static_site.parts import VERSION_MARK, Part
 from playground.features.static_site.relative_addresses import way_to_root, with_relative_addresses
 from playground.features.static_site.shared_description import (
     with_first_script,
     with_shared_description,
 )
-from playground.features.web_page.recorded_runs import recordings
+from playground.features.web_page.recorded_runs import last_tick, recording_key
 from playground.infrastructure.static_files.bundles import module_script
-from protocols import Refused, own_slugs, parse
-from protocols.own_file.loading import Source
+from protocols import own_slugs, parse
+from protocols.frontends.stage import record
+from protocols.own_file.loading import loaded_source
 
-VERSION_FILE: Final = "parley-version.txt"
-"""A page that a browser has kept from before an update finds out by this file."""
 GZIP_LEVEL: Final = 6
-_VERSION_MARK: Final = '<html data-version=""'
 _CHARSET: Final = '<meta charset="utf-8">'
 _STYLE, _CHECK = "css/published.css", "js/pages/published-check.js"
 _SERVER_FRAME: Final = re.compile(r'<template id="sandbox-frame">.*?</template>', re.DOTALL)
@@ -52,30 +50,37 @@ def served(address: str) -> bytes:
     return bytes(response.content)
 
 
-def with_entry(html: str, server_entry: str, entry: str, *, blocking: bool = True) -> str:
-    """The page with another script of js/pages/ in place of the server's."""
-    tags = module_script(server_entry, blocking=blocking)
-    assert tags in html, f"the page does not load {server_entry}"
-    return html.replace(tags, module_script(entry, blocking=blocking), 1)
+def recording_part(text: str) -> Part:
+    """One file, with the recording's key as its note. Not `.gz`: some hosts would unpack it."""
+    scenario = parse(text)
+    content = json.dumps(record(scenario, last_tick(scenario)), separators=(",", ":")).encode()
+    file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
+    return Part({file: gzip.compress(content, GZIP_LEVEL, mtime=0)}, note=recording_key(scenario))
+
+
+def pages_part(
+    add: Callable[..., None], frame: str, recorded: Mapping[str, tuple[str, str]], *arguments: Any
+) -> Part:
+    """What `add` adds to a new Site, which it gets before the `arguments`."""
+    site = Site(frame, recorded)
+    add(site, *arguments)
+    return Part(site.files, sorted(site.assets))
 
 
 class Site:
-    """Paths are those of the server, such as "/raft/" or "/learn/raft/3"."""
+    """Paths are those of the server, such as "/raft/" or "/learn/raft/3".
 
-    def __init__(self, source: Source | None, progress: Callable[[str], None]) -> None:
-        self._progress = progress
-        self.source = source
-        """of the teacher's own protocol, which is already loaded"""
-        self._files: dict[str, bytes] = {}
-        self._pages: dict[str, str] = {}
-        self._assets: set[str] = set()
-        self._recorded: dict[str, tuple[str, str]] = {}
+    `frame` is the sandbox's template. `recorded` has the key and the file of each run's recording.
+    """
+
+    def __init__(self, frame: str, recorded: Mapping[str, tuple[str, str]]) -> None:
+        self._frame, self._recorded = frame, recorded
+        self.files: dict[str, bytes] = {}
+        self.assets: set[str] = set()
 
     def add_file(self, path: str, content: bytes | None = None) -> None:
         """A file that is no page; by default what the server has at this path."""
-        self._files[self._free(path.removeprefix("/"))] = (
-            served(path) if content is None else content
-        )
+        self.files[path.removeprefix("/")] = served(path) if content is None else content
 
     def add_page(
         self,
@@ -88,64 +93,36 @@ class Site:
     ) -> None:
         """A page; by default the server's page at this path.
 
-        `runs` are the canonical texts of the runs to record for it. A page with runs also gets
+        `runs` are the canonical texts of its recorded runs. A page with runs also gets
         Python for all other runs, and `entry`, which sets both up before the page's own script.
         `data` goes to static/js/published/published-page.js with them.
         """
-        file = self._free(f"{path.strip('/')}/index.html".removeprefix("/"))
+        file = f"{path.strip('/')}/index.html".removeprefix("/")
         html, frames = _SERVER_FRAME.subn("", served(path).decode() if html is None else html)
         texts = list(runs)
-        end = frame_template() if texts or frames else ""
+        end = self._frame if texts or frames else ""
         if texts:
             end += json_script(self._data(texts) | dict(data or {}), "published")
             if entry:
                 html = with_first_script(html, module_script(entry))
         html, assets = with_relative_addresses(html, file)
-        self._assets |= assets
+        self.assets |= assets
         attributes = f'data-root="{way_to_root(file)}" data-lacks="server"'
-        html = html.replace("<html", f"{_VERSION_MARK} {attributes}", 1)
+        html = html.replace("<html", f"{VERSION_MARK} {attributes}", 1)
         html = html.replace(_CHARSET, _CHARSET + _policy() + _check_script(), 1)
         html = html.replace("</head>", f"{_inline_style()}</head>", 1)
         html = _compact(html.replace("</body>", f"{end}</body>", 1))
-        self._pages[file], shared = with_shared_description(html, way_to_root(file))
-        self._files |= shared
-        self._progress(f"Pages: {len(self._pages)}. Recorded runs: {len(self._recorded)}.")
-
-    def files(self) -> dict[str, bytes]:
-        """The whole folder, by relative paths. A file comes after all files that it loads."""
-        files = dict(sorted((self._files | asset_files(self._assets)).items()))
-        digest = sha256()
-        for path, content in (*files.items(), *((p, t.encode()) for p, t in self._pages.items())):
-            digest.update(path.encode() + sha256(content).digest())
-        version = digest.hexdigest()[:12]
-        marked = _VERSION_MARK.replace('""', f'"{version}"')
-        for path, html in self._pages.items():
-            files[path] = html.replace(_VERSION_MARK, marked, 1).encode()
-        return files | {VERSION_FILE: f"{version}\n".encode()}
-
-    def _free(self, file: str) -> str:
-        if file in self._files or file in self._pages:
-            raise Refused(f"Two pages would be written to {file}.", "Rename your file.")
-        return file
+        html, shared = with_shared_description(html, way_to_root(file))
+        self.files |= shared | {file: html.encode()}
 
     def _data(self, texts: list[str]) -> dict[str, Any]:
         """A page knows its recordings, so it never asks for a file that is not there."""
         addresses: dict[str, str] = {}
-        for text in texts:
-            if text not in self._recorded:
-                self._recorded[text] = self._record(text)
-            addresses.setdefault(*self._recorded[text])
+        for key, file in (self._recorded[text] for text in texts):
+            addresses.setdefault(key, f"/{file}")
         is_own = any(text.partition("/")[0] in own_slugs() for text in texts)
-        source = {"source": self.source._asdict()} if self.source and is_own else {}
-        return {"scenario": texts[0], "recordings": addresses} | source
-
-    def _record(self, text: str) -> tuple[str, str]:
-        """The recording's key and path. Not `.gz`: some hosts would unpack such a file."""
-        ((key, recording),) = recordings([parse(text)]).items()
-        content = json.dumps(recording, separators=(",", ":")).encode()
-        file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
-        self._files[file] = gzip.compress(content, GZIP_LEVEL, mtime=0)
-        return key, f"/{file}"
+        own = {"source": source._asdict()} if is_own and (source := loaded_source()) else {}
+        return {"scenario": texts[0], "recordings": addresses} | own
 
 
 def _compact(html: str) -> str:

@@ -1,12 +1,13 @@
-"""The table “Which protocol?” with its thumbnails."""
+"""The table “Which protocol?” with its thumbnails, and its rows side by side."""
 
 from __future__ import annotations
 
-from itertools import product
+from itertools import permutations, product
 
+from playground.features.pages.compare_costs import costs_address
 from playground.features.pages.table_cells import COLUMNS, row_cells
 from playground.features.pages.which_protocol import picture_path
-from playground.features.static_site.site import Site
+from playground.features.static_site.site import Site, served
 from protocols import own_slugs
 from protocols.comparison.costs import FAULT_COUNTS
 from protocols.comparison.rows import rows
@@ -19,6 +20,8 @@ def add_table(site: Site) -> None:
         site.add_page("/compare/")
     for cell in product(rows(), FAULT_COUNTS, COLUMNS):
         site.add_file(picture_path(*cell))
+    for left, right in permutations(rows(), 2):  # each page has both workloads and every f
+        site.add_page(f"/compare/{left}/{right}/", served(costs_address(left, right)).decode())
 
 
 def table_runs(slug: str) -> list[str]:

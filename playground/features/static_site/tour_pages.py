@@ -7,15 +7,15 @@ has a small page that leads there with `?step=N`; the script then restores the s
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
 from typing import Final
 
 from django.template.loader import render_to_string
 
-from playground.features.pages.tours import step_context, tracks_context
-from playground.features.pages.tracks import NextTour, next_tour, offered_tracks
+from playground.features.pages.tours import step_context
+from playground.features.pages.tracks import NextTour
 from playground.features.static_site.lessons import Tour
-from playground.features.static_site.site import Site, with_entry
+from playground.features.static_site.site import Site
+from playground.infrastructure.static_files.bundles import module_script
 from protocols.teaching.lessons.limits import STEPS_MAX
 
 NEEDS_SERVER: Final = {
@@ -27,18 +27,17 @@ NEEDS_SERVER: Final = {
 }
 
 
-def add_tours(site: Site, tours: Sequence[Tour]) -> None:
-    """The list, and each tour with its embed and with recordings of all its runs."""
-    tracks = offered_tracks([tour.card for tour in tours])
-    context = tracks_context(tracks) | {"without_server": True}
-    site.add_page("/learn/", render_to_string("tours.html", context))
-    for tour in tours:
-        name = tour.card.name
-        data = {"lesson": tour.lesson, "solutions": tour.solutions}
-        site.add_file(f"/learn/{name}/lesson.json", json.dumps(data).encode())
-        site.add_file(f"/learn/{name}.md", tour.markdown.encode())
-        for embedded in (False, True):
-            _add_steps(site, tour, next_tour(tour.card, tracks), embedded=embedded)
+def add_tour(site: Site, tour: Tour, following: NextTour | None) -> None:
+    """With its embed."""
+    data = {"lesson": tour.lesson, "solutions": tour.solutions}
+    site.add_file(f"/learn/{tour.card.name}/lesson.json", json.dumps(data).encode())
+    site.add_file(f"/learn/{tour.card.name}.md", tour.markdown.encode())
+    for embedded in (False, True):
+        _add_steps(site, tour, following, embedded=embedded)
+
+
+def add_refusal_of_own_tours(site: Site) -> None:
+    """At each address that a link with a tour in it can have."""
     refusal = render_to_string("error.html", NEEDS_SERVER)
     for step in ("", *range(1, STEPS_MAX + 1)):
         site.add_page(f"/learn/own/{step}", refusal)
@@ -62,7 +61,13 @@ def _add_steps(site: Site, tour: Tour, following: NextTour | None, *, embedded: 
         html = render_to_string("tour.html", context)
         site.add_page(
             f"{base}{number}",
-            with_entry(html, "js/pages/tour.js", "js/pages/published-tour.js"),
+            _with_published_script(html),
             runs=[run for run in tour.runs if run.startswith(f"{slug}/")],
             entry=None,
         )
+
+
+def _with_published_script(html: str) -> str:
+    tags = module_script("js/pages/tour.js", blocking=True)
+    assert tags in html, "the page does not load the server's script"
+    return html.replace(tags, module_script("js/pages/published-tour.js", blocking=True), 1)

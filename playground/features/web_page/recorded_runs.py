@@ -40,7 +40,7 @@ def recordings(scenarios: Iterable[Scenario]) -> dict[str, Recording]:
     for scenario in scenarios:
         if (key := recording_key(scenario)) not in found:
             with tick_progress("Recording") as reached:
-                found[key] = record(scenario, _last_tick(scenario), reached)
+                found[key] = record(scenario, last_tick(scenario), reached)
     return found
 
 
@@ -49,7 +49,7 @@ def recording_key(scenario: Scenario) -> str:
     return scenario.text.replace(f"&live=1&until={scenario.until}", "&live=1")
 
 
-def _last_tick(scenario: Scenario) -> int:
+def last_tick(scenario: Scenario) -> int:
     """A live run is recorded for a minute after its last intervention."""
     last = max((getattr(one, "at", 0) for one in scenario.do), default=0)
     latest = min(scenario.until + BEYOND_LINK_MAX_TICKS, limits.ticks_max - EXTENSION_TICKS)

@@ -12,20 +12,14 @@ from typing import Any, Final
 
 from protocols import use_source
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.operating_system.processes import usable_cores
 from protocols.own_file.loading import Source, loaded_source
 from protocols.own_file.prints import own_prints_on_standard_error
 from protocols.own_file.watchdog import start_watchdog
 from protocols.search.analysis.search import Clock, Line
 from protocols.search.jobs import Find, Job, run_job
 
-PROCESSES_MAX: Final = 16
-"""of one search; each keeps its own runs in memory"""
 SUMMED: Final = ("walks", "moves", "rate")
-
-
-def usable_cores() -> int:
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min(cores or 1, PROCESSES_MAX)
 
 
 def run_on_all_cores(job: Job, clock: Clock) -> Iterator[Line]:
