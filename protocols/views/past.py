@@ -10,11 +10,12 @@ from typing import Any, Final, Self
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.node_status import Status
+from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import View
 from protocols.kernel.authoring.scene import Transfer
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.common.twins import Sides, identity, is_second_copy, second_copy
+from protocols.kernel.common.values import new_tuple, shallow_copy
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of, copied_node, sides_of
 from protocols.views.palette import palette_of
@@ -40,19 +41,20 @@ class Past:
         self.titles = {node: place.seat.title for node, place in machine.places.items()}
         self.states = {node: place.fresh() for node, place in machine.places.items()}
         self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
+        self.waits: Waits | None = None  # of the node that has changed last
         self.down = self.paused = self.traitors = self.crashed = self.faulty = frozenset[str]()
         self.twins: Mapping[str, Sides] = {}
         self.expects_traitors = Fault.TRAITOR in machine.protocol.faults
         self.unstarted = frozenset(machine.places)  # that have neither started nor crashed
         self.replay: Replay | None = None
         self._skipped = 0  # events whose messages were not kept
-        self._asked = False
+        self.is_asked = False  # whether a view reads messages
         self._transfers: dict[tuple[str, str], list[Transfer]] = {}  # by kind of event and node
         self._honest: dict[str, Message] = {}
 
     def copy(self) -> Self:
         """A copy that can read other events."""
-        made = copy(self)
+        made = shallow_copy(self)
         made.palette, made._honest = copy(self.palette), dict(self._honest)
         made.states, made.statuses = dict(self.states), dict(self.statuses)
         made._transfers = {key: list(messages) for key, messages in self._transfers.items()}
@@ -60,14 +62,11 @@ class Past:
 
     def keep_no_messages(self) -> None:
         """For a past from which no view is drawn."""
-        self.replay, self._asked, self._transfers = lambda: iter(()), False, {}
+        self.replay, self.is_asked, self._transfers = lambda: iter(()), False, {}
 
     def read(self, event: Event) -> None:
         """Reads the next event."""
-        if self.replay and not self._asked:
-            self._skipped += 1
-        else:
-            self._keep_transfer(event)
+        self.read_message(event)
         node = event.node
         if node is None:
             return
@@ -82,14 +81,23 @@ class Past:
                 state[numbers[name]] = value
             self.states[node] = tuple(state)
             up = identity(node) not in self.down
-            self.statuses[node] = self.machine.status(node, self.states[node]) if up else None
+            shown = self.machine.shown(node, self.states[node]) if up else (None, None)
+            self.waits, self.statuses[node] = shown
+
+    def read_message(self, event: Event) -> bool:
+        """Enough for an honest event that changes no node. Says whether a view may show it."""
+        if self.replay and not self.is_asked:
+            self._skipped += 1
+            return False
+        self._keep_transfer(event)
+        return self.is_asked and event.body is not None
 
     def skip(self, event: Event) -> bool:
         """Reads the next event if it changes nothing that a view has read; else returns False.
 
         Most events of a live run are such: heartbeats, and the timers that they set.
         """
-        if event.state or event.honest or self._asked or not self.replay:
+        if event.state or event.honest or self.is_asked or not self.replay:
             return False
         skips = event.kind in ROUTINE
         self._skipped += skips
@@ -97,10 +105,10 @@ class Past:
 
     def transfers(self, kind: str, node: str) -> Sequence[Transfer]:
         """The messages of this kind of event at the node."""
-        if self.replay and not self._asked:
-            self._asked = True
+        if self.replay and not self.is_asked:
             for event in islice(self.replay(), self._skipped):
                 self._keep_transfer(event)
+        self.is_asked = True
         return self._transfers.get((kind, node), ())
 
     def honest_version(self, event: Event) -> Message | None:
@@ -129,7 +137,8 @@ class Past:
 
     def _keep_transfer(self, event: Event) -> None:
         if event.node is not None and event.body is not None:
-            transfer = Transfer(event.at, *channel_of(event), event.body)
+            channel = channel_of(event) if self.twins else (event.sender, event.receiver)
+            transfer = new_tuple(Transfer, (event.at, *channel, event.body))
             self._transfers.setdefault((event.kind, event.node), []).append(transfer)
         elif original := copied_node(event):
             for kind, node in [key for key in self._transfers if key[1] == original]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from protocols.kernel.common.values import ATOMS, FrozenDict, FrozenList, order, thaw
+from protocols.kernel.common.values import order, thaw
 
 
 def _keeping_order(operation: Callable[..., Any]) -> Any:
@@ -40,11 +40,4 @@ class SortedSet(set[Any]):
 
 def thaw_sorted(value: Any) -> Any:
     """As `thaw`, but each set becomes a SortedSet."""
-    kind = type(value)
-    if kind is frozenset:
-        return SortedSet(value)
-    if kind is FrozenDict:
-        return {key: item if type(item) in ATOMS else thaw_sorted(item) for key, item in value}
-    if kind in (FrozenList, tuple) and not ATOMS.issuperset(map(type, value)):
-        return (tuple if kind is tuple else list)(map(thaw_sorted, value))
-    return thaw(value)
+    return thaw(value, SortedSet)

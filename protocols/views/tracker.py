@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping, Sequence
-from copy import copy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple, Self
 
@@ -26,7 +25,7 @@ from protocols.kernel.authoring.state_view import (
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.long_runs import VIEW_WORK_PER_EVENT
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.common.values import freeze, text
+from protocols.kernel.common.values import freeze, shallow_copy, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.views.both_copies import copies_together, with_both_copies
@@ -43,6 +42,7 @@ from protocols.views.rows import (
 )
 from protocols.views.sorted_sets import thaw_sorted
 from protocols.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
+from protocols.views.watched_nodes import copied_nodes, follows_unread
 
 STATES: Final = tuple(CellState)
 
@@ -76,7 +76,6 @@ class ViewTracker:
         self._rows: Rows = {}
         self._moments: frozenset[Hashable] = frozenset()
         self._overlaps: tuple[frozenset[CellKey], ...] = ()  # lasting intervals of each violation
-        # A node thaws a field when it is first read, so these know which fields the view uses.
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._results: dict[str, dict[Any, Any]] = {}
         self._transfers_read: set[tuple[str, str | None]] = set()
@@ -87,12 +86,9 @@ class ViewTracker:
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
-        made = copy(self)
+        made = shallow_copy(self)
         made.past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
-        made._sent = {}
-        made._nodes = {one: made._thawed(one) for one in self._nodes}
-        for one, node in made._nodes.items():
-            node.__dict__.update(self._nodes[one].__dict__)
+        made._sent, made._nodes = {}, copied_nodes(self._nodes)
         return made
 
     def read(self, number: int, event: Event) -> Update | None:
@@ -106,13 +102,18 @@ class ViewTracker:
         allowance, self._updated = VIEW_WORK_PER_EVENT * (number - self._updated), number
         return Update(update.written, update.marked, update.cost - allowance)
 
+    def reads_message(self, event: Event) -> bool:
+        """Whether the event adds to the messages that the view has asked for."""
+        return (event.kind, event.node) in self._transfers_read or (
+            isinstance(event.body, self._kinds_read) and event.kind == "message-sent"
+        )
+
     def _update(self, number: int, event: Event) -> Update | None:
         if event.kind == "property-violated":
             reason = dict(event.more).get("reason")
             return self._mark(reason.cells) if isinstance(reason, Violation) else None
         outdated = concerns_node(event) and self._refresh(event.node or "", event)
-        outdated |= isinstance(event.body, self._kinds_read) and event.kind == "message-sent"
-        if not (outdated or number == 0 or (event.kind, event.node) in self._transfers_read):
+        if not (outdated or number == 0 or self.reads_message(event)):
             return None
         content = self.returned = self._call()
         if content is not None:
@@ -129,12 +130,10 @@ class ViewTracker:
         """Gives the node its new state, and says whether that can change the view."""
         if node not in self._nodes:  # a second copy starts
             self._nodes[node] = self._thawed(node)
-        thawed = self._nodes[node].__dict__
-        if any(name in thawed for name, _ in event.state):
+        if not follows_unread(self._nodes[node], event, self.past.states[node]):
             self._nodes[node] = self._thawed(node)
             self._results.pop(node, None)
             return True
-        thawed["frozen"] = self.past.states[node]
         if event.kind.startswith("node-"):
             return True
         if self.state is None or node not in self.state.rows:

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import json
 import re
+from functools import lru_cache
 from typing import Final, NamedTuple
 
 from protocols.kernel.common.errors import Malformed
 
+CONDITIONS_KEPT: Final = 64  # “Try this” judges its conditions after each step
 HOLDS: Final = frozenset({"holds", "witnessed"})
 VIOLATED: Final = frozenset({"violated"})
 DOES_NOT_HOLD: Final = frozenset({"violated", "pending"})
@@ -62,6 +64,7 @@ class MessageEvent(NamedTuple):
 Condition = PropertyIs | FieldIs | MessagesSent | MessageEvent
 
 
+@lru_cache(CONDITIONS_KEPT)
 def parse_condition(text: str, *, in_goal: bool = False) -> Condition:
     """Raises Malformed.
 

@@ -170,7 +170,7 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
         `name_of` gives the title of a node. A message whose words depend on more than its fields'
         values, such as who told whom, overrides this method.
         """
-        return self._says.format(**{name: spoken(value) for name, value in self.pairs()})
+        return _filled(self._says, self, spoken)
 
     def drawn_as(self, sending: Sending) -> Arrow:  # noqa: ARG002
         """The arrow. A message whose label needs more than a template overrides this method."""
@@ -196,8 +196,14 @@ def with_instance(message: M, number: int) -> M:
 
 def label(message: Message) -> str:
     """The template `label`, filled in: a map reads “a 5, b 3”, a queue “2.3”."""
-    said = message.label.format(**{name: _shown(value) for name, value in message.pairs()})
-    return said.rstrip(" :").lstrip() or message.kind
+    return _filled(message.label, message, _shown).rstrip(" :").lstrip() or message.kind
+
+
+def _filled(template: str, message: Message, words: Callable[[Hashable], str]) -> str:
+    """Puts only the fields into words that the template may name; others can hold a whole log."""
+    fields = enumerate(message.fields, start=1)
+    named = {name: words(message[at]) for at, (name, _) in fields if name in template}
+    return template.format(**named)
 
 
 def _shown(value: Hashable) -> str:

@@ -14,7 +14,7 @@ from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.common.errors import Misdeclared
-from protocols.kernel.common.values import freeze, new_tuple, thaw
+from protocols.kernel.common.values import ATOMS, freeze, new_tuple, thaw
 
 P = TypeVar("P")
 T = TypeVar("T")
@@ -189,8 +189,12 @@ class _LazyField:
         held = node.__dict__
         if "frozen" not in held:  # an adapter, which gets its fields from another node
             return node.__getattr__(self.name)
-        # Views and trials of requests give a node their own `_thaw`.
-        value = held[self.name] = held.get("_thaw", thaw)(held["frozen"][self.number])
+        value = held["frozen"][self.number]
+        if "_thaw" in held:  # views and trials of requests give a node their own
+            value = held["_thaw"](value)
+        elif type(value) not in ATOMS:
+            value = thaw(value)
+        held[self.name] = value
         return value
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.node import Desk, Node, State, flushed_name
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.twins import PRIME, identity, second_copy
 from protocols.kernel.common.values import freeze, thaw
+
+_set_attribute: Final = object.__setattr__  # that of Node allows only fields
 
 
 class Seat(NamedTuple):
@@ -64,17 +66,19 @@ class Place(NamedTuple):
 
     def thawed(self, state: State, desk: Desk | None) -> Node[Any]:
         """The node as handlers and properties read it; without a desk it is read-only."""
-        node: Node[Any] = object.__new__(self.seat.role)
-        node.__dict__.update(
-            id=self.seat.id,
-            index=self.number,
-            title=self.seat.title,
-            everyone=self.everyone,
-            titles=self.titles,
-            protocol=self.protocol,
-            desk=desk,
-            frozen=state,
-        )
+        seat = self.seat
+        node: Node[Any] = object.__new__(seat.role)
+        context = {
+            "id": seat.id,
+            "index": self.number,
+            "title": seat.title,
+            "everyone": self.everyone,
+            "titles": self.titles,
+            "protocol": self.protocol,
+            "desk": desk,
+            "frozen": state,
+        }
+        _set_attribute(node, "__dict__", context)
         return node
 
 

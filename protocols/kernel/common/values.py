@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import json
 from bisect import insort
-from collections.abc import Collection, Hashable
+from collections.abc import Callable, Collection, Hashable
 from functools import lru_cache
-from itertools import chain, compress, count, islice
+from itertools import chain, compress, count, islice, repeat
 from operator import is_, is_not, itemgetter
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
 
 class FrozenList(tuple[Any, ...]):
@@ -35,10 +35,36 @@ ATOMS: Final = frozenset({str, int, bool, type(None)})
 _ATOMS_AND_TUPLE: Final = ATOMS | {tuple}
 _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
-canonical_json: Final = json.JSONEncoder(
-    sort_keys=True, separators=(",", ":"), ensure_ascii=False, check_circular=False
-).encode
+_THAWED: Final[dict[type, Any]] = {FrozenList: list, FrozenDict: dict, frozenset: set, tuple: tuple}
+_FROZEN_KINDS: Final = frozenset(_THAWED)
+LARGE_ITEMS: Final = 8
+CONVERSIONS_KEPT: Final = 1_024
+_Conversion = Callable[[Any], Any] | None
+# By the id of a value, because a hash would read all of it. Keeping the value reserves its id.
+_conversions: dict[int, tuple[object, _Conversion]] = {}
+T = TypeVar("T")
+
+
+def json_writer(*, sort_keys: bool) -> Callable[[Any], str]:
+    """Writes JSON without spaces. `JSONEncoder.encode` would build its encoder for each value."""
+    usual = json.JSONEncoder(sort_keys=sort_keys, separators=(",", ":"), ensure_ascii=False)
+    build = getattr(json.encoder, "c_make_encoder", None)
+    if build is None:
+        return usual.encode
+    quote = json.encoder.encode_basestring
+    pieces = build(None, usual.default, quote, None, ":", ",", sort_keys, False, True)
+    return lambda value: "".join(pieces(value, 0))
+
+
+canonical_json: Final = json_writer(sort_keys=True)
 """Equal JSON values get the same text."""
+
+
+def shallow_copy(original: T) -> T:
+    """As `copy.copy` for an object with a `__dict__`, in a quarter of the time."""
+    made = object.__new__(type(original))
+    object.__setattr__(made, "__dict__", original.__dict__.copy())
+    return made
 
 
 @lru_cache(10_000)
@@ -119,27 +145,44 @@ def _by_key(pair: tuple[Hashable, Hashable]) -> tuple[Any, ...]:
     return order(pair[0])
 
 
-def thaw(value: Any) -> Any:
+def thaw(value: Any, new_set: type[set[Any]] = set) -> Any:
     """A fresh mutable copy of a frozen value."""
     kind = type(value)
-    if kind in ATOMS:
+    if kind not in _THAWED:
         return value
-    if kind is FrozenList:
-        return list(value if _are_constant(value) else map(thaw, value))
-    if kind is FrozenDict:
-        return _thawed_dict(dict(value))
     if kind is frozenset:
-        return set(value)
-    return tuple(map(thaw, value)) if kind is tuple and not _are_constant(value) else value
-
-
-def _thawed_dict(made: dict[Any, Any]) -> dict[Any, Any]:
-    items = made.values()
-    if _are_constant(items):
+        return new_set(value)
+    made = _THAWED[kind](value)
+    items = made.values() if kind is FrozenDict else value
+    is_flat = len(value) < LARGE_ITEMS and _FROZEN_KINDS.isdisjoint(map(type, items))
+    convert = None if is_flat else _known_conversion(value, items)
+    if convert is None:
         return made
+    thawed = map(thaw, items, repeat(new_set)) if convert is thaw else map(convert, items)
+    return _THAWED[kind](zip(made, thawed, strict=True) if kind is FrozenDict else thawed)
+
+
+def _conversion(items: Collection[Any]) -> _Conversion:
+    """The cheapest function that thaws each of these items; None if they stay as they are."""
+    kinds = set(map(type, items))
     # Lists by key, such as the voters for each proposal, need no call of `thaw` for each list.
-    flat = set(map(type, items)) == {FrozenList} and _are_constant([*chain.from_iterable(items)])
-    return dict(zip(made, map(list, items) if flat else map(thaw, items), strict=True))
+    if len(kinds) == 1 and kinds <= {FrozenList, FrozenDict}:
+        return thaw if _conversion([*chain.from_iterable(items)]) else _THAWED[kinds.pop()]
+    while (nested := kinds & _FROZEN_KINDS) == {tuple}:
+        tuples = items if len(kinds) == 1 else [one for one in items if type(one) is tuple]
+        items = [*chain.from_iterable(tuples)]
+        kinds = set(map(type, items))
+    return thaw if nested else None
+
+
+def _known_conversion(value: object, items: Collection[Any]) -> _Conversion:
+    """Handlers, properties, labels and views all thaw the same log, so it is searched only once."""
+    known = _conversions.get(id(value))
+    if known is None:
+        if len(_conversions) >= CONVERSIONS_KEPT:
+            _conversions.clear()
+        known = _conversions[id(value)] = (value, _conversion(items))
+    return known[1]
 
 
 def weight(value: Any) -> int:
@@ -166,7 +209,7 @@ def plain(value: Any) -> Any:
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]
     if kind is FrozenList or kind is tuple:
-        return list(value if ATOMS.issuperset(map(type, value)) else map(plain, value))
+        return [item if type(item) in ATOMS else plain(item) for item in value]
     body = getattr(value, "body", None)
     return body() if body else value
 

@@ -89,7 +89,7 @@ class StateMachine:
         }
         self._steps: dict[Hashable, Step | Toss | None] = {}
         self._verdicts: dict[GlobalState, Verdicts] = {}
-        self._shown: dict[tuple[str, State], tuple[Waits | None, Status | None]] = {}
+        self._shown: dict[tuple[str, State], list[tuple[Waits | None, Status | None]]] = {}
         self._seen: dict[str, tuple[int, Node[Any], FieldsRead]] = {}
         self._judged: _Judged | None = None
         self._ever_read: dict[str, set[int]] = {node: set() for node in self.places}
@@ -228,22 +228,23 @@ class StateMachine:
         """The author's mistake that the exception comes from; else a bug of the kernel's own."""
         return mistake_in(error, file_of(type(self.protocol)), context) or error
 
-    def waits(self, node: str, state: State) -> Waits | None:
-        """What the node waits for in this state, if its role tells."""
-        return self._shown_of(node, state)[0]
-
     def status(self, node: str, state: State) -> Status | None:
         """What the node is in this state, if its role tells."""
-        return self._shown_of(node, state)[1]
+        return self.shown(node, state)[1]
 
-    def _shown_of(self, node: str, state: State) -> tuple[Waits | None, Status | None]:
-        """What the page shows of a node in this state."""
-        if (node, state) not in self._shown:
-            if len(self._shown) >= memo_entries_max:
-                self._shown.clear()
+    def waits(self, node: str, state: State) -> Waits | None:
+        """What the node waits for in this state, if its role tells."""
+        return self.shown(node, state)[0]
+
+    def shown(self, node: str, state: State) -> tuple[Waits | None, Status | None]:
+        """Both `waits` and `status`."""
+        if len(self._shown) >= memo_entries_max:
+            self._shown.clear()
+        found = self._shown.setdefault((node, state), [])  # hashes a large state only once
+        if not found:
             thawed = self.places[node].thawed(state, None)
-            self._shown[node, state] = (thawed.waits_for(), thawed.shown_as())
-        return self._shown[node, state]
+            found.append((thawed.waits_for(), thawed.shown_as()))
+        return found[0]
 
     def natures(self) -> tuple[Nature, ...]:
         """The kind of each property, in the order of the verdicts."""

@@ -112,7 +112,7 @@ class Event(NamedTuple):
         if self.cause is not None:
             shown["cause"] = self.cause
         if self.state:
-            shown["state"] = {name: plain(value) for name, value in self.state}
+            shown["state"] = _plain_state(self)
         if self.why:
             shown["why"] = self.why
         if self.rule:
@@ -168,21 +168,26 @@ def _frequent_event(event: Event) -> str:
     """
     at, kind, node, message, sender, receiver, body, honest, by, cause, state = event[:11]
     more = event.more
-    if state or honest or by or not (node and cause):
+    if honest or by or not (node and cause):
         return ""
+    fields = f',"state":{canonical_json(_plain_state(event))}' if state else ""
     if message and sender and receiver and body and not more:
         return (
             f'{{"at":{at},"body":{body._body_json},"cause":{quoted(cause)},'
             f'"from":{quoted(sender)},"kind":"{kind}","message":{quoted(message)},'
-            f'"node":{quoted(node)},"to":{quoted(receiver)}'
+            f'"node":{quoted(node)}{fields},"to":{quoted(receiver)}'
         )
-    if kind == "timer-set":
-        (_, timer), (_, due) = more
+    due = f',"due":{more[1][1]}' if kind == "timer-set" else ""
+    if due or (kind in ("timer-fired", "timer-cancelled") and len(more) == 1):
         return (
-            f'{{"at":{at},"cause":{quoted(cause)},"due":{due},"kind":"timer-set",'
-            f'"node":{quoted(node)},"timer":{quoted(timer)}'
+            f'{{"at":{at},"cause":{quoted(cause)}{due},"kind":"{kind}",'
+            f'"node":{quoted(node)}{fields},"timer":{quoted(more[0][1])}'
         )
     return ""
+
+
+def _plain_state(event: Event) -> dict[str, Any]:
+    return {name: plain(value) for name, value in event.state}
 
 
 @lru_cache(4_096)

@@ -138,13 +138,14 @@ def _act(
     cause: str | None,
     more: tuple[tuple[str, object], ...],
 ) -> None:
-    _, changed, _, why, rule, text = step or NOTHING
-    event = Event(
+    _, changed, effects, why, rule, text = step or NOTHING
+    values = (
         live.world.now, kind, node, None, None, None, None, None, None,
-        cause, changed, why, rule, more, text,
+        cause, changed, why, rule, more, text, None, (),
     )  # fmt: skip
-    live.events.append(event)
-    perform(live, node, step, event.name or "")
+    live.events.append(event := new_tuple(Event, values))
+    if effects:
+        perform(live, node, step, event.name or "")
 
 
 def perform(live: LiveRun, node: str, step: Step | None, cause: str) -> None:

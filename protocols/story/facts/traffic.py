@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from copy import copy
 from itertools import combinations, permutations, product
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import Sent
 from protocols.kernel.common.twins import identity, second_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.world_state import Pair
@@ -39,7 +39,7 @@ class Traffic:
 
     def copy(self) -> Self:
         """A copy that can read other events."""
-        made = copy(self)
+        made = shallow_copy(self)
         made.flights, made.timers = dict(self.flights), dict(self.timers)
         made._dropped, made._latest = dict(self._dropped), dict(self._latest)
         return made

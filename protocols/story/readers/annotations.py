@@ -10,8 +10,8 @@ It is computed on demand and is no part of the event.
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Container, Iterator, Mapping, Sequence
-from copy import copy
 from functools import partial
 from itertools import takewhile
 from typing import Any, Final, Self
@@ -26,6 +26,7 @@ from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.state_view import MISSING, StateView
 from protocols.kernel.common.twins import identity, is_second_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
@@ -41,7 +42,7 @@ from protocols.story.readers.quiet import QuietTicks
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
 from protocols.story.readers.situation import SituationReader
-from protocols.story.readers.step_labels import StepLabels
+from protocols.story.readers.step_labels import HANDLED, StepLabels
 from protocols.story.readers.steps import handled_message, held_by, step_of
 from protocols.story.readers.tries import Tries
 from protocols.story.readers.view_changes import ViewChanges
@@ -54,6 +55,7 @@ from protocols.views.view_state import ShownCell, ViewState
 CHECKPOINT_EVENTS: Final = 512
 ARROWS_MAX: Final = 256
 """looks of arrows in the cache of one run"""
+REPEATED: Final = HANDLED | {"message-sent", "timer-set", "timer-cancelled"}
 Shown = dict[str, Any]
 NOTHING: Final[Shown] = {"waits": None, "status": None}
 
@@ -93,18 +95,20 @@ class Annotations:
 
     def beside(self, number: int) -> Shown:
         """The annotations of the event with that number. The caller must not change them."""
-        if 0 <= number < len(self._news):
-            return self._news[number]
-        number = range(len(self._events))[number]
-        while (count := len(self._news)) <= number:
+        news, events = self._news, self._events
+        if not 0 <= number < len(events):
+            number = range(len(events))[number]
+        while (count := len(news)) <= number:
             reader = self._reader or self._reader_after(count)
             self._reader = None  # if reading raises, the next call starts from a checkpoint
-            if count % CHECKPOINT_EVENTS == 0:
+            # A client gets the whole views with the first event that is laid out.
+            if count and (count % CHECKPOINT_EVENTS == 0 or count == self.first_laid_out):
                 self._checkpoints[count] = reader.copy()
-            self._news.append(reader.read(self._events, count, omits=count < self.first_laid_out))
+            news.append(reader.read(events, count, omits=count < self.first_laid_out))
             self._reader = reader
-            self.journal += reader.entries
-        return self._news[number]
+            if reader.entries:
+                self.journal += reader.entries
+        return news[number]
 
     def views_at(self, number: int) -> dict[str, ViewState]:
         """The views that are shown after the event with that number, by their ids."""
@@ -125,7 +129,7 @@ class Annotations:
     def adopt(self, other: Annotations, count: int) -> None:
         """Takes over what another run knows about the first `count` events, which both share."""
         self._news, self.first_laid_out = other._news[:count], other.first_laid_out
-        self.journal = [one for one in other.journal if one.seq < count]
+        self.journal = other.journal[: bisect_left(other.journal, count, key=lambda one: one.seq)]
         self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
 
     def checkpoint(self) -> None:
@@ -184,6 +188,9 @@ class _Reader:
         self._phases = declared_in(type(protocol), DeclaredPhases)
         evidence = declared_in(type(protocol), DeclaredEvidence)
         self._guilt = GuiltReader(evidence, self._past) if evidence else None
+        self._may_repeat = any(
+            hasattr(one.seat.role, "_only_repeats") for one in machine.places.values()
+        )
         self._delivery: Event | None = None
         self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
         # Where colour has no other meaning, it tells the kinds of message apart.
@@ -197,11 +204,11 @@ class _Reader:
         ]
 
     def copy(self) -> Self:
-        made = copy(self)
+        made = shallow_copy(self)
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
         made._moments = self._moments.copy(made._past)
         made.situation = self.situation.copy(made._moments)
-        made._event_moments, made._quiet = copy(self._event_moments), self._quiet.copy()
+        made._event_moments, made._quiet = shallow_copy(self._event_moments), self._quiet.copy()
         made._in_flight, made._from_twins = dict(self._in_flight), dict(self._from_twins)
         made._tries = self._tries and self._tries.copy(made._moments)
         made._guilt = self._guilt and self._guilt.copy(made._past)
@@ -218,17 +225,39 @@ class _Reader:
         self._past.replay, self._effective, self._moved = replay, effective, moved
 
     def read(self, events: Sequence[Event], number: int, *, omits: bool) -> Shown:
+        """Most events of a long run change no field and have no words. Few readers need those."""
+        event, past = events[number], self._past
+        kind, self.entries = event.kind, ()
+        is_special = event.state or event.honest or past.twins or type(event.why) is not str
+        if is_special or kind not in REPEATED:
+            return self._read_fully(events, number, omits=omits)
+        news: Shown = {}
+        if kind == "message-sent":
+            arrow = news["arrow"] = self._arrow(event)
+            self._follow_message(event, number, arrow)
+        elif kind in HANDLED and (label := self._labels.of_idle_step(past, event)) is not None:
+            if label != "" or kind != "timer-fired":
+                return self._read_fully(events, number, omits=omits)
+            news["note"] = ""
+        elif kind == "message-delivered":
+            self._delivery = event
+            del self._in_flight[event.message]
+        elif event.countdown:
+            news["countdown"] = _countdown(*event.countdown)
+        if past.read_message(event) and any(v.tracker.reads_message(event) for v in self.views):
+            self._add_views(news, events, number, omits=omits)
+        return self._completed(news, events, number, None)
+
+    def _read_fully(self, events: Sequence[Event], number: int, *, omits: bool) -> Shown:
         event = events[number]
         kind, node = event.kind, event.node
         before = self._past.states[node] if node and self._labels.concerns(event) else None
         held = held_by(self._past, node) if before is not None or event.state else None
-        self.entries = ()
-        skipped = number > 0 and self._past.skip(event)
-        news = {} if skipped else self._changes(event)
+        news = self._changes(event)
         if before is not None:
             news |= self._labels.read(self._past, before, event, number)
         if event.countdown:
-            news["countdown"] = {"deadline": event.countdown[0], "longest": event.countdown[1]}
+            news["countdown"] = _countdown(*event.countdown)
         if kind == "message-delivered":
             self._delivery = event
         elif kind == "message-duplicated":
@@ -245,11 +274,18 @@ class _Reader:
             news |= {"recalls": cause} if cause else {}
         step = None if held is None or not news else step_of(self._past, event, number, news, held)
         self._add_story(news, event, number, step)
-        protocol = self._past.machine.protocol
-        if not (skipped or is_only_pending(protocol, event, is_live=self._is_live)):
-            self._add_views(news, events, number, omits=omits and self._is_live)
-        news.update(self._quiet.read(event, news, step) or ())
-        self._add_situation(news, events, number)
+        if node or not is_only_pending(self._past.machine.protocol, event, is_live=self._is_live):
+            self._add_views(news, events, number, omits=omits)
+        return self._completed(news, events, number, step)
+
+    def _completed(
+        self, news: Shown, events: Sequence[Event], number: int, step: Step | None
+    ) -> Shown:
+        event = events[number]
+        if quiet := self._quiet.read(event, news, step):
+            news.update(quiet)
+        if self._noun or not self._moments.skip(event):
+            self._add_situation(news, events, number)
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
 
@@ -315,8 +351,6 @@ class _Reader:
     def _add_situation(self, news: Shown, events: Sequence[Event], number: int) -> None:
         event = events[number]
         kind, moments = event.kind, self._moments
-        if not self._noun and moments.skip(event):
-            return  # nearly every event of a long run
         if event.by or kind not in ROUTINE:
             self._note_unusual(event, number)
         if kind == "request-made" and self._tries:
@@ -348,7 +382,7 @@ class _Reader:
         if self._past.twins and events[number].kind == "node-started":
             self._copy_views(events[number].node or "")
         for view in self.views:
-            if found := view.read(number, events[number], omits=omits):
+            if found := view.read(number, events[number], omits=omits and self._is_live):
                 change, cells = found
                 if change:
                     news.setdefault("views", {})[view.id] = change
@@ -381,13 +415,15 @@ class _Reader:
         return news
 
     def _node_news(self, node: str, now: int) -> Shown:
-        past, old, new = self._past, self._now.get(node, NOTHING), NOTHING
-        if identity(node) not in past.down:
-            new = {
-                "waits": _waiting(past.machine.waits(node, past.states[node]), old["waits"], now),
-                "status": _status(past.statuses[node], old["status"], now, past.palette),
-            }
-        self._now[node] = new
+        past, old = self._past, self._now.get(node, NOTHING)
+        stated = (past.waits, past.statuses[node])
+        if stated == old.get("stated"):
+            return {}
+        new = self._now[node] = {
+            "stated": stated,
+            "waits": _waiting(past.waits, old["waits"], now),
+            "status": _status(past.statuses[node], old["status"], now, past.palette),
+        }
         return {key: new[key] for key in NOTHING if new[key] != old[key]}
 
     def _arrow(self, event: Event) -> Shown:
@@ -411,7 +447,7 @@ class _Reader:
             protocol = self._past.machine.protocol
             if phase := self._phases and self._phases.phase_of(protocol, message, sending):
                 shown["phase"] = _phase(phase, self._past.palette)
-        if not event.honest and self._past.is_repetition(event):
+        if self._may_repeat and not event.honest and self._past.is_repetition(event):
             return {key: shown[key] for key in shown if key != "phase"} | {"weight": "quiet"}
         return shown | {"weight": "reply"} if event.honest and shown["weight"] == "quiet" else shown
 
@@ -420,6 +456,10 @@ def _is_sent_in_same_tick(unsent: Event, events: Sequence[Event], number: int) -
     later = (events[at] for at in range(number + 1, len(events)))
     sent = (o for o in takewhile(lambda o: o.at == unsent.at, later) if o.kind == "message-sent")
     return any((channel_of(one), one.body) == (channel_of(unsent), unsent.body) for one in sent)
+
+
+def _countdown(deadline: int, longest: int) -> Shown:
+    return {"deadline": deadline, "longest": longest}
 
 
 def _phase(phase: object, palette: Palette) -> Shown:

@@ -7,7 +7,6 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from copy import copy
 from itertools import islice
 from typing import Any, Final, Self
 
@@ -17,6 +16,7 @@ from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.kernel.common.twins import identity
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import listed, quoted
 from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import raised_in, stop_json
@@ -48,7 +48,7 @@ class GuiltReader:
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
-        made = copy(self)
+        made = shallow_copy(self)
         made._past, made._received, made._proofs = past, dict(self._received), dict(self._proofs)
         return made
 

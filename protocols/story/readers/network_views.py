@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from copy import copy
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.network_view import NetworkView
@@ -11,12 +10,14 @@ from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity, second_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.traffic import Traffic
 from protocols.story.facts.twin_activity import TwinActivity
 from protocols.story.readers.request_button import usual_request_of
 from protocols.views.past import Past
+from protocols.views.watched_nodes import copied_nodes, follows_unread
 
 EFFECTS: Final = frozenset(
     {"message-sent", "message-withheld", "message-duplicated", "timer-set", "timer-cancelled"}
@@ -47,18 +48,15 @@ class Moments:
         self.pending = frozenset(p.name for p in protocol.properties if p.nature is Nature.LIVENESS)
         self._rounds = protocol.rounds()
         self._in_rounds = frozenset(past.states if self._rounds else ())  # before their last step
-        # A node thaws a field when it is first read, so these know which fields the protocol uses.
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._outdated = True
         self._was_idle = self._is_settled = False
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
-        made = copy(self)
+        made = shallow_copy(self)
         made.past, made.traffic = past, self.traffic.copy()
-        made._nodes = {one: made._thawed(one) for one in self._nodes}
-        for one, node in made._nodes.items():
-            node.__dict__.update(self._nodes[one].__dict__)
+        made._nodes = copied_nodes(self._nodes)
         return made
 
     def skip(self, event: Event) -> bool:
@@ -166,11 +164,8 @@ class Moments:
             self._outdated = True
             if node not in self._nodes:
                 return
-        thawed = self._nodes[node].__dict__
-        if any(name in thawed for name, _ in event.state):
+        if not follows_unread(self._nodes[node], event, self.past.states[node]):
             self._nodes[node], self._outdated = self._thawed(node), True
-        else:
-            thawed["frozen"] = self.past.states[node]
 
     def _thawed(self, node: str) -> Node[Any]:
         return self.past.machine.places[node].thawed(self.past.states[node], None)

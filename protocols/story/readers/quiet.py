@@ -11,7 +11,6 @@ A phase is not divided: a fold begins after its last sender, and ends before its
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Mapping
-from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -21,6 +20,7 @@ from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.state_view import FINAL
 from protocols.kernel.common.twins import identity
+from protocols.kernel.common.values import new_tuple, shallow_copy
 from protocols.kernel.common.wording import quantity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
@@ -54,6 +54,8 @@ SEEN_MAX: Final = 4_096
 NAMED_KINDS_MAX: Final = 2
 SENDS: Final = frozenset({"message-sent", "message-withheld"})
 ARRIVALS: Final = frozenset({"message-delivered", "message-dropped"})
+SIGNS: Final = frozenset({"marks", "status", "withheld"})
+"""the annotations that the diagram shows at a lifeline, besides a note"""
 BY_ITSELF: Final = SENDS | {
     *("message-delivered", "timer-set", "timer-fired", "timer-cancelled", "coin-tossed"),
     *("round-started", "property-satisfied", "property-pending"),
@@ -135,7 +137,7 @@ class QuietTicks:
 
     def copy(self) -> Self:
         """A copy that can read other events."""
-        made = copy(self)
+        made = shallow_copy(self)
         made._flights, made._seen = dict(self._flights), set(self._seen)
         made._exchanges, made._asked = dict(self._exchanges), dict(self._asked)
         return made
@@ -146,8 +148,9 @@ class QuietTicks:
         if kind in SENDS:
             is_loud = self._read_send(event, news["arrow"])
         else:
-            is_loud = self._read_step(event) if kind != "timer-set" else False
-            if news or event.state:
+            is_loud = kind != "timer-set" and self._read_step(event)
+            has_signs = news and (news.get("note") or not SIGNS.isdisjoint(news))
+            if has_signs or (event.state and not self._has_labels):
                 is_loud = sum(self._read_signs(event, news)) > 0 or is_loud
         if is_loud or "moment" in news:
             return self._end_stretch(event.at)
@@ -207,7 +210,8 @@ class QuietTicks:
         if phase and not self._paced_words:
             is_loud = self._completes(phase, event, is_loud=is_loud) or is_loud
         if event.kind == "message-sent":
-            self._flights[event.message] = Flight(event.at, self._step.began, is_loud, bool(phase))
+            flight = (event.at, self._step.began, is_loud, bool(phase))
+            self._flights[event.message] = new_tuple(Flight, flight)
         return is_loud
 
     def _completes(self, phase: Shown, event: Event, *, is_loud: bool) -> bool:
@@ -249,7 +253,8 @@ class QuietTicks:
     def _read_step(self, event: Event) -> bool:
         kind, now = event.kind, event.at
         if kind in ARRIVALS:
-            self._step = flight = self._flights.pop(event.message, Flight(now, now, is_loud=True))
+            flight = self._flights.pop(event.message, None) or Flight(now, now, is_loud=True)
+            self._step = flight
             if event.by == "you":
                 return self._read_action(event)
             if event.by:
@@ -258,15 +263,16 @@ class QuietTicks:
                     or flight.is_loud
                 )
             is_late = now - flight.sent > self._delay_max
-            link = ("delay", event.sender, event.receiver)
-            return (is_late and self._meets(link)) or flight.is_loud
+            return (
+                is_late and self._meets(("delay", event.sender, event.receiver))
+            ) or flight.is_loud
         if kind in ("property-pending", "property-satisfied"):
             name = {dict(event.more)["property"]}
             self._pending = (
                 self._pending | name if kind.endswith("pending") else self._pending - name
             )
         elif kind not in ("timer-cancelled", "coin-tossed", "property-violated"):
-            self._step = Flight(now, now, is_loud=False)
+            self._step = new_tuple(Flight, (now, now, False, False))
         if kind == "round-started":
             return self._counts_rounds
         return kind not in BY_ITSELF and self._read_action(event)
@@ -313,8 +319,7 @@ class QuietTicks:
             for field, value in event.state:
                 shown = value if isinstance(value, bool | str) else value is None
                 yield self._is_new((node, field, shown))
-        withheld = (one["arrow"] for one in news.get("withheld", ()))
-        labels = [f"withholds {one['label']}" for one in withheld if one["weight"] != "quiet"]
+        labels = _withheld_labels(news) if "withheld" in news else ()
         for note in filter(None, (news.get("note"), *labels)):
             yield self._is_new_at(event, shape_of(self._variable, note))
 
@@ -352,6 +357,11 @@ class QuietTicks:
     def _keep_fault_visible(self) -> None:
         """In free play, new blocks would soon push it off the screen."""
         self._folds_turns = self._is_live and bool(self._paced_words)
+
+
+def _withheld_labels(news: Shown) -> list[str]:
+    arrows = (one["arrow"] for one in news["withheld"])
+    return [f"withholds {one['label']}" for one in arrows if one["weight"] != "quiet"]
 
 
 def _paced_words(protocol: Protocol) -> str:

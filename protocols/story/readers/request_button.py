@@ -6,7 +6,6 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from copy import copy
 from itertools import islice
 from typing import Any, Final, Self
 
@@ -20,6 +19,7 @@ from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import listed, quoted
 from protocols.kernel.scenario.intervention import Args, Request
 from protocols.kernel.scenario.validation import choices
@@ -27,6 +27,7 @@ from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.story.readers.request_trials import RequestTrials, combinations_of
 from protocols.views.past import ROUTINE, Past, concerns_node
+from protocols.views.watched_nodes import copied_nodes, follows_unread
 
 CLICKS_AHEAD: Final = 10  # that the page can make before it gets the next button
 BUTTONS_MAX: Final = 3  # the main button and the further ones
@@ -83,8 +84,8 @@ class RequestButton:
 
     def copy(self) -> Self:
         """A copy that can read other events."""
-        made = copy(self)
-        made._nodes = dict(self._nodes)
+        made = shallow_copy(self)
+        made._nodes = copied_nodes(self._nodes)
         return made
 
     def read(self, event: Event, past: Past) -> dict[str, Any] | None:
@@ -121,14 +122,11 @@ class RequestButton:
 
     def _refresh(self, event: Event, past: Past) -> bool:
         """Gives the node its new state, and says whether a field that was read has changed."""
-        if (node := event.node or "") not in self._nodes:
+        node = event.node or ""
+        if node not in self._nodes or follows_unread(self._nodes[node], event, past.states[node]):
             return False
-        read = self._nodes[node].__dict__  # a node thaws a field when it is first read
-        thawed = self._nodes[node] = self._protocol.places[node].thawed(past.states[node], None)
-        if any(name in read for name, _ in event.state):
-            return True
-        thawed.__dict__.update(read, frozen=past.states[node])
-        return False
+        self._nodes[node] = self._protocol.places[node].thawed(past.states[node], None)
+        return True
 
     def _offer(self, recipients: list[str] | str, _past: Past, /) -> dict[str, Any] | None:
         return self._change_to(recipients)
@@ -263,7 +261,7 @@ class FurtherButtons:
 
     def copy(self) -> Self:
         """A copy that can read other events."""
-        made = copy(self)
+        made = shallow_copy(self)
         made._buttons = [button.copy() for button in self._buttons]
         return made
 

@@ -7,7 +7,7 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from functools import cached_property
 from itertools import islice, product
 from typing import Any, Final, NamedTuple
@@ -95,7 +95,7 @@ class RequestTrials:
         for count, args in enumerate(candidates):
             node = place.thawed(state, Desk(()))
             reason = None if count == COMBINATIONS_MAX else self._why_ignored(node, request, args)
-            read.update(number for _, number in _fields_read(node))
+            read.update(map(node.field_numbers.__getitem__, _fields_read(node)))
             if reason is None:
                 accepted, reasons = args, []
                 break
@@ -119,7 +119,7 @@ class RequestTrials:
         node.__dict__["_thaw"] = thaw_unless_acted
         try:
             node.handlers.requests[request].method(node, *(value for _, value in args))
-            is_local_event = not (desk.said or any(_fields_read(node)))
+            is_local_event = not (desk.said or _fields_read(node))
             return None if is_local_event or _has_acted(node, desk) else _reason(node, desk)
         except Interrupted:
             self._endless.add(request)
@@ -136,16 +136,20 @@ def combinations_of(choices_by_name: Mapping[str, Sequence[str]]) -> tuple[Args,
     return tuple(islice(product(*each), COMBINATIONS_MAX + 1))
 
 
-def _fields_read(node: Node[Any]) -> Iterator[tuple[str, int]]:
-    return ((name, node.field_numbers[name]) for name in node.__dict__.keys() & node.field_numbers)
+def _fields_read(node: Node[Any]) -> set[str]:
+    return node.__dict__.keys() & node.field_numbers
 
 
 def _has_acted(node: Node[Any], desk: Desk) -> bool:
-    old = node.frozen
-    return bool(desk.effects) or any(
-        freeze_again(node.__dict__[name], old[number]) != old[number]
-        for name, number in _fields_read(node)
-    )
+    if desk.effects:
+        return True
+    state, numbers = node.frozen, node.field_numbers
+    for name, value in node.__dict__.items():
+        if name in numbers and value is not (old := state[numbers[name]]):
+            new = freeze_again(value, old)
+            if new is not old and new != old:
+                return True
+    return False
 
 
 def _reason(node: Node[Any], desk: Desk) -> str:

@@ -6,7 +6,6 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -19,6 +18,7 @@ from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
 from protocols.kernel.common.sentences import fitted, without_remark
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
@@ -127,7 +127,7 @@ class SituationReader:
 
     def copy(self, moments: Moments) -> Self:
         """A copy that follows a copy of the moments."""
-        made = copy(self)
+        made = shallow_copy(self)
         made._moments, made._violated = moments, dict(self._violated)
         return made
 

@@ -7,6 +7,8 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels, Step
+from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node import State
 from protocols.kernel.authoring.state_view import FINAL, Cell, CellState
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.twins import identity
@@ -19,13 +21,16 @@ from protocols.views.past import Past
 
 NAMED: Final = frozenset({"timer-fired", "request-made", "coin-tossed"})
 """kinds of event that have a symbol and a name of their own"""
+HANDLED: Final = frozenset({"message-delivered", "timer-fired"})
 
 
 class StepLabels:
-    """Keeps nothing of a run, so all readers of the run can share it."""
+    """Its results depend only on the arguments, so all readers of a run can share it."""
 
     def __init__(self, protocol: type) -> None:
         self._declared = declared_in(protocol, DeclaredLabels)
+        # One entry for each timer, and each kind of message on a channel: state, message, label.
+        self._latest: dict[Hashable, tuple[State, Message | None, str | Cell | None]] = {}
 
     def concerns(self, event: Event) -> bool:
         """Whether the event can have words."""
@@ -34,19 +39,38 @@ class StepLabels:
         is_step = event.kind in NAMED or event.kind == "message-delivered" or bool(event.state)
         return is_step and event.kind != "node-crashed" and not (event.more and copied_node(event))
 
-    def read(
-        self, past: Past, before: tuple[Hashable, ...], event: Event, number: int
-    ) -> dict[str, Any]:
+    def of_idle_step(self, past: Past, event: Event) -> str | Cell | None:
+        """The protocol's label for a delivery or a timeout that changes no field.
+
+        The protocol is asked only once while a heartbeat repeats.
+        """
+        if self._declared is None:
+            return None
+        node, message = event.node or "", event.body
+        key = (node, event.sender, type(message) if message else _name_in(event))
+        state, known = past.states[node], self._latest.get(key)
+        if (
+            known is None
+            or known[0] is not state
+            or (known[1] is not message and known[1] != message)
+        ):
+            said = self._declared.label_of(past.machine.protocol, _step(past, state, event))
+            known = self._latest[key] = (state, message, said)
+        return known[2]
+
+    def read(self, past: Past, before: State, event: Event, number: int) -> dict[str, Any]:
         """The `note` and the `marks` of an event that the past has just read.
 
         `before` is the state that its node had. Raises whatever the author's method raises.
         """
         said = None
-        if self._declared:
+        if not event.state and event.kind in HANDLED:
+            said = self.of_idle_step(past, event)
+        elif self._declared:
             said = self._declared.label_of(past.machine.protocol, _step(past, before, event))
         is_named = event.kind in NAMED
         if said is None:
-            note = _general_note(past, event)
+            note = is_named and _general_note(past, event)
             return {"note": note} if note else {}
         if isinstance(said, str):
             if is_named:
@@ -59,22 +83,32 @@ class StepLabels:
         return marks | ({"note": ""} if is_named else {})
 
 
-def _step(past: Past, before: tuple[Hashable, ...], event: Event) -> Step:
-    node, more = event.node or "", dict(event.more)
+def _step(past: Past, before: State, event: Event) -> Step:
+    node = event.node or ""
     place = past.machine.places[node]
     was = place.thawed(before, None)
     now = place.thawed(past.states[node], None) if event.state else was
+    fields: dict[str, object] = {"before": was, "after": now, "args": {}}
     match event.kind:
         case "message-delivered":
-            return Step(was, now, event.body, identity(event.sender or ""))
+            fields["message"], fields["sender"] = event.body, identity(event.sender or "")
         case "timer-fired":
-            return Step(was, now, timer=more["timer"].split(".")[1])
+            fields["timer"] = _name_in(event)
         case "request-made":
-            return Step(was, now, request=more["request"], args=dict(more["args"]))
+            more = dict(event.more)
+            fields["request"], fields["args"] = more["request"], dict(more["args"])
         case "coin-tossed":
-            return Step(was, now, choice=more["coin"].split(".")[1], outcome=more["outcome"])
-        case _:
-            return Step(was, now)
+            fields["choice"], fields["outcome"] = _name_in(event), dict(event.more)["outcome"]
+    # The constructor of a frozen dataclass takes longer than most labels.
+    step = object.__new__(Step)
+    object.__setattr__(step, "__dict__", fields)
+    return step
+
+
+def _name_in(event: Event) -> str:
+    """That of the timer or the random choice, without its node and its number."""
+    name: str = event.more[0][1]
+    return name.split(".")[1]
 
 
 def _general_note(past: Past, event: Event) -> str:
@@ -91,7 +125,7 @@ def _general_note(past: Past, event: Event) -> str:
             )
             label = request_label(places, node, request)
             return f"{label}: {values}" if values else label
-        case "coin-tossed" if more["coin"].split(".")[1] == "coin":
+        case "coin-tossed" if _name_in(event) == "coin":
             return f"tosses a coin: {more['outcome']}"
         case "coin-tossed":
             return f"picks {past.titles.get(more['outcome'], more['outcome'])} at random"

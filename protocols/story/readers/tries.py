@@ -6,12 +6,12 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from copy import copy
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.try_this import TRIES_MAX, TryThis, tries_of
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolMistake, Refused
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.scenario.intervention import Intervention, Request
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
@@ -56,7 +56,7 @@ class Tries:
 
     def copy(self, moments: Moments) -> Self:
         """A copy that follows a copy of the moments."""
-        made = copy(self)
+        made = shallow_copy(self)
         made._moments, made._faults = moments, list(self._faults)
         made._outcomes = list(self._outcomes)
         return made
@@ -86,7 +86,9 @@ class Tries:
         for at, one in enumerate(self._declared):
             outcome, offered = self._outcomes[at], tuple(self._faults[at].get("do", ()))
             if one.when == "now":
-                offered = tuple(f"{text}@{self._moments.now}" for text in offered)
+                offered = tuple([f"{text}@{self._moments.now}" for text in offered])
+            if not outcome.do and effective.keys().isdisjoint(offered):
+                continue
             # A fault that acts now is offered anew at once, perhaps for other nodes.
             is_running = one.when == "now" and outcome.is_open(is_made)
             if not is_running and offered != outcome.do and any(map(is_made, offered)):

@@ -5,7 +5,6 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 
 from __future__ import annotations
 
-from copy import copy
 from functools import lru_cache
 from typing import Any, Final, Self
 
@@ -13,6 +12,7 @@ from protocols.graphics.shapes import Box, Line, Symbol, Text
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake
 from protocols.kernel.common.limits import view_groups_max, view_work_max
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.views.expected_forms import wrong_forms
@@ -48,7 +48,7 @@ class ViewChanges:
 
     def copy(self, past: Past) -> Self:
         """A copy that follows a copy of the past."""
-        made = copy(self)
+        made = shallow_copy(self)
         made.tracker = self.tracker.copy(past)
         return made
 
