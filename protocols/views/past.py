@@ -119,7 +119,7 @@ class Past:
         """These nodes with the faults so far. To code that expects no traitor, a twin is none."""
         if self.twins and not self.expects_traitors:
             return View(nodes, self.down, self.crashed, frozenset(), quiet=False, idle=False)
-        return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
+        return new_tuple(View, (nodes, self.down, self.faulty, self.traitors, False, False))
 
     def is_repetition(self, send: Event) -> bool:
         """Whether the sender's role says that the message only repeats what is settled."""

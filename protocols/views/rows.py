@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Mapping, Sequence
+from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import (
@@ -18,7 +19,8 @@ from protocols.kernel.authoring.state_view import (
     Tally,
     Tree,
 )
-from protocols.kernel.common.values import order
+from protocols.kernel.common.limits import nodes_max
+from protocols.kernel.common.values import new_tuple, order
 from protocols.kernel.simulation.event import Event
 from protocols.views.dag_blocks import read_rows
 from protocols.views.interval_map import IntervalMap
@@ -33,6 +35,7 @@ class Row(NamedTuple):
 
 
 Rows = dict[Any, Row]
+SETS: Final = (set, frozenset)
 NO_ROW: Final = Row({}, {})
 NO_INTERVALS: Final = Row(IntervalMap(), IntervalMap())
 
@@ -43,7 +46,7 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
         case Grid():
             if not all(isinstance(cells, dict) for cells in content.rows.values()):
                 raise TypeError("a row of a Grid is a dict")
-            return {key: Row(cells) for key, cells in content.rows.items()}
+            return {key: new_tuple(Row, (cells, None)) for key, cells in content.rows.items()}
         case Tally():
             return {key: _votes(*row, titles) for key, row in content.rows.items()}
         case Tree():
@@ -69,6 +72,8 @@ def with_retained(rows: Rows, before: Rows, keep: bool | CellState) -> Rows:
     """
     merged = before | rows
     for key, old in before.items():
+        if keep is True and key not in rows:  # most rows of a long run
+            continue
         new = rows.get(key) or Row({}, old.detail)
         if old.cells.keys() <= new.cells.keys():
             continue
@@ -95,7 +100,9 @@ def with_retained_blocks(rows: Rows, before: Rows, keep: bool | CellState) -> Ro
 
 
 def _tree_row(parent: Hashable, cell: Cell, inputs: Sequence[Cell] = ()) -> Row:
-    return Row({MAIN: cell, **dict(enumerate(inputs))}, parent)
+    cells: dict[Any, Cell] = {MAIN: cell}
+    cells.update(enumerate(inputs))
+    return new_tuple(Row, (cells, parent))
 
 
 def _votes(
@@ -109,13 +116,19 @@ def _votes(
     for phase, (given, needed) in phases.items():
         if isinstance(given, str) and len(given) > 1:
             raise TypeError("each letter of a text would count as a voter")
-        voters = sorted(given, key=order) if isinstance(given, set | frozenset) else list(given)
+        voters = sorted(given, key=order) if isinstance(given, SETS) else list(given)
         state = FINAL if len(voters) >= needed else HELD
         for place, voter in enumerate(voters):
-            name = short_title(titles.get(voter, str(voter)))
-            cell = Cell(name if len(name) <= len("R10") else name[0], colour, state)
+            name = _voter_name(titles.get(voter) or str(voter))
+            cell = new_tuple(Cell, (name, colour, state, "", False))
             cells[phase, voter, voters[:place].count(voter)] = cell
     return Row(cells, {phase: needed for phase, (_, needed) in phases.items()})
+
+
+@lru_cache(nodes_max)
+def _voter_name(title: str) -> str:
+    name = short_title(title)
+    return name if len(name) <= len("R10") else name[0]
 
 
 def _intervals(content: Intervals, before: Rows, event: Event) -> Rows:

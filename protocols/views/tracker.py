@@ -25,7 +25,7 @@ from protocols.kernel.authoring.state_view import (
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.long_runs import VIEW_WORK_PER_EVENT
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.common.values import freeze, shallow_copy, text
+from protocols.kernel.common.values import freeze, new_tuple, shallow_copy, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.views.both_copies import copies_together, with_both_copies
@@ -100,7 +100,7 @@ class ViewTracker:
         if update is None:
             return None
         allowance, self._updated = VIEW_WORK_PER_EVENT * (number - self._updated), number
-        return Update(update.written, update.marked, update.cost - allowance)
+        return new_tuple(Update, (update.written, update.marked, update.cost - allowance))
 
     def reads_message(self, event: Event) -> bool:
         """Whether the event adds to the messages that the view has asked for."""
@@ -179,7 +179,9 @@ class ViewTracker:
         return found
 
     def _note(self, content: Content, key: Any) -> str:
-        status = self.past.statuses.get(key)
+        if key not in self.past.statuses:  # no node
+            return str(content.notes.get(key, ""))
+        status = self.past.statuses[key]
         lasting = status.name if status and status.lasts else ""
         fault = (self.past.faulty or self.past.paused) and self.past.fault_of(key)
         return fault or str(content.notes.get(key, lasting))
@@ -199,7 +201,7 @@ class ViewTracker:
         for key, row in rows.items():
             was, note = before.get(key), self._note(content, key)
             title = content.titles.get(key) or (was.title if was else titles.get(key) or text(key))
-            if was and row == self._rows[key] and (was.title, was.note) == (title, note):
+            if was and row == self._rows[key] and was.title == title and was.note == note:
                 shown[key] = was
                 continue
             _check_key(key)
@@ -227,6 +229,8 @@ class ViewTracker:
         return Update(written, [self._shown(content.moments[key], number) for key in new], cost)
 
     def _faults_without_row(self) -> dict[str, str]:
+        if not (self.past.faulty or self.past.paused):
+            return {}
         others = self.past.titles.keys() - self._rows.keys()
         return {node: fault for node in others if (fault := self.past.fault_of(node))}
 
@@ -284,7 +288,7 @@ class ViewTracker:
         if cell.state not in STATES:
             known = "HELD, FINAL, MISSING or GONE"
             raise ValueError(f"the state of a Cell is {known}, not {quoted(cell.state)}")
-        state = CellState(cell.state)
+        state = cell.state if type(cell.state) is CellState else CellState(cell.state)
         colour = "" if cell.colour is None else self.declared.colour.format(_words(cell.colour))
         wrote = None if state == MISSING and cell.text == "" else number
         final = number if state == FINAL else None

@@ -86,22 +86,25 @@ class View(NamedTuple):
 
     def up(self, role: type[N]) -> list[N]:
         """The nodes of a role that are running and not traitors."""
-        away = self.down | self.traitors
-        return [one for one in self.nodes.values() if isinstance(one, role) and one.id not in away]
+        return self._without(role, self.down | self.traitors)
 
     def honest(self, role: type[N]) -> list[N]:
         """The nodes of a role that are not traitors, also those that have crashed."""
-        return [node for node in self.each(role) if node.id not in self.traitors]
+        return self._without(role, self.traitors)
 
     def correct(self, role: type[N]) -> list[N]:
         """The nodes of a role that have never crashed and are not traitors."""
-        return [node for node in self.each(role) if node.id not in self.faulty]
+        return self._without(role, self.faulty)
 
     def get(self, node: str, role: type[N]) -> N:
         """One node by its id."""
         found = self.nodes[node]
         assert isinstance(found, role)
         return found
+
+    def _without(self, role: type[N], away: frozenset[str]) -> list[N]:
+        nodes = [one for one in self.nodes.values() if isinstance(one, role)]
+        return [one for one in nodes if one.id not in away] if away else nodes
 
 
 TITLED = re.compile(r"([A-Z][\w-]*(?: [\w-]+){0,3}): (.)(.*)")

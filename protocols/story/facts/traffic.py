@@ -94,8 +94,7 @@ class Traffic:
 
     def is_at_rest(self) -> bool:
         """Whether no timer is set, and every message in flight is held back."""
-        moving = (channel_of(one) not in self.held for one in self.flights.values())
-        return not self.timers and not any(moving)
+        return not self.timers and self.held.issuperset(map(channel_of, self.flights.values()))
 
     def counts(self) -> dict[str, int]:
         """How often each message was sent, timer set and choice made: `{"a~b.Ack": 3}`."""
@@ -113,7 +112,7 @@ class Traffic:
                 continue
             sender, receiver = channel_of(one)
             cause = CAUSES[one.by].format(receiver=self._titles[receiver]) if one.by else ""
-            yield Sent[Any](sender, receiver, one.body, cause)
+            yield Sent(sender, receiver, one.body, cause)
 
     def timers_of(self, node: str) -> Iterable[str]:
         """The names of the node's timers that are set."""

@@ -167,11 +167,12 @@ def _table_change(old: Table, new: Table) -> Json:
                 for at, cell in row.items()
                 if cell != was.get(at)
             }
-    before, after = (
-        {"rows": [*one.rows], "columns": [*one.rows.get(HEADER, ())], "notes": [*one.notes]}
-        for one in (old, new)
+    lists = (
+        ("rows", old.rows, new.rows),
+        ("columns", old.rows.get(HEADER, ()), new.rows.get(HEADER, ())),
+        ("notes", old.notes, new.notes),
     )
-    change: Json = {name: items for name, items in after.items() if items != before[name]}
+    change: Json = {name: [*after] for name, before, after in lists if [*before] != [*after]}
     return change | {"cells": cells} if cells else change
 
 

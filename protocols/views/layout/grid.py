@@ -228,7 +228,7 @@ def _widened(columns: tuple[Column, ...], *, beside: bool) -> tuple[Column, ...]
     level = min((spare + total) // count for count, total in enumerate(accumulate(widths), 1))
     widened, more = [], 0.0
     for one in columns:
-        widened.append(one._replace(x=one.x + more, width=max(one.width, level)))
+        widened.append(Column(one.key, one.heading, one.x + more, max(one.width, level)))
         more += widened[-1].width - one.width
     return tuple(widened)
 

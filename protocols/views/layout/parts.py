@@ -224,7 +224,7 @@ def two_lines(words: str) -> tuple[str, ...]:
 
 def widest(texts: Iterable[str], size: float = SMALL_PX, bold: bool = False) -> float:
     """The width of the widest text."""
-    return max((width_of(one, size, bold) for one in texts), default=0)
+    return max([width_of(one, size, bold) for one in texts] or [0])
 
 
 def small(x: float, y: float, words: str, anchor: str = "middle", fill: str = "muted") -> Text:
@@ -244,10 +244,10 @@ def stacked(lines: Sequence[str], like: Text, pitch: float = LINE_PX) -> list[Te
     ]
 
 
-def fold_group(x: float, y: float, width: float = FOLD_PX, height: float = FOLD_PX) -> Group:
+def fold_group(x: float, y: float, height: float = FOLD_PX) -> Group:
     """The “…” that opens the whole view."""
-    dots = Text(width / 2, height / 2 - 3, "…", "accent", True, size=13)
-    return Group(round(x), round(y), (dots,), "Show the whole view", (width, height))
+    dots = Text(FOLD_PX / 2, height / 2 - 3, "…", "accent", True, size=13)
+    return Group(round(x), round(y), (dots,), "Show the whole view", (FOLD_PX, height))
 
 
 def folded(
@@ -298,12 +298,17 @@ def titles_width(
 ) -> int:
     """The width of the column with the titles of these rows, and of the space after it."""
     rows = [state.rows[key] for key in keys if key is not FOLD]
-    is_tall, titles = pitch > 2 * LINE_PX, list[str]()
-    for row in rows:
-        wraps = is_tall and not row.note and width_of(row.title, SMALL_PX, True) > TITLES_MAX_PX
-        titles += two_lines(row.title) if wraps else [row.title]
-    notes = widest(row.note for row in rows if is_tall and widest([row.note]) <= TITLES_MAX_PX)
     least = notes_min if rows and rows[0].key in state.nodes else 0
+    return _titles_width(tuple([(row.title, row.note) for row in rows]), pitch > 2 * LINE_PX, least)
+
+
+@lru_cache(256)
+def _titles_width(rows: tuple[tuple[str, str], ...], is_tall: bool, least: int) -> int:
+    titles: list[str] = []
+    for title, note in rows:
+        wraps = is_tall and not note and width_of(title, SMALL_PX, True) > TITLES_MAX_PX
+        titles += two_lines(title) if wraps else [title]
+    notes = widest(note for _, note in rows if is_tall and widest([note]) <= TITLES_MAX_PX)
     needed = max(widest(titles, bold=True), notes, least)
     return round(min(TITLES_MAX_PX, needed)) + 5
 

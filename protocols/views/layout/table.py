@@ -93,6 +93,7 @@ def _key(key: Any) -> str:
     return f":{text(key)}"
 
 
+@lru_cache(1024, typed=True)
 def _plain(*words: str) -> tuple[Entry, ...]:
     return ((_joined(*map(str, words)) or EMPTY, ""),)
 
