@@ -84,7 +84,7 @@ def test_every_family_can_be_shown_alone_with_its_purpose(web: Client) -> None:
 def test_without_results_the_nearest_words_stand_above_the_families(web: Client) -> None:
     text = web.get("/?family=Election&q=tolerates+traitors").text
     assert "No protocol, tour or scenario matches “tolerates traitors” in Election" in text
-    assert text.index('href="/?q=tolerates%20traitors"') < text.index('class="families"')
+    assert text.index('href="/?q=tolerates%20traitors"') < text.index('class="families boxed"')
 
 
 def test_a_search_leads_to_the_glossary_and_to_comparisons(web: Client) -> None:
