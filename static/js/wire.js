@@ -65,90 +65,6 @@ export const FRAMES = /** @type {readonly string[]} */ ([
   "pong",
   "error",
 ]);
-/** What may be asked for on a room's socket. */
-export const ROOM_COMMANDS = /** @type {readonly string[]} */ ([
-  "create",
-  "join",
-  "seen",
-  "ping",
-  "explore",
-  "follow",
-  "people",
-  "show",
-  "extend",
-  "add",
-  "remove",
-  "playhead",
-  "mode",
-  "gather",
-  "lock",
-  "lobby",
-  "rules",
-  "future",
-  "map",
-  "holds",
-  "countdown",
-  "lost",
-  "questions",
-  "ask",
-  "phase",
-  "vote",
-  "ballot",
-  "tally",
-  "results",
-  "lesson",
-  "step",
-  "disclose",
-  "page",
-  "solve",
-  "unseat",
-  "handover",
-  "takeback",
-  "close",
-  "delete",
-  "relink",
-  "play",
-  "cast",
-  "act",
-  "nudge",
-  "accuse",
-  "suspects",
-  "unmask",
-  "endgame",
-]);
-/** What a frame down may be on a room's socket. */
-export const ROOM_FRAMES = /** @type {readonly string[]} */ ([
-  "created",
-  "welcome",
-  "changes",
-  "resync",
-  "role",
-  "crowd",
-  "people",
-  "ideas",
-  "poll",
-  "ballot",
-  "tally",
-  "results",
-  "page",
-  "verdict",
-  "ack",
-  "link",
-  "refusal",
-  "later",
-  "pong",
-  "game",
-  "trace",
-  "error",
-]);
-/** Codes of a refusal in a room, beside CODES. */
-export const ROOM_CODES = /** @type {readonly string[]} */ ([
-  "NotAllowed",
-  "NoRoom",
-  "Full",
-  "Locked",
-  "Busy",
-]);
 /** The codes with which the server closes a socket. */
 export const CLOSE_CODES = /** @type {const} */ ({
   restart: 4012,
@@ -1220,33 +1136,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * Open this scenario. I have its first `have` events, whose digest is `digest`.
- *
- * @typedef {object} Opening
- * @property {string} scenario
- * @property {number} [have]
- * @property {string} [digest]
- */
-
-/**
- * What a client asks for: an id that it chose, and exactly one of the rest but `near`.
- *
- * `near` goes with `open`, `add` and `remove`: the playhead, in events. The client then gets only
- * what it shows there. It asks for later events with `move`, and for omitted views with `views`.
- *
- * @typedef {object} Command
- * @property {string} id
- * @property {Opening} [open]
- * @property {string} [add]
- * @property {string} [remove]
- * @property {number} [extend]
- * @property {number} [move]
- * @property {number} [views]
- * @property {boolean} [ping]
- * @property {number|null} [near]
- */
-
-/**
  * The first frame: the version of the wire, and every limit by name.
  *
  * @typedef {object} Hello
@@ -1361,43 +1250,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * A question about what follows the first `count` events of this scenario's run.
- *
- * The run gets the interventions in `adds` with the question.
- *
- * @typedef {object} RoomAsk
- * @property {string} scenario
- * @property {number} count
- * @property {string} text
- * @property {string[]} options
- * @property {number|null} [answer]
- * @property {string} [because]
- * @property {"run"|"hand"|"lesson"} [made]
- * @property {RoomEvidence} [evidence]
- * @property {string[]} [adds]
- * @property {string} [premise]
- * @property {string} [verdict]
- */
-
-/**
- * Move the question on to this phase; `done` removes it.
- *
- * @typedef {object} RoomPhase
- * @property {number} question
- * @property {"discuss"|"vote2"|"reveal"|"done"} to
- */
-
-/**
- * My choice in this round. Of two choices the later one counts (`at`, ms).
- *
- * @typedef {object} RoomVote
- * @property {number} question
- * @property {number} round
- * @property {number} option
- * @property {number} at
- */
-
-/**
  * A question that a teacher could ask, with its answer, the reason and the evidence.
  *
  * @typedef {object} RoomIdea
@@ -1482,24 +1334,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} scenario
  * @property {number|null} [count]
  * @property {boolean} [found]
- */
-
-/**
- * Show the class more of the step that began at `since`: hints, the explanation, or a run.
- *
- * @typedef {object} RoomDisclose
- * @property {number} since
- * @property {number} [hints]
- * @property {boolean} [explained]
- * @property {RoomMoment|null} [moment]
- */
-
-/**
- * My attempt at the task of the step that began at `since`. An exercise has no scenario.
- *
- * @typedef {object} RoomSolve
- * @property {number} since
- * @property {string} [scenario]
  */
 
 /**
@@ -1674,37 +1508,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * Let these seats play the run, with so many random traitors, or with those in `who`.
- *
- * `timeout`: seconds after which a node acts by the protocol's rule; 0 is never. `blind`: the host
- * does not see the traitors either. `scenario`: a run to play instead of the room's.
- *
- * @typedef {object} RoomPlay
- * @property {number[]} seats
- * @property {number} [timeout]
- * @property {number} [traitors]
- * @property {string[]} [who]
- * @property {boolean} [blind]
- * @property {string} [scenario]
- */
-
-/**
- * The answer to what the node is asked at tick `at`: for each question, for each receiver.
- *
- * @typedef {object} RoomAct
- * @property {number} at
- * @property {string[][]} words
- */
-
-/**
- * Let this seat play this node from now on; none if it is empty.
- *
- * @typedef {object} RoomCast
- * @property {number} seat
- * @property {string} [node]
- */
-
-/**
  * A possible answer and its text.
  *
  * @typedef {object} RoomOption
@@ -1813,126 +1616,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number[]} votes
  * @property {boolean} moved_on
  * @property {boolean} scored
- */
-
-/**
- * Join a room, or come back: with a seat's token, a link's secret, or just the code.
- *
- * `epoch` and `revision`: the state that the client has already; 0 is none. `run`: the events that
- * it has. `screen`: send only what a projector shows, even to a host's seat. The projector's
- * secret implies it; the projector links of earlier releases have a co-host's secret.
- *
- * @typedef {object} RoomJoin
- * @property {string} code
- * @property {string} [token]
- * @property {string} [secret]
- * @property {number} [epoch]
- * @property {number} [revision]
- * @property {Opening} [run]
- * @property {boolean} [screen]
- */
-
-/**
- * The host's playhead: how many events are shown, whether it plays, how fast.
- *
- * `fraction`: in a live run, how far it is on the way to the next event.
- *
- * @typedef {object} PlayheadSet
- * @property {number} count
- * @property {boolean} [playing]
- * @property {number} [speed]
- * @property {number} [fraction]
- */
-
-/**
- * Show another scenario to everybody, with the playhead there. `found`: a student found it.
- *
- * `longer`: the host has done nothing, but its live run has grown. `held`: the class sees it only
- * up to the host's faults. Without either of them, a hold ends.
- *
- * @typedef {object} RoomShow
- * @property {string} scenario
- * @property {PlayheadSet} [playhead]
- * @property {boolean} [found]
- * @property {boolean} [longer]
- * @property {RoomHold|null} [held]
- */
-
-/**
- * The room's live run with a higher `until`, and how far the projector has played it.
- *
- * @typedef {object} RoomExtend
- * @property {string} scenario
- * @property {number} count
- * @property {number} [fraction]
- */
-
-/**
- * What a client asks for: an id that it chose and exactly one of the rest.
- *
- * `takeback`: the person who created the room becomes host again, whoever is host now. `nudge`:
- * this node acts by the protocol's rule now; if empty, all that the game waits for. `accuse`: my
- * node accuses this one. `suspects`: show the accusations and open the vote on the traitor.
- * `countdown`: seconds from now; 0 stops it. `lost`: a viewer cannot follow, or can again.
- * `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
- * this step of it. `page`: ask for the texts of the current step. `holds`: whether the run
- * halts at the host's faults.
- *
- * `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
- * many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
- * ends that.
- *
- * @typedef {object} RoomCommand
- * @property {string|""} [id]
- * @property {number} [frames]
- * @property {string} [create]
- * @property {RoomJoin} [join]
- * @property {number} [seen]
- * @property {boolean} [ping]
- * @property {string} [explore]
- * @property {boolean} [follow]
- * @property {boolean} [people]
- * @property {RoomShow} [show]
- * @property {RoomExtend} [extend]
- * @property {string} [add]
- * @property {string} [remove]
- * @property {PlayheadSet} [playhead]
- * @property {"follow"|"explore"} [mode]
- * @property {boolean} [gather]
- * @property {boolean} [lock]
- * @property {boolean} [lobby]
- * @property {boolean} [rules]
- * @property {boolean} [future]
- * @property {boolean} [map]
- * @property {boolean} [holds]
- * @property {number} [countdown]
- * @property {boolean} [lost]
- * @property {number} [questions]
- * @property {RoomAsk} [ask]
- * @property {RoomPhase} [phase]
- * @property {RoomVote} [vote]
- * @property {boolean} [ballot]
- * @property {boolean} [tally]
- * @property {boolean} [results]
- * @property {string} [lesson]
- * @property {number} [step]
- * @property {RoomDisclose} [disclose]
- * @property {boolean} [page]
- * @property {RoomSolve} [solve]
- * @property {number} [unseat]
- * @property {number} [handover]
- * @property {boolean} [takeback]
- * @property {boolean} [close]
- * @property {boolean} [delete]
- * @property {"host"|"cohost"} [relink]
- * @property {RoomPlay} [play]
- * @property {RoomCast} [cast]
- * @property {RoomAct} [act]
- * @property {string} [nudge]
- * @property {string} [accuse]
- * @property {boolean} [suspects]
- * @property {boolean} [unmask]
- * @property {boolean} [endgame]
  */
 
 /**

@@ -6,6 +6,7 @@ With them tsc checks that the browser reads what the server sends.
 from __future__ import annotations
 
 import json
+import re
 import types
 from collections.abc import Iterator
 from typing import Annotated, Any, Literal, NotRequired, Union, get_args, get_origin, get_type_hints
@@ -60,22 +61,13 @@ class Command(GeneratesFile):
             "CODES": (run_shapes.CODES, "Every code of a refusal."),
             "COMMANDS": (frames.COMMANDS, "What a command may ask for: exactly one of these keys."),
             "FRAMES": (frames.FRAMES, "What a frame down may be: exactly one of these keys."),
-            "ROOM_COMMANDS": (
-                room_frames.ROOM_COMMANDS,
-                "What may be asked for on a room's socket.",
-            ),
-            "ROOM_FRAMES": (
-                room_frames.ROOM_FRAMES,
-                "What a frame down may be on a room's socket.",
-            ),
-            "ROOM_CODES": (room_frames.ROOM_CODES, "Codes of a refusal in a room, beside CODES."),
             "CLOSE_CODES": (
                 {code.name.lower(): code.value for code in CloseCode},
                 "The codes with which the server closes a socket.",
             ),
         }
         parts = [_constant(name, *about) for name, about in constants.items()]
-        return HEAD + "\n" + "\n".join(parts) + "\n" + "\n".join(map(_typedef, _classes()))
+        return HEAD + "\n" + "\n".join(parts) + "\n" + "\n".join(map(_typedef, _sent_shapes()))
 
 
 def _constant(name: str, value: Any, said: str) -> str:
@@ -105,6 +97,19 @@ def _classes() -> Iterator[Any]:
                 yield thing
 
 
+def _sent_shapes() -> list[Any]:
+    """Commands are left out, because the server checks those; some of their parts come back."""
+    sent = [shape for shape in _classes() if not _is_strict(shape)]
+    types_used = " ".join(str(get_type_hints(shape)) for shape in sent)
+    return [
+        one for one in _classes() if one in sent or re.search(rf"\.{one.__name__}\b", types_used)
+    ]
+
+
+def _is_strict(shape: Any) -> bool:
+    return issubclass(shape, msgspec.Struct) and shape.__struct_config__.forbid_unknown_fields
+
+
 def _typedef(shape: Any) -> str:
     doc = [line.strip() for line in (shape.__doc__ or "").strip().splitlines()]
     hints = get_type_hints(shape, include_extras=True)
@@ -116,8 +121,7 @@ def _typedef(shape: Any) -> str:
 
 def _defaulted(shape: Any) -> set[str]:
     """The fields that a client may leave out because we know their default; we send them all."""
-    strict = issubclass(shape, msgspec.Struct) and shape.__struct_config__.forbid_unknown_fields
-    if not strict:
+    if not _is_strict(shape):
         return set()
     return {field.name for field in msgspec.structs.fields(shape) if not field.required}
 

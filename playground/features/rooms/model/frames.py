@@ -48,7 +48,7 @@ from playground.infrastructure.wire.frames import (
 )
 from protocols import errors
 
-__all__ = ["ROOM_COMMANDS", "ROOM_FRAMES", "RoomCommand", "RoomDown", "id_of"]
+__all__ = ["ROOM_COMMANDS", "RoomCommand", "RoomDown", "id_of"]
 
 Revision = Annotated[int, Meta(ge=0)]
 SeatNumber = Annotated[int, Meta(ge=1, le=room_limits.seats_max)]
@@ -300,9 +300,6 @@ class RoomDown(Struct, frozen=True):
 
 
 ROOM_COMMANDS: Final = RoomCommand.__struct_fields__[2:]
-ROOM_FRAMES: Final = RoomDown.__struct_fields__
-ROOM_CODES: Final = ("NotAllowed", "NoRoom", "Full", "Locked", "Busy")
-"""Codes of a refusal that only rooms have."""
 
 _commands = msgspec.json.Decoder(RoomCommand)
 _hint = 'One JSON object: {"id": "c1"} with one command, such as {"join": {"code": "…"}}.'

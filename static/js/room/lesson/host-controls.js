@@ -67,7 +67,7 @@ export function createHostControls({ stage, place, socket }, currentPage, countd
       el("p", { class: "room-buttons" }, ...others)));
   }
 
-  /** @param {string} label @param {import("../../wire.js").RoomDisclose} disclose */
+  /** @param {string} label @param {{since: number, hints?: number, moment?: object}} disclose */
   const discloseButton = (label, disclose) =>
     button({ class: "button button-small", "data-key": label }, () => socket.command({ disclose }), label);
 
