@@ -5,12 +5,11 @@ import { allowableFaults, MOST_FAULTS, withoutFaults, writeChallenge } from "./l
 import { taskText } from "./task-and-result-texts.js";
 import { faultsWord } from "../text/fault-counts.js";
 import { joinUntil } from "../text/live-text.js";
-import { button, byId, el, fill, set } from "../ui/dom.js";
+import { button, el, set } from "../ui/dom.js";
+import { openModal } from "../ui/modal.js";
 import { copyText } from "../ui/clipboard.js";
 import { linkCopied } from "../ui/link-reach.js";
 import { publicLink } from "../ui/public-link.js";
-
-/** @typedef {import("../types.js").PropertyLine} PropertyLine */
 
 const NOTHING = "This run breaks no property. Break one first: the challenge then asks others to do the same.";
 
@@ -37,11 +36,10 @@ export function openCreateDialog({ store, origin, toast }) {
     el("fieldset", {}, el("legend", { class: "over" }, "Allowed faults"), ...most),
     el("label", { class: "challenge-lock" }, locked, "Locked: no parameters, no scenarios, no help from the search"),
     link);
-  const dialog = /** @type {HTMLDialogElement} */ (el("dialog", { class: "dialog", "aria-labelledby": "challenge-set-title" }));
 
   /** The link of the form as it stands. */
   function written() {
-    const values = new FormData(/** @type {HTMLFormElement} */ (form));
+    const values = new FormData(form);
     const allowed = Object.fromEntries(kinds.map((kind) => [kind, Number(values.get(kind))]));
     const aim = writeChallenge({ goal: String(values.get("goal")), allowed, locked: values.has("locked") });
     return origin + `/${start}#${aim}`;
@@ -51,18 +49,16 @@ export function openCreateDialog({ store, origin, toast }) {
   const write = () => set(link, { value: shared() });
   form.addEventListener("input", write);
   form.addEventListener("submit", (event) => event.preventDefault());
-  dialog.addEventListener("close", () => dialog.remove());
-  fill(dialog, el("h2", { id: "challenge-set-title" }, "Create a challenge"),
+  const dialog = openModal({ "aria-labelledby": "challenge-set-title" },
+    el("h2", { id: "challenge-set-title" }, "Create a challenge"),
     el("p", { class: "muted small" }, "A person who opens the link sees the run without your faults, and has to cause the same violation."),
     form, el("div", { class: "measure-hands" },
       button({ class: "button button-main" }, async () => {
         if (await copyText(shared())) toast(linkCopied(shared()), { hint: "A person who opens it takes the challenge." });
-        else /** @type {HTMLInputElement} */ (link).select();
+        else link.select();
       }, "Copy the link"),
       button({ class: "button" }, () => dialog.ownerDocument.defaultView?.open(written()), "Try it"),
       button({ class: "button button-quiet" }, () => dialog.close(), "Close")));
-  byId("stage").ownerDocument.body.append(dialog);
   write();
-  dialog.showModal();
   return undefined;
 }

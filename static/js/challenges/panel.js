@@ -1,6 +1,6 @@
 // The panel of a challenge: the task, how many faults are allowed and used, hints, and the result.
 import { faultsWord } from "../text/fault-counts.js";
-import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
+import { button, byId, crossButton, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
 /** @typedef {import("./check-solution.js").Standing} Standing */
@@ -28,8 +28,7 @@ export function createChallengePanel(acts) {
     Object.entries(LABELS).map(([act, label]) =>
       [act, button({ class: "button button-small" }, acts[/** @type {Act} */ (act)], label)])));
   const handIn = button({ class: "button button-small challenge-hand-in" }, acts.handIn, "Copy the link to hand in");
-  const leave = button({ class: "button button-small button-icon button-quiet", "aria-label": "Leave the challenge" },
-    acts.leave, icon("close"));
+  const leave = crossButton("Leave the challenge", acts.leave);
   fill(root, icon("flag", "challenge-flag"), parts.head, leave,
     el("div", { class: "challenge-say" }, parts.title, parts.text, parts.budget),
     el("div", { class: "challenge-hands" }, ...Object.values(hands)),

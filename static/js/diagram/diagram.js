@@ -3,9 +3,6 @@
  * drags.
  *
  * @typedef {import("../types.js").Selection} Selection
- * @typedef {import("../types.js").Trace} Trace
- * @typedef {import("../types.js").Story} Story
- * @typedef {import("../types.js").Description} Description
  * @typedef {import("./layout/layout-types.js").Marks} Marks
  *
  * @typedef {import("./layout/view.js").View} View

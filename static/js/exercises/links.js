@@ -39,7 +39,7 @@ export function offerLinks(link, toast) {
 
 /** For a browser that refuses to copy. @param {string} address */
 function showLink(address) {
-  const field = /** @type {HTMLInputElement} */ (el("input", { class: "field link", readonly: true, value: address, "aria-label": "Link" }));
+  const field = el("input", { class: "field link", readonly: true, value: address, "aria-label": "Link" });
   const dialog = openModal({ "aria-label": "Link" }, el("h2", {}, howToCopy("link")), field,
     button({ class: "button" }, () => dialog.close(), "Close"));
   field.select();

@@ -23,9 +23,9 @@ export function createExample(name, originals, run) {
     });
     return { path, original: text, field };
   });
-  const scenario = /** @type {HTMLInputElement} */ (el("input", {
+  const scenario = el("input", {
     class: "field", value: last.query, placeholder: "no faults", spellcheck: "false", autocapitalize: "off",
-  }));
+  });
   const editorLink = el("a", { class: "button" }, "Open in the editor");
   const restoreButton = button({ class: "button" }, restore, "Restore");
   const form = el("form", {},

@@ -9,9 +9,9 @@ import { submit } from "../ui/submit.js";
 /** @param {Action} action @param {(values: Values) => void} done @returns {HTMLElement} */
 export function createFields(action, done) {
   const fields = action.fields ?? [];
-  const form = /** @type {HTMLFormElement} */ (el("form", { class: "chooser", autocomplete: "off" },
+  const form = el("form", { class: "chooser", autocomplete: "off" },
     ...fields.map((field) => (field.only ? el("fieldset", { class: "chooser-part", "data-only": field.only }, control(field)) : control(field))),
-    el("button", { class: "button button-main", type: "submit" }, action.label)));
+    el("button", { class: "button button-main", type: "submit" }, action.label));
   const follow = () => {
     showChosenParts(form);
     form.querySelector("input")?.setCustomValidity(action.problem?.(valuesOf(new FormData(form), fields)) ?? "");

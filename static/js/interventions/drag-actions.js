@@ -4,7 +4,6 @@
  *
  * @typedef {{type: "message", name: string} | {type: "gap", left: string, right: string}
  *   | {type: "band", seq: number}} Grip what can be dragged
- * @typedef {import("./intervention.js").Action} Action
  * @typedef {import("./intervention.js").Change} Change
  * @typedef {import("./intervention.js").Held} Held
  * @typedef {import("./intervention.js").Values} Values

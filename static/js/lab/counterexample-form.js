@@ -22,8 +22,7 @@ export function createAttackForm(properties, offers) {
   }));
   const times = SECONDS.map((one) => ({ value: `${one}`, words: `${one} seconds` }));
   const bounds = offers.map(({ kind, label, value }) => {
-    const input = /** @type {HTMLInputElement} */ (
-      el("input", { type: "number", class: "field", name: kind, min: 0, max: MOST, value }));
+    const input = el("input", { type: "number", class: "field", name: kind, min: 0, max: MOST, value });
     return { kind, input, row: el("label", {}, label, input) };
   });
   const faults = el("fieldset", { class: "attack-faults" },

@@ -29,8 +29,8 @@ const EXAMPLE = [
 
 /** @param {string} markdown @param {Keeping} keeping @param {Document} page */
 export function createLessonEditor(markdown, { save, saved, note }, page) {
-  const field = /** @type {HTMLTextAreaElement} */ (el("textarea",
-    { class: "field", "aria-label": "The tour in Markdown", spellcheck: "false", placeholder: EXAMPLE }, markdown));
+  const field = el("textarea",
+    { class: "field", "aria-label": "The tour in Markdown", spellcheck: "false", placeholder: EXAMPLE }, markdown);
   const status = el("div", { role: "status" }, note);
   field.addEventListener("input", () => {
     save(field.value);

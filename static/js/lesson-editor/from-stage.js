@@ -7,8 +7,8 @@ import { plainText } from "../panels/situation.js";
 import { addressOf } from "../player/undo-history.js";
 import { accountAt, leadOf, stopsAt } from "../run/account.js";
 import { joinUntil } from "../text/live-text.js";
-import { button, byId, el, icon } from "../ui/dom.js";
-import { openModal } from "../ui/modal.js";
+import { byId, el } from "../ui/dom.js";
+import { closeButton, openModal } from "../ui/modal.js";
 import { addressOfPath } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { DRAFT, saveDraft, savedDraft } from "./draft.js";
@@ -44,12 +44,7 @@ export async function addMoment(state, origin) {
   const editor = createLessonEditor(markdown, DRAFT, byId("stage").ownerDocument);
   const dialog = openModal(
     { class: "dialog dialog-wide", "aria-label": "My tour" },
-    el(
-      "div",
-      { class: "dialog-head" },
-      el("h2", {}, "Added to your tour"),
-      button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close")),
-    ),
+    el("div", { class: "dialog-head" }, el("h2", {}, "Added to your tour"), closeButton()),
     el(
       "p",
       { class: "small muted" },

@@ -21,8 +21,8 @@ function tooLarge(markdown) {
   return `This tour has ${kilobytes} kB, and a link can carry at most ${SOURCE_BYTES_MAX / 1000} kB. ${advice}`;
 }
 
-/** @param {string} markdown @param {number} [step] from 1 */
-export const ownLessonPath = async (markdown, step = 1) => `/learn/${OWN}/${step}${await lessonFragment(markdown)}`;
+/** @param {string} markdown */
+export const ownLessonPath = async (markdown) => `/learn/${OWN}/1${await lessonFragment(markdown)}`;
 
 /** The tour's name and the step, which is 0 if the path has none. @param {string} path */
 export function readPath(path) {

@@ -31,7 +31,7 @@ function startPart({ starts, depth = 0 }, previous, drawn) {
   }
   let table = previous?.closest("table");
   if (!table) {
-    table = /** @type {HTMLTableElement} */ (el("table", { dir: "auto" }));
+    table = el("table", { dir: "auto" });
     drawn.push(el("span", { class: "lesson-table" }, table));
   }
   if (starts === "row" || table.rows.length === 0) table.insertRow();

@@ -40,9 +40,9 @@ export function createMapLayers(root) {
   const twins = svg("path", { class: "mp-twins" });
   ground.append(gutters, twins, channels, walls);
   const lines = sheet("lines");
-  const nodes = html("div", { class: "mp-nodes", role: "group", "aria-label": "Nodes" });
-  const dots = html("div", { class: "mp-dots", role: "group", "aria-label": "Messages in flight" });
-  const plates = html("div", { class: "mp-plates", "aria-hidden": "true" });
+  const nodes = html("div", { role: "group", "aria-label": "Nodes" });
+  const dots = html("div", { role: "group", "aria-label": "Messages in flight" });
+  const plates = html("div", { "aria-hidden": "true" });
   const more = html("p", { class: "mp-more" });
   const sides = html("p", { class: "mp-sides" });
   const part = html("button", { type: "button", class: "mp-part", hidden: true }, ["Partition…"]);

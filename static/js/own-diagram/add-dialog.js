@@ -9,7 +9,7 @@ import { addLocalEvent, addMessage, after, idOf, lastRow } from "./sketch.js";
 
 /** @param {string} label @param {string[]} [choices] */
 function field(label, choices = []) {
-  const select = /** @type {HTMLSelectElement} */ (el("select", { class: "field" }));
+  const select = el("select", { class: "field" });
   const offer = (/** @type {string[]} */ texts) => fill(select, ...texts.map((text) => el("option", {}, text)));
   offer(choices);
   return { select, offer, row: el("label", {}, el("span", {}, label), select) };

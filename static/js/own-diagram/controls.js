@@ -57,7 +57,7 @@ export function createSwitches(store, { edit, setOption }, mayReveal) {
   show(element, false);
   element.append(el("span", { class: "muted", "aria-hidden": "true" }, "Show"));
   const boxes = Object.entries(switches).map(([name, [label, change]]) => {
-    const box = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox", name }));
+    const box = el("input", { type: "checkbox", name });
     box.addEventListener("change", () => change(box.checked));
     element.append(el("label", {}, box, label));
     return box;

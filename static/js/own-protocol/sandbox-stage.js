@@ -7,7 +7,7 @@ import { RUN_SECONDS } from "../sandbox/limits.js";
 import { createSandbox, mistakeOf } from "../sandbox/sandbox.js";
 import { createStage } from "../stage/create-stage.js";
 import { rerun, shownRun } from "../stage/rerun.js";
-import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
+import { byId, crossButton, el, fill, set, setText, show } from "../ui/dom.js";
 import { siteOrigin } from "../ui/site.js";
 import { followDescription } from "./described-parts.js";
 import { declarationMistake, viewMistake } from "./display-mistakes.js";
@@ -145,10 +145,10 @@ export function createSandboxStage({ address, scenario, fragment, startsOnServer
 
 /** @param {string[]} problems @param {() => void} onDismiss */
 function showMisfits(problems, onDismiss) {
-  const dismiss = button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" }, () => {
+  const dismiss = crossButton("Dismiss", () => {
     show(byId("misfits"), false);
     onDismiss();
-  }, icon("close"));
+  });
   fill(byId("misfits"), el("p", {},
     el("strong", {}, "Parts of the scenario do not fit this code and were left out. "), problems.join(" ")), dismiss);
   show(byId("misfits"), problems.length > 0);

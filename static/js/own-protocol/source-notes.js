@@ -1,12 +1,12 @@
 // The notes above the source, which say where the code came from.
 import { changesLabel } from "../editor/changes.js";
 import { shownName } from "../editor/package-files.js";
-import { button, byId, el, icon } from "../ui/dom.js";
+import { byId, crossButton, el } from "../ui/dom.js";
 
 /** @param {import("../ui/dom.js").Child[]} content */
 export function addNote(...content) {
   const note = el("div", { class: "source-row source-note" }, el("p", {}, ...content),
-    button({ class: "button button-small button-icon button-quiet", "aria-label": "Dismiss" }, () => note.remove(), icon("close")));
+    crossButton("Dismiss", () => note.remove()));
   byId("source-notes").append(note);
 }
 

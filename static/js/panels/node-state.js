@@ -78,7 +78,7 @@ function stateOf(state, id, before) {
 function unflushed(buffered, values) {
   const rows = buffered.map(({ field, flushed }) => ({ field, text: unflushedText(values[field], values[flushed]) }))
     .filter(({ text }) => text);
-  return el("section", { class: "shown", "data-unflushed": true },
+  return el("section", { class: "shown" },
     el("h3", {}, el("span", {}, "Not flushed yet"),
       el("span", { class: "shown-count" }, rows.length > 0 ? "a power loss undoes it" : "nothing")),
     ...rows.map(({ field, text }) => el("p", { class: "small" }, `${words(field)}: ${text}`)));
@@ -191,7 +191,7 @@ function grid({ field, value, before, columns }) {
 /** @param {Shown} shown */
 function ledger({ field, value, before = value }) {
   const { head, numeric, rows, total, gone } = ledgerOf(value, before);
-  const lined = (/** @type {string} */ tag, /** @type {string[]} */ cells) => cells.map((cell, at) =>
+  const lined = (/** @type {"td" | "th"} */ tag, /** @type {string[]} */ cells) => cells.map((cell, at) =>
     el(tag, { class: numeric[at] ? "amount" : null, scope: tag === "th" ? "col" : null }, cell));
   const body = rows.map(({ cells, fresh }, at) => el("tr", { class: fresh ? "fresh" : null },
     el("td", { class: "line" }, at + 1), ...lined("td", cells),
@@ -215,6 +215,7 @@ function history({ node, field, value, before = value }) {
   const part = (/** @type {number} */ from, /** @type {number} */ to) =>
     el("ol", { class: "history", start: from + 1 },
       ...items.slice(from, to).map((one) => entry(one, false)));
+  /** @type {HTMLElement[]} */
   const body = items.length ? [part(folded, items.length)] : [];
   const fold = () => unfolds(`${node} ${field}`, `${folded} earlier`, () => part(0, folded));
   if (folded) body.unshift(fold());

@@ -5,8 +5,6 @@ import { openConnection } from "../connection/transport.js";
 import { focused, set } from "../ui/dom.js";
 import { CLOSE_CODES } from "../wire.js";
 
-/** @typedef {import("../connection/reconnecting-socket.js").What} What */
-
 const PATIENCE_MS = 8_000;
 
 /** Where a new room is led from. Its secrets stand behind the #, so no log has them. Pure.

@@ -6,7 +6,6 @@ import { byId } from "../ui/dom.js";
 
 /** @typedef {import("../interventions/intervention.js").Change} Change */
 /** @typedef {ReturnType<typeof import("../player/session.js").createSession>} Session */
-/** @typedef {"viewer" | "host" | "screen"} Mode */
 /**
  * @typedef {object} Reins who may lead the stage: held, its own person may not
  * @property {(() => string) | null} held what to say instead

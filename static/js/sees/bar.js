@@ -6,7 +6,7 @@ const CHOICES = { both: "Both", a: "Run A", b: "Run B" };
 /** @param {{toggle: () => void, choose: (node: string) => void, showRuns: (key: string) => void}} hands */
 export function createBar({ toggle, choose, showRuns }) {
   const mask = button({ id: "sees-switch", role: "switch" }, toggle);
-  const nodes = /** @type {HTMLSelectElement} */ (el("select", { class: "field", "aria-label": "Node" }));
+  const nodes = el("select", { class: "field", "aria-label": "Node" });
   nodes.addEventListener("change", () => choose(nodes.value));
   const choices = Object.entries(CHOICES).map(([key, name]) =>
     button({ class: "button button-small", "data-key": key }, () => showRuns(key), name),

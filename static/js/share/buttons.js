@@ -59,7 +59,7 @@ export function createButtons(notice, closed) {
   /** The click may have ended while the text was loading. Then a second click can still copy it. @param {string} text */
   async function copyOrOffer(text, offersButton = true) {
     if (await copyText(text)) return "Copied";
-    const field = /** @type {HTMLTextAreaElement} */ (el("textarea", { class: "field link", readonly: true, rows: 3 }, text));
+    const field = el("textarea", { class: "field link", readonly: true, rows: 3 }, text);
     const again = button({ class: "button", "aria-live": "polite" }, async () => {
       if (!await copyOrOffer(text, false)) return;
       again.textContent = "Copied";

@@ -1,15 +1,15 @@
 // The Share button of the table and of two protocols side by side. It copies the link, and offers the page as a picture.
 import { copyText, copyWhenLoaded } from "../ui/clipboard.js";
-import { button, byId, el, fill, icon } from "../ui/dom.js";
+import { byId, el, fill } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { linkCopied, reachWarning } from "../ui/link-reach.js";
-import { openModal } from "../ui/modal.js";
+import { closeButton, openModal } from "../ui/modal.js";
 import { pageAsSvg } from "../ui/page-as-svg.js";
 import { publicLink } from "../ui/public-link.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { createButtons } from "./buttons.js";
 import { pastedHtml } from "./pasted-html.js";
-import { option } from "./pieces.js";
+import { linkField, option } from "./pieces.js";
 import { asPng, dataAddress } from "./svg-to-png.js";
 
 /** @typedef {{title: string, link: string, fileName: string}} Comparison `fileName`: without a suffix */
@@ -59,9 +59,7 @@ function openDialog({ title, link, fileName }, draw, part, isCopied) {
   });
   const notice = el("p", { class: "small muted", role: "status" }, isCopied ? linkCopied(link) : reachWarning(link));
   const { action, save } = createButtons(notice, new AbortController().signal);
-  const field = /** @type {HTMLInputElement} */ (
-    el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link" })
-  );
+  const field = linkField(link);
   const file = async (/** @type {string} */ text, /** @type {string} */ type) => new Blob([text], { type });
   const copy = action("Copy picture and link", "Copy picture and link", async () => {
     const png = asPng(svg, link);
@@ -77,10 +75,9 @@ function openDialog({ title, link, fileName }, draw, part, isCopied) {
     return "";
   });
   copy.classList.add("button-main");
-  const close = button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"));
-  const dialog = openModal(
+  openModal(
     { class: "dialog share-offer share-comparison", "aria-labelledby": "share-title", closedby: "any" },
-    el("div", { class: "share-line" }, el("h2", { id: "share-title" }, "Share this comparison"), close),
+    el("div", { class: "share-line" }, el("h2", { id: "share-title" }, "Share this comparison"), closeButton()),
     el(
       "div",
       { class: "share-line share-actions" },

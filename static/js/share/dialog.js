@@ -1,8 +1,8 @@
 // The share dialog: its tabs, and the link with the title and the notes that all of them share.
 import { withNotes } from "../text/link-notes.js";
 import { joinUntil } from "../text/live-text.js";
-import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
-import { openModal } from "../ui/modal.js";
+import { button, byId, el, fill, set, show } from "../ui/dom.js";
+import { closeButton, openModal } from "../ui/modal.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { createButtons } from "./buttons.js";
@@ -55,13 +55,7 @@ export async function openShareDialog(stage, options = {}) {
   );
   const dialog = openModal(
     { id: "share-dialog", class: "dialog share", "aria-labelledby": "share-title", closedby: "any" },
-    el(
-      "div",
-      { class: "share-head" },
-      el("h2", { id: "share-title" }, "Share this run"),
-      tabs.list,
-      button({ class: "button button-icon", "aria-label": "Close" }, shared.close, icon("close")),
-    ),
+    el("div", { class: "share-head" }, el("h2", { id: "share-title" }, "Share this run"), tabs.list, closeButton()),
     ...tabs.panels,
     notice,
   );

@@ -41,9 +41,7 @@ export function embedTab(shared) {
   const { description, count } = shared.state;
   const { action, copy } = shared.buttons;
   const faults = option(description.drawn ? "Readers may change the diagram" : "Readers may add faults");
-  const field = /** @type {HTMLTextAreaElement} */ (
-    el("textarea", { class: "field link", readonly: true, rows: 6, "aria-label": "Code to embed" })
-  );
+  const field = el("textarea", { class: "field link", readonly: true, rows: 6, "aria-label": "Code to embed" });
   const shown = () => {
     const options = { title: description.title, count, faults: faults.input.checked, notes: shared.notes };
     field.value = embedCode(new URL(shared.link()), options);

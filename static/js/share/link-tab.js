@@ -8,7 +8,7 @@ import { lacks } from "../ui/site.js";
 import { pathOf, previewAddress, shortLinkWith } from "./addresses.js";
 import { checked } from "./files.js";
 import { noteFields } from "./note-fields.js";
-import { imageOrReason, row, showsAllNodes } from "./pieces.js";
+import { imageOrReason, linkField, row, showsAllNodes } from "./pieces.js";
 
 /** @typedef {import("./types.js").Shared} Shared */
 
@@ -85,9 +85,7 @@ function teachingRow(shared, { id, label, detail, act }) {
 function linkFoot(shared, copied) {
   const { action, copy } = shared.buttons;
   const [name, subject] = lacks("pages") ? ["Text to paste into Parley", "text"] : ["Link", "link"];
-  const field = /** @type {HTMLInputElement} */ (
-    el("input", { class: "field link", id: "share-link", readonly: true, value: shared.link(), "aria-label": name })
-  );
+  const field = linkField(shared.link(), { id: "share-link", "aria-label": name });
   field.addEventListener("focus", () => field.select());
   const status = el("strong", { class: "share-status", role: "status" });
   if (!lacks("pages")) say(copied, howToCopy("link"));

@@ -3,7 +3,7 @@ import { toldCount, withAccount } from "../panels/account/follow.js";
 import { faultNumber } from "../panels/account/number.js";
 import { accountAt, isFault, linesAt } from "../run/account.js";
 import { isAddedKey, lengthOf, NOTE_MAX_CHARS, NOTES_MAX, plainLine, TITLE_MAX_CHARS } from "../text/link-notes.js";
-import { button, el, icon, set, setText, show } from "../ui/dom.js";
+import { button, crossButton, el, set, setText, show } from "../ui/dom.js";
 import { elementByKey, reconcile } from "../ui/svg.js";
 
 /** @typedef {import("../run/account.js").Line} Line */
@@ -91,13 +91,7 @@ export function noteFields(store, state, onChange) {
         return "";
       },
     );
-    const remove =
-      !isFault(line) &&
-      button(
-        { class: "button button-small button-icon button-quiet", "aria-label": `Remove the note at tick ${tick}` },
-        () => removeNote(key),
-        icon("close"),
-      );
+    const remove = !isFault(line) && crossButton(`Remove the note at tick ${tick}`, () => removeNote(key));
     const label = el("label", { for: id }, text);
     return el(
       "li",
@@ -133,9 +127,7 @@ export function noteFields(store, state, onChange) {
  * @param {(text: string) => string} take returns why it does not take the text, or "" */
 function textField(attributes, maxChars, take) {
   const problem = el("p", { class: "share-problem", role: "alert" });
-  const input = /** @type {HTMLInputElement} */ (
-    el("input", { class: "field", dir: "auto", autocomplete: "off", ...attributes })
-  );
+  const input = el("input", { class: "field", dir: "auto", autocomplete: "off", ...attributes });
   input.addEventListener("input", () => {
     const text = plainLine(input.value);
     const tooLong = lengthOf(text) > maxChars ? `Too long: only the first ${maxChars} characters are shared.` : "";

@@ -1,16 +1,16 @@
 // What “Copy picture and link” puts on the clipboard, and the dialog for a browser that cannot copy both.
 import { joinUntil } from "../text/live-text.js";
 import { copyText } from "../ui/clipboard.js";
-import { button, byId, el, icon, show } from "../ui/dom.js";
+import { button, byId, el, show } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { reachWarning } from "../ui/link-reach.js";
-import { openModal } from "../ui/modal.js";
+import { closeButton, openModal } from "../ui/modal.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { filesOf, linkToShare } from "./files.js";
 import { dataAddressOf, pastedHtml } from "./pasted-html.js";
-import { imageOrReason, showsAllNodes } from "./pieces.js";
+import { imageOrReason, linkField, showsAllNodes } from "./pieces.js";
 
 const NO_ADDRESS = "This page has no address, so the link works only when it is pasted into Parley.";
 
@@ -42,9 +42,7 @@ export async function pictureAndLink(state, address, files = filesOf) {
 /** @param {Promise<Blob>} picture @param {string} link @param {{title: string, hint: string, fileName: string}} words */
 async function copyLinkAndOffer(picture, link, { title, hint, fileName }) {
   const [isCopied] = await Promise.all([copyText(link), loadSheet(byId("share").dataset.sheet ?? "")]);
-  const field = /** @type {HTMLInputElement} */ (
-    el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link" })
-  );
+  const field = linkField(link);
   const outcome = isCopied ? "Link copied, without the picture" : `Nothing was copied. ${howToCopy("link")}`;
   const heading = el("h2", { id: "copied-title" }, outcome);
   const preview = imageOrReason(title, "Drawing…");
@@ -53,10 +51,9 @@ async function copyLinkAndOffer(picture, link, { title, hint, fileName }) {
     async () => saveAs(fileName, await picture, "image/png"),
     "Save picture",
   );
-  const close = button({ class: "button button-icon", "aria-label": "Close" }, () => dialog.close(), icon("close"));
-  const dialog = openModal(
+  openModal(
     { class: "dialog share-offer", "aria-labelledby": "copied-title", closedby: "any" },
-    el("div", { class: "share-line" }, heading, close),
+    el("div", { class: "share-line" }, heading, closeButton()),
     el("div", { class: "share-line" }, field, save),
     hint && el("p", { class: "small muted" }, hint),
     ...preview.nodes,

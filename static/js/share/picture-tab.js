@@ -112,7 +112,7 @@ function qrCode(shared) {
 
 /** The field for the storyboard's ticks. @param {(panels: string) => void} onInput */
 function panelsField(onInput) {
-  const field = /** @type {HTMLInputElement} */ (el("input", { class: "field", placeholder: "key moments" }));
+  const field = el("input", { class: "field", placeholder: "key moments" });
   field.addEventListener("input", () => onInput(field.value));
   return el("label", { class: "share-line share-panels" }, "Ticks of up to six panels", field);
 }
@@ -121,9 +121,7 @@ function panelsField(onInput) {
  * @param {State} state @param {string} chosen @param {(part: string) => void} onChoice */
 function partChoice({ trace, count, until }, chosen, onChoice) {
   const max = trace.partial ? until : (trace.events[trace.events.length - 1]?.at ?? 0);
-  const [first, last] = [0, max].map(
-    (value) => /** @type {HTMLInputElement} */ (el("input", { class: "field", type: "number", min: 0, max, value })),
-  );
+  const [first, last] = [0, max].map((value) => el("input", { class: "field", type: "number", min: 0, max, value }));
   const ticks = () => `ticks=${first.value || 0}-${last.value || max}`;
   const range = el(
     "div",

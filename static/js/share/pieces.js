@@ -24,6 +24,10 @@ export function imageOrReason(alt, waiting) {
   return { nodes: [image, status], load };
 }
 
+/** @param {string} link @param {import("../ui/dom.js").Attributes} [attributes] */
+export const linkField = (link, attributes) =>
+  el("input", { class: "field link", readonly: true, value: link, "aria-label": "Link", ...attributes });
+
 /** @param {string} title @param {Child} detail @param {Child[]} actions */
 export function row(title, detail, ...actions) {
   const words = el("div", {}, el("strong", {}, title), el("div", { class: "small muted" }, detail));
@@ -42,7 +46,7 @@ export const showsAllNodes = (subject, { sees, trace }) =>
 
 /** @param {string} label @param {string} [detail] */
 export function option(label, detail = "") {
-  const input = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox" }));
+  const input = el("input", { type: "checkbox" });
   const words = el("span", {}, label, detail && el("span", { class: "small muted" }, detail));
   return { input, node: el("label", { class: "switch" }, input, words) };
 }

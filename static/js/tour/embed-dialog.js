@@ -20,9 +20,7 @@ export async function openEmbedDialog({ name, lesson }, markdown, origin) {
   const link = publicLink(new URL(addressOfPath(path), origin).href);
   const code = frameCode(link, lesson.title, FRAME_HEIGHT_PX);
   const warning = reachWarning(link, "This code");
-  const field = /** @type {HTMLTextAreaElement} */ (
-    el("textarea", { class: "field", readonly: true, rows: 5, "aria-label": "Code to embed" }, code)
-  );
+  const field = el("textarea", { class: "field", readonly: true, rows: 5, "aria-label": "Code to embed" }, code);
   const status = el("span", { role: "status" });
   async function copy() {
     field.select();

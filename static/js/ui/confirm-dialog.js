@@ -1,5 +1,6 @@
 // Asks before something that cannot be undone, and says what will happen to whom.
-import { button, byId, el, focused } from "./dom.js";
+import { button, el, focused } from "./dom.js";
+import { openModal } from "./modal.js";
 
 /**
  * @typedef {object} Asking
@@ -13,24 +14,20 @@ import { button, byId, el, focused } from "./dom.js";
  * by then under the same data-key.
  * @param {Asking} asking @param {() => void} act */
 export function confirmThen({ title, text, act: yes, stay }, act) {
-  const page = byId("stage").ownerDocument;
   const opener = focused();
   const key = opener?.getAttribute("data-key");
   const close = (/** @type {string} */ answer) => () => root.close(answer);
-  const root = /** @type {HTMLDialogElement} */ (el("dialog", { class: "dialog confirm",
+  const root = openModal({ class: "dialog confirm",
     role: "alertdialog", "aria-labelledby": "confirm-title", "aria-describedby": "confirm-text" },
   el("h2", { id: "confirm-title" }, title),
   el("p", { id: "confirm-text" }, text),
   el("div", { class: "confirm-hands" },
     button({ class: "button", autofocus: true }, close(""), stay),
-    button({ class: "button button-bad" }, close("yes"), yes))));
+    button({ class: "button button-bad" }, close("yes"), yes)));
   root.addEventListener("close", () => {
-    root.remove();
     if (opener && !opener.isConnected && key) {
-      /** @type {HTMLElement | null} */ (page.querySelector(`[data-key="${CSS.escape(key)}"]`))?.focus();
+      /** @type {HTMLElement | null} */ (document.querySelector(`[data-key="${CSS.escape(key)}"]`))?.focus();
     }
     if (root.returnValue === "yes") act();
   });
-  page.body.append(root);
-  root.showModal();
 }

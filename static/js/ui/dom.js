@@ -40,7 +40,7 @@ function present(children) {
   return kept.map((child) => (child instanceof Node ? child : String(child)));
 }
 
-/** @param {string} tag @param {Attributes} [attributes] @param {Child[]} children */
+/** @template {keyof HTMLElementTagNameMap} Tag @param {Tag} tag @param {Attributes} [attributes] @param {Child[]} children */
 export function el(tag, attributes = {}, ...children) {
   const node = document.createElement(tag);
   set(node, attributes);
@@ -67,6 +67,10 @@ export function button(attributes, act, ...children) {
   node.addEventListener("click", act);
   return node;
 }
+
+/** A small cross that closes or removes something. @param {string} label @param {() => void} act */
+export const crossButton = (label, act) =>
+  button({ class: "button button-small button-icon button-quiet", "aria-label": label }, act, icon("close"));
 
 const CONTROLS = "a, button, label, summary, .term";
 /** What is being pressed. @type {Element | null} */
@@ -153,37 +157,25 @@ const browserStorage = () => (isEmbedded() ? IN_MEMORY : localStorage);
 const tabStorage = () => (isEmbedded() ? IN_MEMORY : sessionStorage);
 
 /** @param {string} key @param {string} fallback */
-export function recall(key, fallback) {
+export function recall(key, fallback, storage = browserStorage) {
   try {
-    return browserStorage().getItem(key) ?? fallback;
-  } catch {
-    return fallback;
-  }
-}
-
-/** What this tab alone remembers. @param {string} key @param {string} fallback */
-export function recallInTab(key, fallback) {
-  try {
-    return tabStorage().getItem(key) ?? fallback;
+    return storage().getItem(key) ?? fallback;
   } catch {
     return fallback;
   }
 }
 
 /** @param {string} key @param {string} value */
-export function rememberInTab(key, value) {
+export function remember(key, value, storage = browserStorage) {
   try {
-    tabStorage().setItem(key, value);
-  } catch {
-    // As below.
-  }
-}
-
-/** @param {string} key @param {string} value */
-export function remember(key, value) {
-  try {
-    browserStorage().setItem(key, value);
+    storage().setItem(key, value);
   } catch {
     // Private windows may refuse; the setting then lasts as long as the page.
   }
 }
+
+/** What this tab alone remembers. @param {string} key @param {string} fallback */
+export const recallInTab = (key, fallback) => recall(key, fallback, tabStorage);
+
+/** @param {string} key @param {string} value */
+export const rememberInTab = (key, value) => remember(key, value, tabStorage);

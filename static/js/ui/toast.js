@@ -1,5 +1,5 @@
 // Short notices that disappear by themselves. An error, or an answer that took long, stays until it is closed.
-import { button, el, icon } from "./dom.js";
+import { crossButton, el } from "./dom.js";
 
 const STAY_MS = 5_000;
 const MOST = 3;
@@ -8,8 +8,7 @@ const MOST = 3;
 export function createToasts(root) {
   /** @param {string} text @param {{hint?: string, bad?: boolean, stays?: boolean, code?: string}} [more] */
   function toast(text, { hint = "", bad = false, stays = bad, code = "" } = {}) {
-    const shut = () => note.remove();
-    const close = button({ class: CLOSE, "aria-label": "Dismiss" }, shut, icon("close"));
+    const close = crossButton("Dismiss", () => note.remove());
     const note = el("div", { class: bad ? "toast toast-bad" : "toast" },
       el("div", {}, el("p", {}, text), hint && el("p", { class: "small muted" }, hint),
         code && el("code", {}, code)), close);
@@ -19,7 +18,5 @@ export function createToasts(root) {
   }
   return toast;
 }
-
-const CLOSE = "button button-small button-icon button-quiet";
 
 /** @typedef {ReturnType<typeof createToasts>} Toast */

@@ -2,11 +2,9 @@
  * Matches the messages of two runs by name: finds those of the earlier run that the new run does
  * not have, sends at another time, or sends with other content.
  *
- * @typedef {import("../../types.js").Trace} Trace
  * @typedef {import("../../types.js").Story} Story
  * @typedef {import("../../types.js").StoryMessage} StoryMessage
  * @typedef {import("../../types.js").WireEvent} WireEvent
- * @typedef {import("../../types.js").Past} Past
  */
 
 /** Whether two values that came as JSON are equal; what is missing is null.

@@ -8,6 +8,7 @@
  * @typedef {{left: number, right: number}} Strips how wide the strip at each edge is
  */
 
+import { countWhile } from "../../run/binary-search.js";
 import { AXIS_PX } from "../layout/lifelines.js";
 import { PACE } from "./pointed-tick.js";
 
@@ -41,16 +42,7 @@ function beyond(events, places, tick) {
 }
 
 /** The first event at a tick or later. @param {{at: number}[]} events @param {number} tick */
-function sought(events, tick) {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle].at < tick) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const sought = (events, tick) => countWhile(events, ({ at }) => at < tick);
 
 /** Clearly above (-1), clearly below (1), or at a height. @param {number} y @param {number} mark */
 export const aboveOrBelow = (y, mark) => (Math.abs(y - mark) < CLEAR ? 0 : Math.sign(y - mark));

@@ -4,7 +4,6 @@
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./layout-types.js").Mark} Mark
- * @typedef {import("./layout-types.js").Caption} Caption
  * @typedef {import("./label-placement.js").Ground} Ground
  */
 

@@ -7,7 +7,6 @@
  * @typedef {import("../../types.js").Trace} Trace
  * @typedef {import("../../types.js").Story} Story
  * @typedef {import("../../types.js").StoryMessage} StoryMessage
- * @typedef {import("../../types.js").Description} Description
  * @typedef {import("../../types.js").WireEvent} WireEvent
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./layout-types.js").Arrow} Arrow

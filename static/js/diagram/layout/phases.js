@@ -3,7 +3,6 @@
  * on one line near the band's top edge.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
- * @typedef {import("./boxes.js").Box} Box
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("../../run/phases.js").PhaseBand} PhaseBand
  * @typedef {import("./layout-types.js").PhaseName} PhaseName

@@ -28,8 +28,7 @@ export function openTraitorPanel(id, store, hands) {
 
 /** @param {Store} store @param {Hands} hands */
 function made(store, hands) {
-  const root = /** @type {HTMLDialogElement} */ (
-    el("dialog", { id: "desk", class: "dialog desk", "aria-labelledby": "desk-title" }));
+  const root = el("dialog", { id: "desk", class: "dialog desk", "aria-labelledby": "desk-title" });
   byId("stage").ownerDocument.body.append(root);
   store.watch(["trace"], ({ trace }) => root.open && trace.done && draw(store, hands));
   return root;
@@ -138,13 +137,13 @@ function sortOf(cell) {
 /** @param {Desk} desk @param {Cell} cell @param {string} label @param {Act} go */
 function inside(desk, cell, label, go) {
   const notes = [cell.reason, ...cell.fixed].filter(Boolean);
-  const truth = (cell.lie || cell.silent) && el("small", { class: "desk-honest" },
+  const truth = (cell.lie || cell.silent) && el("small", {},
     cell.honest ? `should say ${cell.honest}` : "should be sent");
   const word = cell.silent ? "silence" : "lie";
   return [
     ...(cell.reason ? [el("span", {}, cell.said)] : controls(desk, cell, label, go)),
     truth, truth && el("strong", { class: "desk-word" }, word),
-    ...notes.map((note) => el("small", { class: "desk-fixed" }, note)),
+    ...notes.map((note) => el("small", {}, note)),
   ];
 }
 
@@ -174,7 +173,7 @@ function select(key, label, choices, value, done) {
   const options = choices.map((one) =>
     el("option", { value: one.value, selected: one.value === value }, one.label));
   const made = el("select", { class: "field", "aria-label": label, "data-key": key }, ...options);
-  made.addEventListener("change", () => done(/** @type {HTMLSelectElement} */ (made).value));
+  made.addEventListener("change", () => done(made.value));
   return made;
 }
 

@@ -5,7 +5,8 @@ import { realNodes } from "../../run/twins.js";
 import { formatValue } from "../../text/format.js";
 import { gameRules } from "./rules.js";
 import { castText } from "./text.js";
-import { button, byId, el, fill, icon, setText } from "../../ui/dom.js";
+import { button, byId, el, fill, setText } from "../../ui/dom.js";
+import { closeButton } from "../../ui/modal.js";
 
 /** @typedef {import("../types.js").Parts} Parts */
 
@@ -19,16 +20,15 @@ const GENERALS = { slug: "byzantine-generals", nodes: 4, query: "n=4&m=1&order=a
 
 /** @param {Pick<Parts, "stage" | "place" | "socket">} parts */
 export function createGameSetup({ stage, place, socket }) {
-  const form = /** @type {HTMLFormElement} */ (el("form", { class: "game-setup", autocomplete: "off" }));
+  const form = el("form", { class: "game-setup", autocomplete: "off" });
   const note = el("p", { class: "muted small" });
   const start = el("button", { class: "button button-main", type: "submit" }, "Start the game");
-  const root = /** @type {HTMLDialogElement} */ (el("dialog",
+  const root = el("dialog",
     { id: "game-setup", class: "dialog", "aria-labelledby": "game-setup-title" },
     el("div", { class: "dialog-head" },
       el("h2", { id: "game-setup-title", tabindex: -1, autofocus: true }, "Traitor game"),
-      button({ class: "button button-icon button-quiet", "aria-label": "Close" },
-        () => root.close(), icon("close"))),
-    note, form));
+      closeButton("button-quiet")),
+    note, form);
   const { description } = stage.store.get();
   const playersCanLie = !whyNoSuchFault(description, "traitor");
   // An own protocol may have replaced the library, and the generals with it.

@@ -2,8 +2,8 @@
 import { decodeSource } from "../../editor/source-link.js";
 import { looksLikeLesson, markdownIn } from "../../lesson/link.js";
 import { post, problemsOf, readLesson, tourMarkdown } from "../../lesson/load.js";
-import { button, byId, el, icon } from "../../ui/dom.js";
-import { openModal, showProblem } from "../../ui/modal.js";
+import { button, byId, el } from "../../ui/dom.js";
+import { closeButton, openModal, showProblem } from "../../ui/modal.js";
 
 /** @typedef {{name: string, title: string, steps: number}} ListedTour a step counts as one minute */
 
@@ -49,11 +49,11 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
 
   /** @param {string[]} titles of the open lesson's steps; none if no lesson is open */
   function openDialog(titles) {
-    const chooser = /** @type {HTMLInputElement} */ (el("input", { type: "file", accept: ".md,.markdown,.txt", "aria-label": "Tour file" }));
+    const chooser = el("input", { type: "file", accept: ".md,.markdown,.txt", "aria-label": "Tour file" });
     chooser.addEventListener("change", () => chooser.files?.[0] && upload(chooser.files[0]));
     dialog = openModal({ "aria-label": "Tour", class: "dialog lesson-dialog" },
       el("div", { class: "dialog-head" }, el("h2", {}, "Tour"),
-        button({ class: "button button-icon button-quiet", "aria-label": "Close" }, () => dialog?.close(), icon("close"))),
+        closeButton("button-quiet")),
       titles.length > 0 && el("section", {}, el("h3", {}, "Go to a step"),
         choices(titles.map((title, index) => commandButton(`${index + 1}. ${title}`, { step: index + 1 }, "lesson-choice"))),
         el("p", { class: "room-buttons" }, commandButton("Results", { step: titles.length + 1 }),

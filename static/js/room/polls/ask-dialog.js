@@ -5,7 +5,8 @@ import { questionWords, reasonWords } from "./options-and-histogram.js";
 import { createOwnQuestion } from "./own-question-form.js";
 import { letter, premiseAndQuestion } from "./status-texts.js";
 import { joinUntil } from "../../text/live-text.js";
-import { button, byId, el, fill, focused, icon, show } from "../../ui/dom.js";
+import { button, byId, el, fill, focused, show } from "../../ui/dom.js";
+import { closeButton } from "../../ui/modal.js";
 
 /** @typedef {import("../../wire.js").RoomIdea} Idea */
 /** @typedef {import("../../wire.js").RoomIdeas} Ideas */
@@ -20,17 +21,17 @@ export function createPollDialog({ stage, place, socket, put }) {
   const best = el("div", { class: "idea idea-best" });
   const list = el("ul", { class: "ideas" });
   const others = el("details", {}, el("summary", {}, "Other questions"), list);
-  const answers = /** @type {HTMLInputElement} */ (el("input", { type: "checkbox", id: "ask-answers" }));
+  const answers = el("input", { type: "checkbox", id: "ask-answers" });
   const own = createOwnQuestion((question) =>
     ask({ ...question, scenario: place.state && joinUntil(place.state), count: at, made: "hand" }));
   const ownFold = el("details", {}, el("summary", {}, "Write your own"), own.root);
   const answersLabel = el("label", { class: "small" }, answers, " Show me the answers");
   const title = el("h2", { id: "ask-title", tabindex: -1, autofocus: true }, drawn ? "Ask about this diagram" : "Ask what happens next");
-  const root = /** @type {HTMLDialogElement} */ (el("dialog",
+  const root = el("dialog",
     { id: "ask-desk", class: "dialog ask-desk", "aria-labelledby": "ask-title" },
     el("div", { class: "dialog-head" }, title,
-      button({ class: "button button-icon button-quiet", "aria-label": "Close" }, shut, icon("close"))),
-    ...(drawn ? [el("p", { class: "muted small" }, ABOUT_DRAWING), own.root] : [best, answersLabel, others, ownFold])));
+      closeButton("button-quiet")),
+    ...(drawn ? [el("p", { class: "muted small" }, ABOUT_DRAWING), own.root] : [best, answersLabel, others, ownFold]));
   /** @type {Ideas | undefined} */
   let shown;
   let at = 0;
@@ -48,14 +49,10 @@ export function createPollDialog({ stage, place, socket, put }) {
     root.showModal();
   }
 
-  function shut() {
-    root.close();
-  }
-
   /** @param {{[field: string]: any}} question */
   function ask(question) {
     socket.command({ ask: question });
-    shut();
+    root.close();
   }
 
   function draw() {

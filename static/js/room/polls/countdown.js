@@ -28,10 +28,10 @@ export function createClock(face, now) {
 /** @param {Pick<import("../types.js").Parts, "place" | "socket">} parts */
 export function createCountdown({ place, socket }) {
   const face = el("span", { class: "class-clock", role: "timer", "aria-label": "Time left" });
-  const control = /** @type {HTMLSelectElement} */ (el("select", { class: "field", "aria-label": "Countdown", "data-key": "countdown" },
+  const control = el("select", { class: "field", "aria-label": "Countdown", "data-key": "countdown" },
     el("option", { value: "", hidden: true }, "Countdown"),
     ...CHOICES_S.map((seconds) => el("option", { value: seconds }, clockText(seconds * 1000))),
-    el("option", { value: 0 }, "Off")));
+    el("option", { value: 0 }, "Off"));
   control.addEventListener("change", () => {
     socket.command({ countdown: Number(control.value) });
     control.value = "";

@@ -9,9 +9,9 @@ const REFRESH_MS = 1_000;
 /** @param {Pick<import("../types.js").Parts, "place" | "socket">} parts */
 export function createLiveCounts({ place, socket }) {
   const body = el("div", {});
-  const root = /** @type {HTMLDetailsElement} */ (el("details", { class: "question-counts" },
+  const root = el("details", { class: "question-counts" },
     el("summary", { "data-key": "counts" }, "How they have voted"),
-    el("p", { class: "small muted" }, "Only teachers see this before the answer."), body));
+    el("p", { class: "small muted" }, "Only teachers see this before the answer."), body);
   let shownFor = "";
 
   function ask() {

@@ -127,8 +127,8 @@ const widthOf = ({ options }) => (options.every((one) => one.length <= SHORT) ? 
 
 /** @param {number} place @param {boolean} checked */
 function radio(place, checked) {
-  const input = /** @type {HTMLInputElement} */ (el("input",
-    { type: "radio", name: "choice", value: place, "data-key": `choice ${place}` }));
+  const input = el("input",
+    { type: "radio", name: "choice", value: place, "data-key": `choice ${place}` });
   input.checked = checked;
   return input;
 }

@@ -97,5 +97,5 @@ export function createOwnQuestion(ask) {
 }
 
 /** @param {import("../../ui/dom.js").Attributes} attributes */
-const field = (attributes) => /** @type {HTMLInputElement} */ (el("input",
-  { dir: "auto", type: "text", autocomplete: "off", ...attributes }));
+const field = (attributes) => el("input",
+  { dir: "auto", type: "text", autocomplete: "off", ...attributes });
