@@ -3,6 +3,7 @@
 import gzip
 import json
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator
@@ -24,6 +25,14 @@ OWN_FILES = Path(__file__).parent / "published_files"
 def run_publish(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
     command = [sys.executable, "-m", "playground", "publish", *map(str, arguments)]
     return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False)
+
+
+def copy_of_parley(root: Path) -> Path:
+    """A checkout in which `run_publish` works, and whose files may be changed."""
+    for name in ("docs", "playground", "protocols", "static", "templates"):
+        shutil.copytree(ROOT / name, root / name)
+    shutil.copy(ROOT / "LICENSE", root)
+    return root
 
 
 def publish_for_tests(folder: Path, builds: Path) -> None:

@@ -68,8 +68,8 @@ def site_files(parts: Parts, lessons: Sequence[Path]) -> dict[str, bytes]:
     slugs = dict.fromkeys((*own_slugs(), *slugs_with_runs()))  # a mistake shows at once
     library_cards = tour_cards()  # before the first part, so that forked workers have them
     python = parts.add(_python_part, "python", parley)
-    # The workers record these while this process finds the other runs.
     keys = {text: record(text) for slug in slugs for text in offered_runs(slug)}
+    parts.start()  # the workers record these while this process finds the other runs
     tours = read_tours(lessons)
     sys.stderr.writelines(f"Warning: {one}\n" for tour in tours for one in tour.warnings)
     stages = {slug: offered_runs(slug) + table_runs(slug) for slug in slugs}

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from hashlib import sha256
+from itertools import chain
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -43,24 +44,33 @@ class Parts:
         self._listed = own_files(folder)
         self._index = json.loads(self._read(INDEX_FILE) or "{}")
         self._finished: dict[str, Part] = {}
-        self._started: dict[str, Callable[[], Part]] = {}
+        self._keys: set[str] = set()
+        self._waiting: dict[str, Callable[[], Part]] = {}
+        self._started: Iterator[tuple[str, Part]] = iter(())
 
     def add(self, make: Callable[[], Part], *inputs: object) -> str:
-        """Returns the part's key, without waiting. Equal `inputs` must mean equal parts."""
-        key = digest_of_values(*inputs)
-        if key not in self._finished and key not in self._started:
+        """Returns the part's key. Equal `inputs` must mean equal parts."""
+        if (key := digest_of_values(*inputs)) not in self._keys:
+            self._keys.add(key)
             if earlier := self._earlier(key):
                 self._finished[key] = earlier
             else:
-                self._started[key] = self._start(make)
+                self._waiting[key] = make
         return key
+
+    def start(self) -> None:
+        """Hands the added parts to the workers, and does not wait for them."""
+        waiting, self._waiting = self._waiting, {}
+        made = zip(waiting, self._start([*waiting.values()]), strict=True)
+        self._started = chain(self._started, made)
 
     def finish(self, doing: str) -> Mapping[str, Part]:
         """All parts so far, by their keys. Raises what making one has raised."""
-        for done, (key, result) in enumerate(self._started.items()):
-            self._progress(f"{doing}: {done * 100 // len(self._started)} %")
-            self._finished[key] = result()
-        self._started = {}
+        self.start()
+        missing = len(self._keys) - len(self._finished)
+        for done, (key, part) in enumerate(self._started, 1):
+            self._finished[key] = part
+            self._progress(f"{doing}: {done * 100 // missing} %")
         return self._finished
 
     def files(self) -> dict[str, bytes]:

@@ -53,7 +53,8 @@ def served(address: str) -> bytes:
 def recording_part(text: str) -> Part:
     """One file, with the recording's key as its note. Not `.gz`: some hosts would unpack it."""
     scenario = parse(text)
-    content = json.dumps(record(scenario, last_tick(scenario)), separators=(",", ":")).encode()
+    recording = record(scenario, last_tick(scenario))
+    content = _Compact(check_circular=False).encode(recording).encode()
     file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
     return Part({file: gzip.compress(content, GZIP_LEVEL, mtime=0)}, note=recording_key(scenario))
 

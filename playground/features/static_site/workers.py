@@ -5,10 +5,11 @@ from __future__ import annotations
 import gc
 import os
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import contextmanager
-from multiprocessing import parent_process
+from multiprocessing import Event, parent_process
+from operator import call
 from threading import Thread
 from typing import Any, Final
 
@@ -21,9 +22,12 @@ from protocols.own_file.watchdog import start_watchdog
 
 GC_OBJECTS: Final = 100_000
 """between two collections. Simulations make many objects and hardly any cycles."""
+BATCHES_PER_CORE: Final = 12
+"""Neighbouring runs share cached steps, so one process gets many in a row."""
 
-Start = Callable[[Callable[[], Any]], Callable[[], Any]]
-"""starts a function that can be pickled, and gives one that waits for its result"""
+Start = Callable[[Sequence[Callable[[], Any]]], Iterator[Any]]
+"""starts functions that can be pickled, and gives their results in the same order"""
+_is_cancelled: Callable[[], bool]  # only in a worker
 
 
 def set_up_django() -> None:
@@ -36,18 +40,30 @@ def set_up_django() -> None:
 @contextmanager
 def workers() -> Iterator[Start]:
     """The processes begin with the first function, and begin none after the block."""
+    cores = usable_cores()
     try:
-        pool = ProcessPoolExecutor(usable_cores(), initializer=_begin, initargs=(loaded_source(),))
-    except (NotImplementedError, OSError):  # the system has no semaphores
-        yield lambda function: function
+        cancelled = Event()
+        arguments = loaded_source(), cancelled.is_set
+        pool = ProcessPoolExecutor(cores, initializer=_begin, initargs=arguments)
+    except (ImportError, NotImplementedError, OSError):  # the system has no semaphores
+        yield lambda functions: map(call, functions)
         return
     try:
-        yield lambda function: pool.submit(function).result
+        yield lambda functions: pool.map(
+            _call, functions, chunksize=1 + len(functions) // (cores * BATCHES_PER_CORE)
+        )
     finally:
+        cancelled.set()
         pool.shutdown(cancel_futures=True)
 
 
-def _begin(source: Source | None) -> None:
+def _call(function: Callable[[], Any]) -> Any:
+    return None if _is_cancelled() else function()
+
+
+def _begin(source: Source | None, is_cancelled: Callable[[], bool]) -> None:
+    global _is_cancelled  # noqa: PLW0603 (a process can get an Event only when it begins)
+    _is_cancelled = is_cancelled
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process ends this one
     Thread(target=_end_with_parent, daemon=True).start()
     if source:

@@ -28,9 +28,9 @@ def test_a_drawing_has_exactly_the_counted_messages(row: str) -> None:
             assert len(drawn["arrows"]) == sum(counts) == cost.messages
             lifelines = {node["id"] for node in drawn["nodes"]}
             assert set() < set(drawn["reached"]) <= lifelines
-            for arrow in drawn["arrows"]:
-                assert {arrow.sender, arrow.receiver} <= lifelines
-                assert 0 <= arrow.sent == arrow.arrives - 1 <= cost.delays
+            for sender, receiver, sent, arrives, _ in drawn["arrows"]:
+                assert {sender, receiver} <= lifelines
+                assert 0 <= sent == arrives - 1 <= cost.delays
 
 
 @pytest.mark.parametrize(

@@ -11,11 +11,12 @@ from urllib.parse import urljoin, urlsplit
 import pytest
 
 from protocols import Run, catalogue, describe, parse
-from tests.support.published import OWN_FILES, page_data, run_publish
+from tests.support.published import OWN_FILES, copy_of_parley, page_data, run_publish
 from tests.support.serving import ROOT
 
 BASE = "http://host.test/any/path/"
 SIZE_MAX_BYTES = 60_000_000
+TOURS = "protocols/teaching/lessons/tours"
 
 
 class Addresses(HTMLParser):
@@ -138,3 +139,27 @@ def test_the_same_files_give_the_same_bytes_in_any_place_and_environment(
     assert done.returncode == 0, done.stderr
     again = files_of(tmp_path / "site")
     assert [path for path in files | again if files.get(path) != again.get(path)] == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"own/week-1.md": ("\n", ", new\n"), f"{TOURS}/paxos.md": ("\n", ", new\n")},
+        {"own/tally.py": ('"""', '"""New: '), "templates/stage.html": ("<div", "<div data-new")},
+        {"protocols/library/bully/__init__.py": ('"""', '"""New: ')},
+    ],
+    ids=["tours", "own protocol and template", "library"],
+)
+def test_an_updated_folder_equals_a_new_one(published: Path, tmp_path: Path, changes: dict):
+    root = copy_of_parley(tmp_path)
+    shutil.copytree(OWN_FILES, root / "own")
+    shutil.copytree(published, root / "updated")
+    for path, (old, new) in changes.items():
+        assert old in (text := (root / path).read_text("utf-8"))
+        (root / path).write_text(text.replace(old, new, 1), "utf-8")
+    for folder in ("updated", "new"):  # without the second lesson
+        done = run_publish(folder, "own/week-1.md", "own/tally.py", cwd=root)
+        assert done.returncode == 0, done.stderr
+    updated, new = files_of(root / "updated"), files_of(root / "new")
+    assert [path for path in updated | new if updated.get(path) != new.get(path)] == []
