@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Final, NamedTuple
+from typing import Final
 
-from protocols.kernel.authoring.property import Nature
+from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.search.counterexample.counterexample import (
     Found,
@@ -20,13 +20,6 @@ from protocols.search.exhaustive.to_scenario import to_interventions
 
 UNTIMED: Final = "a run that time does not allow"
 UNREPEATABLE: Final = "a violation that does not occur again from fresh state"
-
-
-class Broken(NamedTuple):
-    """The name of a violated property, and the sentence about the violation."""
-
-    name: str
-    sentence: str
 
 
 class Goal:
@@ -55,32 +48,28 @@ class Goal:
         self.finally_ = [i for i in wanted if declared[i].nature is Nature.LIVENESS]
         self.due = scenario.protocol.due_within()
         self.liveness = [] if self.due is None else [LivenessCheck(space, i) for i in self.finally_]
-        self._known: dict[Visible, Broken | None] = {}
+        self._known: dict[Visible, Property | None] = {}
 
-    def broken(self, one: Configuration) -> Broken | None:
+    def broken(self, one: Configuration) -> Property | None:
         """The property that this configuration violates, if any."""
         visible = self.space.visible(one)
         if visible not in self._known:
             self._known[visible] = self._judged(one)
         return self._known[visible]
 
-    def _judged(self, one: Configuration) -> Broken | None:
+    def _judged(self, one: Configuration) -> Property | None:
         verdicts = self.space.verdicts(one)
         number = next((i for i in self.always if verdicts[i] is not None), None)
         if number is None and self.finally_ and self.space.over(one):
             number = next((i for i in self.finally_ if verdicts[i] is not None), None)
-        return None if number is None else self._said(number, one)
+        return None if number is None else self.scenario.protocol.properties[number]
 
-    def unreachable_liveness(self, one: Configuration) -> Broken | None:
+    def unreachable_liveness(self, one: Configuration) -> Property | None:
         """The liveness property that is never reached from here without further faults, if any."""
         number = next((check.number for check in self.liveness if check.fails(one)), None)
-        return None if number is None else self._said(number, one)
+        return None if number is None else self.scenario.protocol.properties[number]
 
-    def _said(self, number: int, one: Configuration) -> Broken:
-        name = self.scenario.protocol.properties[number].name
-        return Broken(name, str(self.space.verdicts(one)[number]))
-
-    def found(self, broken: Broken, one: Configuration, path: Path) -> Found | str:
+    def found(self, broken: Property, one: Configuration, path: Path) -> Found | str:
         """The violation at the end of this path, as a scenario with only what it needs.
 
         If the simulation does not show it, the reason: UNTIMED or UNREPEATABLE.

@@ -13,12 +13,13 @@ from itertools import pairwise
 from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault
+from protocols.kernel.authoring.property import Property
 from protocols.kernel.common.garbage import uncollected
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.search.counterexample.counterexample import Found
 from protocols.search.counterexample.shrink import Shorten, shrink_found
 from protocols.search.exhaustive.configuration import Configuration, Path
-from protocols.search.exhaustive.goal import Broken, Goal
+from protocols.search.exhaustive.goal import Goal
 from protocols.search.exhaustive.liveness import terminates
 from protocols.search.exhaustive.state_space import StateSpace
 
@@ -212,7 +213,7 @@ class _Search:
         bound = bound or "".join(self.passed[-1:])
         yield self._result("gave up" if bound else "none", bound)
 
-    def _liveness_violation(self, one: Configuration) -> Broken | None:
+    def _liveness_violation(self, one: Configuration) -> Property | None:
         """Checked for the initial configurations, and after each fault."""
         before, faults = self.before[one], self.space.faults
         struck = before is None or faults(before) < faults(one)
@@ -223,7 +224,7 @@ class _Search:
         uncounted = self.space.fault_counts.uncounted
         return len({(*one[:-1], uncounted(one[-1])) for one in self.before})
 
-    def _confirmed(self, broken: Broken, one: Configuration) -> bool:
+    def _confirmed(self, broken: Property, one: Configuration) -> bool:
         """Whether the simulation shows this violation, and it is wanted."""
         found = self.goal.found(broken, one, self._path(one))
         if isinstance(found, str):

@@ -57,7 +57,7 @@ class Campaign:
     def __init__(self, scenario: Scenario, wanted: list[int], allowance: Allowance) -> None:
         """Looks for violations of the properties with these numbers."""
         self._scenario = scenario._replace(live=True, until=ticks_max)
-        self._wanted, self._allowance = wanted, allowance
+        self._allowance = allowance
         self._machine = ObservedMachine(scenario.protocol, wanted)
         natures = self._machine.natures()
         self._liveness = [number for number in wanted if natures[number] is Nature.LIVENESS]
