@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from ipaddress import ip_address
 from typing import Any, Final
 from urllib.parse import urlsplit
 
@@ -14,6 +13,7 @@ from django.views.decorators.http import require_safe
 
 from playground.features.watched_file.watcher import WATCHER
 from playground.infrastructure.child_processes import own_source
+from playground.infrastructure.config.local_network import is_this_machine
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.simulator.simulation_thread import perform
 from protocols import Refused, Run, describe, errors, salvage
@@ -59,14 +59,7 @@ def _is_author(request: HttpRequest) -> bool:
     if settings.BASE_URL or any(name in request.headers for name in PROXY_HEADERS):
         return False
     host = urlsplit(f"//{request.get_host()}").hostname or ""
-    return _is_loopback(host) and _is_loopback(request.META.get("REMOTE_ADDR", ""))
-
-
-def _is_loopback(host: str) -> bool:
-    try:
-        return ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"
+    return is_this_machine(host) and is_this_machine(request.META.get("REMOTE_ADDR", ""))
 
 
 @require_safe

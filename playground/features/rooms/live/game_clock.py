@@ -16,7 +16,6 @@ from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.game import moves as game_moves
-from playground.infrastructure.database.refusals import Busy
 from protocols import errors
 
 logger = logging.getLogger("parley.rooms")
@@ -30,7 +29,7 @@ async def keep_time(hub: Hub) -> None:
         for room in [one for one in hub.rooms.values() if one.play and one.play.due(now)]:
             try:
                 await _late(hub, room)
-            except (Busy, errors.Refused):
+            except errors.Refused:
                 pass
             except Exception:
                 logger.exception("an error in the clock of the games")

@@ -22,7 +22,7 @@ from playground.features.rooms.model.permissions import (
     check_powers,
 )
 from playground.features.rooms.model.refusals import REMOVED, NotAllowed, no_room
-from playground.features.rooms.model.state import RoomHold, RoomState, Seated
+from playground.features.rooms.model.state import SWITCHES, RoomHold, RoomState, Seated
 from protocols import errors, parse
 
 
@@ -144,28 +144,9 @@ def _gather(state: RoomState, asked: Request) -> Decision:
     return Decision("gather", {})
 
 
-def _lock(state: RoomState, asked: Request) -> Decision:
-    return Decision("lock", {"locked": asked.wanted})
-
-
-def _lobby(state: RoomState, asked: Request) -> Decision:
-    return Decision("lobby", {"open": asked.wanted})
-
-
-def _rules(state: RoomState, asked: Request) -> Decision:
-    return Decision("rules", {"shown": asked.wanted})
-
-
-def _future(state: RoomState, asked: Request) -> Decision:
-    return Decision("future", {"shown": asked.wanted})
-
-
-def _map(state: RoomState, asked: Request) -> Decision:
-    return Decision("map", {"shown": asked.wanted})
-
-
-def _holds(state: RoomState, asked: Request) -> Decision:
-    return Decision("holds", {"on": asked.wanted})
+def _switch(state: RoomState, asked: Request) -> Decision:
+    key, _ = SWITCHES[asked.name]
+    return Decision(asked.name, {key: asked.wanted})
 
 
 def _countdown(state: RoomState, asked: Request) -> Decision:
@@ -242,12 +223,7 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "playhead": _playhead,
     "mode": _mode,
     "gather": _gather,
-    "lock": _lock,
-    "lobby": _lobby,
-    "rules": _rules,
-    "future": _future,
-    "map": _map,
-    "holds": _holds,
+    **dict.fromkeys(SWITCHES, _switch),
     "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,

@@ -22,6 +22,15 @@ Power = Literal["creator", "host", "cohost", "viewer", "screen"]
 Mode = Literal["follow", "explore"]
 _NEW_ACTIVITY: Final = {"lobby": False, "rules": False, "deadline": 0, "found": False}
 """what the start of a question or a game resets"""
+SWITCHES: Final = {
+    "lock": ("locked", "locked"),
+    "lobby": ("open", "lobby"),
+    "rules": ("shown", "rules"),
+    "future": ("shown", "future"),
+    "map": ("shown", "map"),
+    "holds": ("on", "holds"),
+}
+"""the changes that turn something on or off: the key in their body, and the field of RoomState"""
 
 
 class Playhead(Struct, frozen=True):
@@ -167,28 +176,9 @@ def _gather(state: RoomState, change: RoomChange) -> dict[str, Any]:
     return {"gathered": change.revision}
 
 
-def _lock(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"locked": bool(change.body["locked"])}
-
-
-def _lobby(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"lobby": bool(change.body["open"])}
-
-
-def _rules(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"rules": bool(change.body["shown"])}
-
-
-def _future(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"future": bool(change.body["shown"])}
-
-
-def _map(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"map": bool(change.body["shown"])}
-
-
-def _holds(state: RoomState, change: RoomChange) -> dict[str, Any]:
-    return {"holds": bool(change.body["on"])}
+def _switch(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    key, field = SWITCHES[change.kind]
+    return {field: bool(change.body[key])}
 
 
 def _countdown(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -292,12 +282,7 @@ _steps = {
     "playhead": _play,
     "mode": _mode,
     "gather": _gather,
-    "lock": _lock,
-    "lobby": _lobby,
-    "rules": _rules,
-    "future": _future,
-    "map": _map,
-    "holds": _holds,
+    **dict.fromkeys(SWITCHES, _switch),
     "countdown": _countdown,
     "unseat": _unseat,
     "handover": _handover,

@@ -37,9 +37,8 @@ def crowded(hub: Hub, join_limits: JoinLimits, command_id: str) -> str | None:
     """When too many join at once: the frame that asks the client to try again at a random moment.
     Else None.
     """
-    if hub.database.waiting < database_limits.database_queue_max // 4 and join_limits.joins.take(
-        monotonic()
-    ):
+    has_capacity = hub.database.waiting < database_limits.database_queue_max // 4
+    if has_capacity and join_limits.joins.take(monotonic()):
         return None
     most = room_limits.retry_ms
     return write(later=RoomLater(command_id, randrange(most // 6, most)))  # noqa: S311

@@ -116,12 +116,9 @@ async def _ballot(hub: Hub, room: LiveRoom, seat: int, command_id: str) -> RoomB
 
 async def _tally(hub: Hub, room: LiveRoom, command_id: str) -> RoomTally:
     question = room.state.question
-    found = await _results(hub, room, question.number) if question else []
+    about = (room.row.id, room.state.removed)
+    found = await hub.database.run(votes.results, *about, question.number) if question else []
     if not found:
         raise errors.NotEnabled("No question is open.", "Ask one.")
     (one,) = found
     return RoomTally(command_id, one.number, one.rounds, one.body["answer"])
-
-
-async def _results(hub: Hub, room: LiveRoom, number: int) -> list[votes.Result]:
-    return await hub.database.run(votes.results, room.row.id, room.state.removed, number)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from contextlib import suppress
 from random import uniform
 
 from django.conf import settings
@@ -26,14 +27,9 @@ async def delete_expired_rooms(database: Database) -> None:
 
 async def delete_expired(database: Database, now: int) -> int:
     """Delete them once; how many there were."""
+    expired = Q(touched__lt=now - settings.ROOM_HOURS * 3_600)
     deleted = 0
-    try:
-        while some := await database.run(_delete_unused_since, now - settings.ROOM_HOURS * 3_600):
+    with suppress(Busy):
+        while some := await database.run(store.delete_rooms, expired):
             deleted += some
-    except Busy:
-        pass
     return deleted
-
-
-def _delete_unused_since(before: int) -> int:
-    return store.delete_rooms(Q(touched__lt=before))

@@ -28,14 +28,12 @@ from playground.models import Change, Crowd, Lesson, Poll, Room, Seat, Solution,
 
 
 class RoomRow(NamedTuple):
-    """A row of the table of rooms."""
+    """A row of the table of rooms, without the hashes of its secrets."""
 
     id: int
     code: str
     epoch: int
     scenario: str
-    host_hash: str
-    cohost_hash: str
 
 
 class StoredSeat(NamedTuple):
@@ -316,5 +314,4 @@ def delete_rooms(which: Q) -> int:
 
 
 def _row(room: Room) -> RoomRow:
-    hashes = (room.host_hash, room.cohost_hash)
-    return RoomRow(room.id, room.code, room.epoch, room.scenario, *hashes)
+    return RoomRow(room.id, room.code, room.epoch, room.scenario)

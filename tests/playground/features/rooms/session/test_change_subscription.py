@@ -15,7 +15,7 @@ from protocols import errors
 
 
 def room_at(revision: int) -> LiveRoom:
-    room = LiveRoom(RoomRow(1, "CODE0000", 77, "bully/?", "", ""))
+    room = LiveRoom(RoomRow(1, "CODE0000", 77, "bully/?"))
     grow(room, revision)
     return room
 
