@@ -88,7 +88,8 @@ class ViewTracker:
         """A copy that follows a copy of the past."""
         made = shallow_copy(self)
         made.past, made._results, made._transfers_read = past, {}, set(self._transfers_read)
-        made._sent, made._nodes = {}, copied_nodes(self._nodes)
+        made._sent = {key: (seen, list(found)) for key, (seen, found) in self._sent.items()}
+        made._nodes = copied_nodes(self._nodes)
         return made
 
     def read(self, number: int, event: Event) -> Update | None:
@@ -174,8 +175,9 @@ class ViewTracker:
             self._kinds_read += (kind,)
         sent = self.past.transfers("message-sent", node)
         seen, found = self._sent.get((node, kind), (0, []))
-        found += [one for one in sent[seen:] if isinstance(one.message, kind)]
-        self._sent[node, kind] = (len(sent), found)
+        if seen < len(sent):
+            found += [one for one in sent[seen:] if isinstance(one.message, kind)]
+            self._sent[node, kind] = (len(sent), found)
         return found
 
     def _note(self, content: Content, key: Any) -> str:

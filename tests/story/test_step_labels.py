@@ -92,6 +92,21 @@ def test_a_protocol_words_its_steps_also_those_that_change_nothing():
     assert run.digest() == run_with().digest()
 
 
+def test_a_step_that_changes_nothing_is_labelled_again_only_in_another_state():
+    asked = []
+
+    def label(_, step):
+        if step.timer:
+            asked.append(step.before.value)
+
+    run = run_with(labels=step_label(label))
+    scenario = run.scenario
+    for sender, receiver, tick in (("a", "b", 10), ("b", "a", 20), ("a", "b", 30)):
+        scenario = scenario.add(f"request:{sender}:make_offer:to={receiver},value=b@{tick}")
+    annotations(Run(scenario).finish(), "note")
+    assert asked == ["", "b", "b"]  # A's second timeout is like its first
+
+
 @pytest.mark.parametrize(
     ("label", "plural"),
     [

@@ -33,6 +33,7 @@ new_tuple: Final = tuple.__new__
 CONTAINERS: Final = (tuple, frozenset)
 ATOMS: Final = frozenset({str, int, bool, type(None)})
 _ATOMS_AND_TUPLE: Final = ATOMS | {tuple}
+_SELF_NAMED: Final = frozenset({str, int})  # `text` of these is `str`
 _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
 _THAWED: Final[dict[type, Any]] = {FrozenList: list, FrozenDict: dict, frozenset: set, tuple: tuple}
@@ -89,6 +90,9 @@ def freeze(value: Any) -> Any:
         return value if _are_constant(value) else tuple(map(freeze, value))
     if isinstance(value, list):
         return FrozenList(value if _are_constant(value) else map(freeze, value))
+    if kind is dict and _are_constant(value):
+        keys = sorted(value, key=order)
+        return FrozenDict(zip(keys, freeze([*map(value.get, keys)]), strict=True))
     if isinstance(value, dict):
         pairs = ((freeze(key), freeze(item)) for key, item in value.items())
         return FrozenDict(sorted(pairs, key=_by_key))
@@ -214,10 +218,25 @@ def plain(value: Any) -> Any:
     return body() if body else value
 
 
+def encodable(value: Any) -> Any:
+    """Has the JSON text of `plain(value)`, without copying the tuples of a long log to lists."""
+    kind = type(value)
+    if kind is FrozenList:
+        return value if _are_constant(value) else [*map(encodable, value)]
+    if kind is not FrozenDict or not value:
+        return plain(value)
+    keys, items = zip(*value, strict=True)
+    names = map(str if _SELF_NAMED.issuperset(map(type, keys)) else text, keys)
+    return dict(zip(names, encodable(FrozenList(items)), strict=True))
+
+
 def text(value: Any) -> str:
     """A frozen value as text, in a sentence or as a key: the path (0, 2) reads `0.2`."""
-    if type(value) in (str, int):
+    kind = type(value)
+    if kind in _SELF_NAMED:
         return str(value)
+    if kind is tuple:
+        return ".".join([str(one) if type(one) in _SELF_NAMED else text(one) for one in value])
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, FrozenDict):
@@ -226,8 +245,6 @@ def text(value: Any) -> str:
         return "{" + ", ".join(text(item) for item in sorted(value, key=order)) + "}"
     if isinstance(value, FrozenList):
         return "[" + ", ".join(map(text, value)) + "]"
-    if type(value) is tuple:
-        return ".".join(map(text, value))
     return "–" if value is None else str(value)
 
 

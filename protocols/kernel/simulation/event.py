@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.common.twins import Sides, identity
-from protocols.kernel.common.values import canonical_json, plain
+from protocols.kernel.common.values import canonical_json, encodable, plain
 
 KINDS: Final = (
     "node-started",
@@ -112,7 +112,7 @@ class Event(NamedTuple):
         if self.cause is not None:
             shown["cause"] = self.cause
         if self.state:
-            shown["state"] = _plain_state(self)
+            shown["state"] = {name: plain(value) for name, value in self.state}
         if self.why:
             shown["why"] = self.why
         if self.rule:
@@ -170,7 +170,7 @@ def _frequent_event(event: Event) -> str:
     more = event.more
     if honest or by or not (node and cause):
         return ""
-    fields = f',"state":{canonical_json(_plain_state(event))}' if state else ""
+    fields = f',"state":{_state_json(event)}' if state else ""
     if message and sender and receiver and body and not more:
         return (
             f'{{"at":{at},"body":{body._body_json},"cause":{quoted(cause)},'
@@ -186,8 +186,8 @@ def _frequent_event(event: Event) -> str:
     return ""
 
 
-def _plain_state(event: Event) -> dict[str, Any]:
-    return {name: plain(value) for name, value in event.state}
+def _state_json(event: Event) -> str:
+    return canonical_json({name: encodable(value) for name, value in event.state})
 
 
 @lru_cache(4_096)

@@ -13,7 +13,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import takewhile
+from itertools import islice, takewhile
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -482,11 +482,9 @@ def _marks(
 
     A broken cell stands at its writer's event among `between`, or else where it was written.
     """
-    involved = (
-        {events[at].node: at for at in range(number) if events[at].name in between}
-        if between
-        else {}
-    )
+    changes = (at for at in range(number - 1, -1, -1) if events[at].state)
+    named = islice((at for at in changes if events[at].name in between), len(between))
+    involved = {events[at].node: at for at in sorted(named)}
     for cell in cells:
         if cell.wrote is None or not cell.note or events[cell.wrote].node is None:
             continue

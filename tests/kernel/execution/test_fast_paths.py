@@ -2,6 +2,7 @@
 
 import copy
 import gc
+import json
 
 import pytest
 from hypothesis import given
@@ -14,6 +15,7 @@ from protocols.kernel.authoring.handler import Received, Started
 from protocols.kernel.common.randomness import KeyedRandom, between
 from protocols.kernel.common.values import (
     canonical_json,
+    encodable,
     freeze,
     freeze_again,
     order,
@@ -23,6 +25,9 @@ from protocols.kernel.common.values import (
 from protocols.kernel.execution.handler_step import run_handler
 from protocols.kernel.execution.property_cache import CachedProperty
 from protocols.kernel.execution.state_machine import GlobalState, StateMachine
+from protocols.kernel.simulation.event import PROSE
+from protocols.story.readers import annotations, step_labels
+from tests.support.library.random_faults import disturbed
 
 FOLLOWER = Heartbeats().places["2"]
 
@@ -121,6 +126,10 @@ NESTED = some.recursive(
 )
 
 
+def usual_json(value: object) -> str:
+    return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+
+
 def containers_in(value: object) -> list:
     items = value.values() if isinstance(value, dict) else value
     inner = map(containers_in, items) if isinstance(value, (list, tuple, dict)) else ()
@@ -145,7 +154,25 @@ def test_a_change_at_any_depth_is_frozen(start: list, item, key, data) -> None:
     new = freeze_again(value, old)
     assert thaw(old) == start
     assert thaw(new) == value
-    assert canonical_json(plain(new)) == canonical_json(plain(freeze(value)))
+    assert canonical_json(encodable(new)) == usual_json(plain(freeze(value)))
+
+
+def test_a_value_is_not_thawed_like_an_earlier_one_at_the_same_address() -> None:
+    for item in [1, [1], {"a": 1}, [[1]], (1, [1]), {"a": {1}}] * 20:
+        assert repr(thaw(freeze([item] * 10))) == repr([item] * 10)
+
+
+@pytest.mark.parametrize("slug", ["bully", "two-phase-commit", "chain-replication", "paxos"])
+def test_repeated_events_get_the_bytes_and_annotations_of_any_other(slug, monkeypatch) -> None:
+    run = protocols.Run(disturbed(slug, 2).scenario).finish()
+    for event, line in zip(run.events, run.deeds(0, None).splitlines(), strict=True):
+        deed = {key: value for key, value in event.as_dict().items() if key not in PROSE}
+        assert line.decode() == usual_json(deed)
+    fast = [run.beside(number) for number in range(len(run.events))]
+    monkeypatch.setattr(annotations, "REPEATED", frozenset())
+    monkeypatch.setattr(step_labels, "HANDLED", frozenset())
+    again = protocols.Run(run.scenario).finish()
+    assert fast == [again.beside(number) for number in range(len(run.events))]
 
 
 @pytest.mark.parametrize("added", [1.5, (1, (1.5,)), {(1.5,)}, {"a": [1.5]}])
