@@ -9,6 +9,7 @@
  *   a head follows its way, the others the playhead
  */
 
+import { afterPaint } from "../../player/draw-order.js";
 import { piecesOf } from "../layout/arrows.js";
 import { prefersLessMotion } from "../../ui/reduced-motion.js";
 
@@ -52,7 +53,6 @@ export function createPlayheadAnimation() {
 
   /** @param {Mover} mover @param {number} now @param {number} rate */
   function launch({ element, way }, now, rate) {
-    halt(element);
     ends.set(element, endOf(way));
     const until = way ? way.t1 ?? way.y1 : now + LONG * rate;
     const ms = Math.max(until - now, 0) / rate;
@@ -95,13 +95,17 @@ export function createPlayheadAnimation() {
       rest(movers, now);
       anchor = { now, time: clock(), rate };
     }
-    if (rate === 0) return;
-    for (const mover of movers) {
-      if (!running.has(mover.element) || ends.get(mover.element) !== endOf(mover.way)) launch(mover, present(), rate);
-    }
+    const starting = rate > 0 ? movers.filter(({ element, way }) => !running.has(element) || ends.get(element) !== endOf(way)) : [];
+    if (goesOn) rest(starting, present());
+    launchAll(starting);
   }
 
-  return { place, stop: () => forget([]), present };
+  // The ends of the messages in flight come only after the frame that shows an action's effect.
+  const launchAll = afterPaint((/** @type {Mover[]} */ movers) => {
+    for (const mover of movers) launch(mover, present(), anchor.rate);
+  });
+
+  return { place, stop: () => place([], 0, 0), present };
 }
 
 /** @typedef {"fall"|"pop"|"stagger"|"draw"} Flourish */

@@ -20,12 +20,17 @@ export function scrollByWholeLines(list) {
     const isCut = (/** @type {HTMLElement} */ line) =>
       line.offsetHeight <= clientHeight &&
       (line.offsetTop < scrollTop - ROUNDING_PX || bottomOf(line) > scrollTop + clientHeight + ROUNDING_PX);
-    const cut = lines().filter(isCut);
-    for (const line of lines()) set(line, { "data-outside": cut.includes(line) });
+    const all = lines();
+    const cut = all.filter(isCut);
+    for (const line of all) set(line, { "data-outside": cut.includes(line) });
   }
 
   function showNewest() {
     const count = list.children.length;
+    if (count === 0) {
+      overflow = { count: Infinity, height: 0 };
+      return show(more, isExpanded); // measuring would lay out the page once more
+    }
     const hasGrown = count > overflow.count && list.clientHeight <= overflow.height;
     if (!hasGrown) set(list, { "data-brief": false });
     const isTooLong = hasGrown || lines().some((line) => bottomOf(line) > list.clientHeight);
