@@ -94,9 +94,10 @@ class Run:
         """Simulates whole ticks until there are about `max_events` more events; False if over."""
         events, simulation = self.events, self._simulation
         goal = len(events) + max_events
-        while len(events) < goal and simulation.advance():
-            if len(events) >= self._snapshot_due:
+        while len(events) < goal and not simulation.done:
+            if self._is_snapshot_due():
                 self._remember()
+            simulation.advance()
         return not self.done
 
     def raise_until(self, until: int) -> None:
@@ -131,7 +132,7 @@ class Run:
     def tell(self, number: int) -> str:
         """A sentence for the event with that number."""
         event, scenario = self.events[number], self.scenario
-        if is_only_pending(scenario.protocol, event, is_live=scenario.live):
+        if not event.node and is_only_pending(scenario.protocol, event, is_live=scenario.live):
             event = event._replace(kind="property-pending")
         if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
             violated = (_of(one) for one in self.events if one.kind == "property-violated")
@@ -202,9 +203,12 @@ class Run:
         usable = [one for one in usable if one[1].earliest_end < 0]
         if not usable or effect == 0:
             return Run(other), 0
-        return self._resumed(other, usable), usable[-1][0]
+        made, count = self._resumed(other, usable), usable[-1][0]
+        made._adopt(self, count)
+        return made, count
 
     def _resumed(self, other: Scenario, snapshots: list[Snapshot]) -> Self:
+        """At the last of the snapshots. The caller then lets it adopt the common events."""
         count, world = snapshots[-1]
         made = object.__new__(type(self))
         made.scenario = other
@@ -213,7 +217,6 @@ class Run:
         made._spacing = self._spacing
         made._snapshot_due = count + self._spacing
         made._narrator = self._narrator
-        made._adopt(self, count)
         made._account.adopt(self._account, world.now)
         return made
 
@@ -224,6 +227,9 @@ class Run:
         """
         self._lines, self._ends = other._lines[:count], other._ends[:count]
         self._annotations.adopt(other._annotations, count)
+
+    def _is_snapshot_due(self) -> bool:
+        return len(self.events) >= self._snapshot_due
 
     def _remember(self) -> None:
         self._snapshots.append((len(self.events), self._simulation.snapshot()))

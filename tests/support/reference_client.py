@@ -73,7 +73,8 @@ class TraceClient:
         if trace["revision"] > self.revision:
             assert "header" in trace, "the first frame of a revision has a header"
             self.former, self.header, self.report = self.events, trace["header"], None
-            self.account = []
+            first = trace.get("account", {}).get("first", 0)
+            self.account = [one for one in self.account if one["tick"] < first]
         self.account += trace.get("account", {}).get("changes", ())
         assert trace["keep"] <= len(self.events), "a gap"
         self.events = self.events[: trace["keep"]]
@@ -89,7 +90,9 @@ class TraceClient:
         self.later_views = {at: one for at, one in self.later_views.items() if at < trace["keep"]}
         if later := trace.get("views"):
             self.later_views |= dict(enumerate(later["changes"], later["start"]))
-        self.report = trace.get("report")
+        self.report = trace.get(
+            "report", self.report if self.done and not trace["events"] else None
+        )
         assert (self.report is not None) == self.done
         assert self.digest == self._computed_digest()
 

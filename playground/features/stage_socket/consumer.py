@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from time import monotonic
 from typing import Any, ClassVar
 
@@ -19,9 +20,11 @@ from playground.infrastructure.wire.close_codes import CloseCode
 from playground.infrastructure.wire.consumer import SocketConsumer
 from playground.infrastructure.wire.frames import Down, hello, id_of, refusal, write
 from protocols import errors
+from protocols.frontends.stage import RunStream
 
-PAINTING_SECONDS = 0.05
-"""between the events of a change and its replays, which would slow a browser on the same machine"""
+PAINTING_SECONDS = 0.04
+"""between the effect of a change and its consequences. The page would read them before it paints,
+and their simulation would slow a browser on the same machine"""
 TOO_FAST = errors.LimitReached(
     "Too many commands at once.",
     f"At most {socket_limits.commands_per_second:.0f} a second; send it again in a moment.",
@@ -49,6 +52,7 @@ class RunSocket(SocketConsumer):
         self.gate = frame_limits(monotonic())
         self.pace = Pace()
         self.streaming: asyncio.Task[None] | None = None
+        self.changed = asyncio.Event()
         RunSocket.sockets += 1
         await self.accept()
         if RunSocket.sockets > socket_limits.sockets_max:
@@ -79,6 +83,8 @@ class RunSocket(SocketConsumer):
                 self._go()
 
     def _go(self) -> None:
+        if self.session.stream and self.session.stream.run is None:
+            self.changed.set()
         if self.session.busy and (self.streaming is None or self.streaming.done()):
             self.streaming = asyncio.create_task(self._stream())
 
@@ -97,12 +103,20 @@ class RunSocket(SocketConsumer):
                     text = write(frame)
                     self.gate.sent(monotonic(), len(text))
                     await self.put(text)
-                if is_change and stream.is_explaining:
+                if is_change and stream.has_shown_effect:
                     is_change = False
-                    await asyncio.sleep(PAINTING_SECONDS)
+                    await self._let_page_paint(stream)
         except Exception as error:
             log_bug("the stream of a socket", error)
             await self.end(CloseCode.BUG)
+
+    async def _let_page_paint(self, stream: RunStream) -> None:
+        """The next change does not wait."""
+        self.changed.clear()
+        if stream is self.session.stream:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(PAINTING_SECONDS):
+                    await self.changed.wait()
 
     @property
     def busy(self) -> bool:

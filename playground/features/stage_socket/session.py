@@ -25,8 +25,8 @@ from playground.infrastructure.wire.frames import (
     refusal,
     trace_frame,
 )
-from protocols import errors, parse
-from protocols.frontends.stage import Revisions, RunStream
+from protocols import errors, get
+from protocols.frontends.stage import Revisions, RunStream, parse_changed
 
 Outcome = FrameTrace | Exception | None
 
@@ -98,10 +98,9 @@ class Session(Revisions):
         """The command's effect is decided here, so this may acknowledge it."""
         if command.ping is not UNSET:
             return Down(pong=Pong(command.id))
-        if command.open is not UNSET:
-            self.open(
-                parse(command.open.scenario), command.open.have, command.open.digest, command.near
-            )
+        if (opening := command.open) is not UNSET:
+            scenario = parse_changed(opening.scenario, get, self.scenario)
+            self.open(scenario, opening.have, opening.digest, command.near, opening.tick)
         elif command.add is not UNSET:
             self.add(command.add, command.near)
         elif command.remove is not UNSET:

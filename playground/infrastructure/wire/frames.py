@@ -47,11 +47,15 @@ Reference = tuple[int, int]
 
 
 class Opening(Struct, forbid_unknown_fields=True, frozen=True):
-    """Open this scenario. I have its first `have` events, whose digest is `digest`."""
+    """Open this scenario. I have its first `have` events, whose digest is `digest`.
+
+    `tick`: my playhead stays there in a live run, so later events can wait for the second frame.
+    """
 
     scenario: Text
     have: Count = 0
     digest: HexDigest = ""
+    tick: int | None = None
 
 
 class Command(Struct, forbid_unknown_fields=True, frozen=True):
@@ -91,9 +95,10 @@ class FrameTrace(Struct, frozen=True):
     A pair [from, count] among them stands for events of your list as the revision before left it.
     `digest` is that of the whole list so far. The first frame of a revision has a header. The last
     one is `done` and has a report. Each frame of a live run has its `until`; after `extend`, more
-    frames of the same revision follow. The `account` follows its events, mostly in further frames,
-    and begins at tick 0 in each revision. `explaining`: more of it is to come. `partial`: the run
-    is `done` only as far as the playhead needs it.
+    frames of the same revision follow. The `account` follows its events, mostly in further frames
+    without a report. It begins at tick 0 in each revision, unless the first frame has a part that
+    begins later: then the earlier ticks stay. `explaining`: more of it is to come. `partial`: the
+    run is `done` only as far as the playhead needs it.
     """
 
     revision: int

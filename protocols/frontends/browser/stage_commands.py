@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any, Final
 
-from protocols import describe, own_slugs, own_warnings, parse, salvage, use_source
-from protocols.frontends.stage import Revisions
+from protocols import describe, get, own_slugs, own_warnings, parse, salvage, use_source
+from protocols.frontends.stage import Revisions, parse_changed
 from protocols.search.bug_parameters import offer_for_bug
 
 DELAYED: Final = "delayed"
@@ -53,7 +53,8 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
         # Events of other code are not reused: it may give the same digest but other reasons.
         is_other_code = revisions.run is None and bool(own_slugs())
         have = 0 if is_other_code else opening.get("have", 0)
-        revisions.open(parse(opening["scenario"]), have, opening.get("digest", ""), near)
+        opened = parse_changed(opening["scenario"], get, revisions.scenario)
+        revisions.open(opened, have, opening.get("digest", ""), near, opening.get("tick"))
     else:
         if revisions.scenario is None and scenario:
             revisions.scenario = parse(scenario)

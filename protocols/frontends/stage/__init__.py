@@ -18,6 +18,7 @@ from protocols.frontends.stage.stream import (
     is_tick_whole,
 )
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
+from protocols.kernel.scenario.link_parser import parse_changed
 
 __all__ = [
     "LIVE_EVENTS_MAX",
@@ -35,5 +36,6 @@ __all__ = [
     "fault_rows",
     "final_report",
     "is_tick_whole",
+    "parse_changed",
     "record",
 ]

@@ -36,10 +36,11 @@ class Claim(NamedTuple):
 
 
 class Held(NamedTuple):
-    """The events that a client has: the first `length` of this run."""
+    """A client has the first `length` events of this run, and the account of `explained` ticks."""
 
     run: Run
     length: int
+    explained: int = 0
 
     def has(self, claim: Claim) -> bool:
         """Whether the client's claim is true of the beginning of this list."""

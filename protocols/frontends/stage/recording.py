@@ -43,6 +43,7 @@ def record(
     revisions = Revisions()
     revisions.open(scenario)
     recording = Recording(header={}, events=[], account=[], ends=[])
+    report: dict[str, Any] = {}
     while stream := revisions.stream:
         frame = stream.turn(FRAME_EVENTS)
         revisions.advanced(stream)
@@ -53,12 +54,13 @@ def record(
         recording["events"] += [json.loads(one) for one in frame.events if isinstance(one, bytes)]
         if progress and recording["events"]:
             progress(recording["events"][-1]["at"], max(scenario.until, until))
-        if frame.report is None or frame.explaining:
+        report = frame.report or report
+        if not frame.done or frame.explaining:
             continue
         reached, count = frame.until or 0, len(recording["events"])
         recording["ends"].append(
-            End(until=reached, count=count, digest=frame.digest, report=frame.report)
+            End(until=reached, count=count, digest=frame.digest, report=report)
         )
-        if scenario.live and reached < until and frame.report["end"]["reason"] == "horizon":
+        if scenario.live and reached < until and report["end"]["reason"] == "horizon":
             revisions.extend(reached + EXTENSION_TICKS)
     return recording

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Final
 
 from protocols.frontends.stage.diff import Claim, Held
 from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
@@ -12,6 +13,9 @@ from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.run import Run, omit_layouts
+
+CLAIMS_KEPT: Final = 16
+"""of the latest frames of a live run. A client that undoes quickly has not read the last few"""
 
 
 def branch_or_start(scenario: Scenario, before: Run | None) -> StartedRun:
@@ -46,26 +50,37 @@ class Revisions:
         self.stream: RunStream | None = None
         self._latest: RunStream | None = None  # stays when it is done, for `extend`
         self._received: Claim | None = None  # of a run that was forgotten
+        # How many events of `held`, and ticks of its account, a client with that claim has.
+        self._claims: dict[Claim, tuple[int, int]] = {}
         self._follows_playhead = False
         self._start = start
         self._simulate = simulate
 
     def open(
-        self, scenario: Scenario, have: int = 0, digest: str = "", near: int | None = None
+        self,
+        scenario: Scenario,
+        have: int = 0,
+        digest: str = "",
+        near: int | None = None,
+        tick: int | None = None,
     ) -> None:
-        """Begin a revision for a client that says it has `have` events with that digest."""
+        """Begin a revision for a client that says it has `have` events with that digest.
+
+        `tick`: its playhead stays there, so the first frame of a live run needs to go no further.
+        """
         base, self.held = self.held, None  # unknown until the claim is checked
-        if have:
-            self._begin(scenario, base, Claim(have, digest), near)
-        else:
+        if not have:
             self._begin(scenario, None, None, near)
+        elif base and (shared := self._claims.get(Claim(have, digest))):
+            self.held = Held(base.run, *shared)
+            self._begin(scenario, self.held, None, near, None if tick is None else tick + 1)
+        else:
+            self._begin(scenario, base, Claim(have, digest), near)
 
     def add(self, intervention: str, near: int | None = None) -> None:
         """Add an intervention, given as in a link. Raises Refused."""
-        before = self.revision
-        self._edit(scenario := self._opened().add(intervention), near)
-        if scenario.live and self.stream and self.revision > before:
-            self.stream.effect_at = getattr(parse_intervention(intervention), "at", None)
+        scenario = self._opened().add(intervention)
+        self._edit(scenario, near, getattr(parse_intervention(intervention), "at", None))
 
     def remove(self, intervention: str, near: int | None = None) -> None:
         """Remove an intervention, given as in a link. Raises Refused."""
@@ -90,19 +105,34 @@ class Revisions:
     def advanced(self, stream: RunStream) -> None:
         """The stream has made a turn, and the client gets its frame."""
         self.run, self.held = stream.run, stream.held
+        self._note_claim(stream)
         if stream.is_finished:
             self.stream = None
 
     def failed(self, stream: RunStream) -> None:
         """The simulation raised an exception: this run ends, and the next command starts anew."""
         self.stream = self._latest = self.run = None
-        self.held = stream.held
+        self.held, self._claims = stream.held, {}
 
     def forget(self) -> None:
         """Forget the run, to save memory: the next command has it simulated again."""
         if self._latest:
             self._received = self._latest.received
         self.stream = self._latest = self.run = self.held = None
+
+    def _note_claim(self, stream: RunStream) -> None:
+        if not (stream.opened and isinstance(stream.run, RollingRun)):
+            self._claims = {}
+            return
+        if stream.kept:
+            (count, ticks), stream.kept = stream.kept, None
+            before = self._claims.items() if count else ()
+            self._claims = {claim: (min(a, count), min(b, ticks)) for claim, (a, b) in before}
+        # A claim does not show whether the client has read the frames that have only an account.
+        _, explained = self._claims.pop(claim := stream.received, (0, stream.explained))
+        self._claims[claim] = stream.sent, explained
+        if len(self._claims) > CLAIMS_KEPT:
+            del self._claims[next(iter(self._claims))]
 
     def _opened(self) -> Scenario:
         if self.scenario is None:
@@ -118,13 +148,18 @@ class Revisions:
         self.stream = self._latest
         return self.stream
 
-    def _edit(self, scenario: Scenario, near: int | None) -> None:
+    def _edit(self, scenario: Scenario, near: int | None, effect_at: int | None = None) -> None:
         """An edit that changes nothing makes no new revision: it was made before."""
         if scenario != self.scenario:
-            self._begin(scenario, self.held, None, near)
+            self._begin(scenario, self.held, None, near, effect_at)
 
     def _begin(
-        self, scenario: Scenario, base: Held | None, claim: Claim | None, near: int | None
+        self,
+        scenario: Scenario,
+        base: Held | None,
+        claim: Claim | None,
+        near: int | None,
+        effect_at: int | None = None,
     ) -> None:
         before, start = self.run, _start_live if scenario.live else self._start
 
@@ -141,4 +176,5 @@ class Revisions:
         first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
         self.stream = RunStream(self.revision, started, base, claim, first, self._simulate)
         self.stream.near, self._follows_playhead = near, near is not None
+        self.stream.effect_at = effect_at if scenario.live else None
         self._latest, self._received = self.stream, None

@@ -6,9 +6,10 @@ Of its past it keeps a few snapshots, so a change there simulates only from the 
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from hashlib import sha256
-from itertools import pairwise, takewhile
+from itertools import islice, pairwise, takewhile
 from operator import eq
 from typing import Any, Final
 
@@ -26,9 +27,13 @@ from protocols.story.readers.network_views import ends_step
 from protocols.story.report.run_report import counts, end, report_basis
 
 KEPT_EVENTS: Final = 256
-"""events that stay at least, which is more than a page has ahead of its playhead"""
+"""events that stay at least"""
+KEPT_TICKS: Final = 40
+"""the last ticks, whose events stay too. A page has fewer ahead of its playhead"""
 RECENT_SPACING: Final = 96
 """events between two snapshots"""
+BUSY_SPACING: Final = 8
+"""the same in the KEPT_TICKS if states change, because such events are slow to read again"""
 FAR_SPACING: Final = 512
 """the same far before the playhead, where a change is unlikely"""
 TICKS_AFTER_CHANGE: Final = 4
@@ -37,6 +42,8 @@ FORGOTTEN_SPACING: Final = 4_096
 """events between two snapshots that stay when their events are forgotten"""
 FORKS_KEPT: Final = 12
 """faults and repairs before which a snapshot stays"""
+UNDOS_KEPT: Final = 3
+"""the same for the latest interventions of any kind"""
 
 
 class RollingRun(Run):
@@ -75,15 +82,17 @@ class RollingRun(Run):
     def forget(self, received: int) -> None:
         """Forgets all but the latest of the first `received` events."""
         start = self.forgotten
-        stop = self.snapshot_before(max(start, received - KEPT_EVENTS))
-        if stop == start:
+        last_count, last_tick = received - KEPT_EVENTS, self.scenario.until - KEPT_TICKS
+        old = (at for at, one in self._snapshots[::-1] if at <= last_count and one.now <= last_tick)
+        if (stop := next(old, 0)) <= start:
             return
         kept = self._snapshots[:1]
         # The account replays the run from just before each fault.
-        begun = self.world.effective.items()
-        onsets = (at.event for text, at in begun if not text.startswith("request:"))
-        counts = [count for count, _ in self._snapshots]
-        forks = {counts[bisect_right(counts, one) - 1] for one in [*onsets][-FORKS_KEPT:]}
+        begun = self.world.effective
+        faults = [at for text, at in begun.items() if not text.startswith("request:")]
+        onsets = faults[-FORKS_KEPT:] + [*begun.values()][-UNDOS_KEPT:]
+        counts = list(self._hashes)
+        forks = {counts[bisect_right(counts, one.event) - 1] for one in onsets}
         for count, world in self._snapshots[1:]:
             if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING) or count in forks:
                 kept.append((count, world))
@@ -111,22 +120,16 @@ class RollingRun(Run):
                 break
             stop = count
         made = self._resumed_at(other, count)
-        old, common = self._events_between(count, stop, world), count
-        while common == len(made.events) < stop and not made.done:
-            made.extend(1)
-            theirs = old[common - count : len(made.events) - count]
-            common += sum(takewhile(bool, map(eq, theirs, made.events[common:])))
-        if common > count and ends_step(old, common - count - 1) != ends_step(
-            made.events, common - 1
-        ):
-            common -= 1  # the situation stands beside the last event of a step
-        # A request comes last in its tick, so the state views of that tick need no new layout.
         is_unseen = any(isinstance(one, Delay | Deliver | Copy) for one in changed)
-        if self.forgotten <= count == made._snapshots[-1][0] and not is_unseen:
+        old = islice(self._events_from(count, world), stop - count)
+        if self.forgotten <= count and not is_unseen:
+            # A request comes last in its tick, so the state views of that tick need no new layout.
+            common = made._while_equal(made._simulation.advance, old, stop)
             made._adopt(self, common)
+        else:
+            made._adopt(self, count)
+            common = made._while_equal(lambda: made.extend(1), old, stop)
         made._changed_at, made._snapshot_due = made.world.now, 0
-        if not made.done:
-            made._remember()
         return made, common
 
     def snapshot_before(self, number: int) -> int:
@@ -136,6 +139,7 @@ class RollingRun(Run):
     def rewound(self, number: int) -> RollingRun:
         """The same run at its last snapshot before that event. It omits all layouts."""
         made = self._resumed_at(self.scenario, self.snapshot_before(number))
+        made._adopt(self, len(made.events))
         omit_layouts(made, LIVE_EVENTS_MAX)
         return made
 
@@ -145,14 +149,36 @@ class RollingRun(Run):
         made.forgotten = min(self.forgotten, count)
         return made
 
-    def _events_between(self, start: int, stop: int, world: World) -> list[Event]:
+    def _events_from(self, start: int, world: World) -> Iterator[Event]:
         """`world` is the snapshot at `start`."""
         if start >= self.forgotten:
-            return self.events[start:stop]
+            yield from self.events[start:]
+            return
         again = Simulation(self.scenario, self.machine, world)
-        while len(again.events) < stop - start and again.advance():
-            pass
-        return again.events
+        while not again.done:
+            known = len(again.events)
+            again.advance()
+            yield from again.events[known:]
+
+    def _while_equal(self, advance: Callable[[], bool], others: Iterator[Event], stop: int) -> int:
+        """Advances until its new events differ from the others; how many events both runs share."""
+        events, old = self.events, list[Event]()
+        common = start = len(events)
+        while common == len(events) < stop and not self.done:
+            advance()
+            old += islice(others, len(events) + 1 - start - len(old))
+            common += sum(takewhile(bool, map(eq, old[common - start :], events[common:])))
+        if common > start and ends_step(old, common - start - 1) != ends_step(events, common - 1):
+            common -= 1  # the situation stands beside the last event of a step
+        return common
+
+    def _is_snapshot_due(self) -> bool:
+        (before, old), live = self._snapshots[-1], self._simulation.live
+        return len(live.events) >= self._snapshot_due or (
+            live.world.states != old.states
+            and live.world.now > live.until - KEPT_TICKS
+            and len(live.events) >= before + BUSY_SPACING
+        )
 
     def _remember(self) -> None:
         if is_idle(self._simulation.live):  # then verdicts depend on what is planned for later

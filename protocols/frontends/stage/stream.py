@@ -25,7 +25,7 @@ AHEAD_TICKS: Final = 60
 LONG_TICKS: Final = 1_000
 """a run that has no more ticks left is sent to its end"""
 SHORT_EVENTS: Final = 200
-"""a run with an end and no more events gets its account in one frame: each repeats the report"""
+"""a run with an end and no more events gets its account in one frame"""
 
 
 class StartedRun(NamedTuple):
@@ -43,7 +43,8 @@ class Frame(NamedTuple):
     `digest` is that of the whole list so far. The first frame of a revision has a header, the last
     one is done and has a report. Each frame of a live run has its `until`, and more frames follow
     when that is raised. The `account` takes replays, so it follows the events, mostly in frames of
-    its own; `explaining` says that more of it is to come.
+    its own, without a report; `explaining` says that more of it is to come. In the first frame it
+    says from which tick on the account of the revision before is replaced.
 
     `partial`: the run is done only as far as the client's playhead needs it. `views` has the state
     views of events that came without them.
@@ -147,6 +148,7 @@ class RunStream:
         self.opened = False
         self.done = False  # whether all events and the account have been sent
         self.explained = 0  # ticks whose account has been sent
+        self.kept: tuple[int, int] | None = None  # events and ticks that the first frame has left
         self._last: Frame | None = None  # the latest frame, without what is sent only once
         self.near: int | None = None
         self._moves = self._moves_seen = 0
@@ -161,7 +163,7 @@ class RunStream:
     @property
     def held(self) -> Held | None:
         """What the client has by now: the old list until the first frame has been sent."""
-        return Held(self.run, self.sent) if self.run and self.opened else self.base
+        return Held(self.run, self.sent, self.explained) if self.run and self.opened else self.base
 
     @property
     def received(self) -> Claim:
@@ -180,9 +182,12 @@ class RunStream:
         return run is not None and len(run.events) < annotations_of(run).first_laid_out
 
     @property
-    def is_explaining(self) -> bool:
-        """Whether all events have been sent, but not all of their account."""
-        return self._last is not None and self._last.done and self._last.explaining
+    def has_shown_effect(self) -> bool:
+        """Whether the events up to `effect_at`, or else all of them, have been sent."""
+        if self.run is None or self._last is None:
+            return False
+        tick = self.run.events[self.sent - 1].at if self.sent else -1
+        return self._last.done or (self.effect_at is not None and tick >= self.effect_at)
 
     def move(self, near: int) -> None:
         """The playhead is elsewhere. A frame follows, even if the client lacks nothing."""
@@ -269,9 +274,13 @@ class RunStream:
         known = self.sent if self.opened else self.diff.common
         if self.claim:
             known = len(run.events)
+        if not (self.opened or self.claim) and self.base and self.effect_at is not None:
+            # The consequences take longer, and follow in the next frame.
+            while len(run.events) < known + count and not run.done:
+                if len(run.events) > known and run.events[-1].at >= self.effect_at:
+                    return
+                self.simulate(run, 1)
         waiting = len(run.events) - known
-        if not self.opened and waiting > 0 and run.events[-1].at == self.effect_at:
-            return  # the consequences take longer, and follow in the next frame
         if waiting < count and not run.done and not self._is_far_enough(run):
             self.simulate(run, count - waiting)
 
@@ -295,6 +304,7 @@ class RunStream:
         self.opened, self.sent = True, upto
         partial = self._is_far_enough(run) and upto == len(run.events)
         is_last = partial or (run.done and upto == len(run.events))
+        kept_account = self._keep(run, keep) if first else None
         # The effect of a change must not wait for replays, but an extension needs no second frame.
         account, self.explained, explaining = account_part(
             run, self.explained, upto, count * self._has_ended
@@ -312,14 +322,23 @@ class RunStream:
             header=header(run.scenario) if first else None,
             report=final_report(run) if is_last else None,
             until=run.scenario.until if run.scenario.live else None,
-            account=account,
+            account=account or kept_account,
             explaining=explaining,
             partial=partial,
             views=whole_views(run, laid_out) if max(keep, 1) <= laid_out < upto else None,
         )
-        self._last = frame._replace(keep=upto, events=[], header=None, views=None, account=None)
+        self._last = frame._replace(
+            keep=upto, events=[], header=None, report=None, views=None, account=None
+        )
         self.done = is_last and not frame.explaining
         return frame
+
+    def _keep(self, run: Run, count: int) -> dict[str, Any] | None:
+        """The client keeps so many events, and the account that the run has adopted with them."""
+        if self.base and count and isinstance(run, RollingRun):
+            self.explained = min(self.base.explained, account_of(run, 0).told_until + 1)
+        self.kept = count, (first := self.explained)
+        return {"first": first, "last": first - 1, "changes": []} if first else None
 
     def _account(self, run: Run, last: Frame, count: int) -> Frame | None:
         account, explained, explaining = account_part(run, self.explained, self.sent, count)

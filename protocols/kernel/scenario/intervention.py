@@ -19,6 +19,8 @@ REAL_SPEED: Final = 100
 """the speed of a correct clock, in percent"""
 RUNNING: Final = "running"
 """in place of the number of a timer's setting"""
+REQUEST_TEXTS_KEPT: Final = 4_096
+"""Each change of a long free play prints all its requests several times."""
 Args = tuple[tuple[str, str], ...]
 
 
@@ -243,6 +245,7 @@ class Request(NamedTuple):
     args: Args
     at: int
 
+    @lru_cache(REQUEST_TEXTS_KEPT)  # noqa: B019 (a request holds only texts)
     def __str__(self) -> str:
         args = f":{print_args(self.args)}" if self.args else ""
         return f"request:{self.node}:{self.name}{args}@{self.at}"
@@ -265,7 +268,6 @@ def channels(groups: tuple[tuple[str, ...], ...], oneway: bool) -> frozenset[tup
     return frozenset(there if oneway else there | {(b, a) for a, b in there})
 
 
-@lru_cache(1_024)  # each change of a long free play prints all its requests several times
 def print_args(args: Args) -> str:
     """`name=value,…` as the grammar writes it."""
     return ",".join(f"{name}={value}" for name, value in args)

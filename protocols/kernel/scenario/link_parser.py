@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, Final
 from urllib.parse import unquote, unquote_plus
 
@@ -40,6 +41,20 @@ def parse_scenario(text: str, find: Find) -> Scenario:
         raise _too_long(text)
     protocol, parts = protocol_and_pieces(text, find)
     return _build(protocol, [_pair(part) for part in parts])
+
+
+def parse_changed(text: str, find: Find, before: Scenario | None) -> Scenario:
+    """As `parse_scenario`, without reading again the interventions that `before` has too."""
+    if before and before.do and len(text) <= text_max_chars:
+        known, pieces = {f"do={one!s}": one for one in before.do}, text.split("&")
+        with suppress(Refused):
+            rest = parse_scenario("&".join(one for one in pieces if one not in known), find)
+            found = rest._with([*rest.do, *(known[one] for one in pieces if one in known)])
+            is_alike = type(rest.protocol) is type(before.protocol) and rest.values == before.values
+            # Only among canonical pieces does none change the meaning of the next.
+            if is_alike and set(found.text.split("&")) == set(pieces):
+                return found
+    return parse_scenario(text, find)
 
 
 def protocol_and_pieces(text: str, find: Find) -> tuple[type[Protocol], list[str]]:

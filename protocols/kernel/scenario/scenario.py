@@ -81,8 +81,7 @@ class Scenario(NamedTuple):
             pairs.append(("live", "1"))
         if self.live or self.until != self.protocol.horizon:
             pairs.append(("until", str(self.until)))
-        pairs.extend(("do", str(one)) for one in self.do)
-        return "&".join(f"{key}={value}" for key, value in pairs)
+        return "&do=".join(["&".join(map("=".join, pairs)), *map(str, self.do)])
 
     @property
     def text(self) -> str:

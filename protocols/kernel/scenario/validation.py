@@ -161,8 +161,10 @@ def lie_value(kind: type[Message], name: str, written: str) -> Hashable:
 def choices(place: Place, request: str) -> dict[str, tuple[str, ...]]:
     """The choices of each argument of that request, at this node."""
     args = place.seat.role.handlers.requests[request].args
-    node = place.thawed(place.fresh(), None)
-    return {name: one(node) if callable(one) else one for name, one in args.items()}
+    return {
+        name: one(place.thawed(place.fresh(), None)) if callable(one) else one
+        for name, one in args.items()
+    }
 
 
 def _arguments(place: Place, request: str, args: do.Args, wanted: do.Intervention) -> do.Args:
@@ -213,7 +215,7 @@ def legal_together(wanted: Iterable[do.Intervention]) -> tuple[do.Intervention, 
     if len(by_text) > interventions_max:
         raise LinkFull(f"{len(by_text)} interventions.", f"At most {interventions_max}.")
     ordered = tuple(by_text[written] for written in sorted(by_text))
-    if problem := _contradiction(ordered):
+    if problem := _contradiction(one for one in ordered if not isinstance(one, do.Request)):
         raise NotEnabled(problem, "Remove one of the two first.")
     return ordered
 

@@ -65,11 +65,12 @@ class Schedule(NamedTuple):
 
 def schedule(scenario: Scenario) -> Schedule:
     """Sorts the interventions; within a tick faults come in a fixed order, then requests."""
-    wanted = scenario.do
-    timed = sorted(
-        (entry for one in wanted for entry in _timed(one)),
-        key=lambda entry: (*entry[:2], _place(entry[3]), entry[2]),
-    )
+    # A long free play has mostly requests, and each change and each replay needs a schedule.
+    requests = [one for one in scenario.do if isinstance(one, do.Request)]
+    wanted = [one for one in scenario.do if not isinstance(one, do.Request)]
+    timed = [entry for one in wanted for entry in _timed(one)]
+    timed += [(one.at, len(RANK), str(one), one) for one in requests]
+    timed.sort(key=lambda entry: (entry[0], entry[1], _place(entry[3]), entry[2]))
     return Schedule(
         frozenset(one.copy for one in wanted if isinstance(one, do.Drop)),
         {one.copy: one.ticks for one in wanted if isinstance(one, do.Delay)},
@@ -109,7 +110,7 @@ def _timed(one: do.Intervention) -> list[tuple[int, int, str, Timed]]:
             return [_entry(one.at, one)]
         case do.PowerLoss() | do.Wipe() | do.Clock() | do.Twin():
             return [_entry(one.at, one)]
-        case do.Request() | do.FireRunning():
+        case do.FireRunning():
             return [(one.at, len(RANK), str(one), one)]
         case _:
             return []

@@ -60,7 +60,7 @@ class RunAccount:
         self._keys: dict[str, str] = {}
         self._worded: tuple[Account | None, Told] = (None, NOTHING)
         self._changes: list[Told] = [NOTHING]
-        self._told_until = -1
+        self.told_until = -1
 
     def adopt(self, other: RunAccount, tick: int) -> None:
         """Takes over what a run knows that has the same interventions before that tick."""
@@ -69,7 +69,7 @@ class RunAccount:
             self._replays = other._replays
             self._results = {key: one for key, one in other._results.items() if key[0] < tick}
             self._changes = [NOTHING, *(one for one in other._changes[1:] if one.tick < tick)]
-            self._told_until = max(min(other._told_until, tick - 1), -1)
+            self.told_until = max(min(other.told_until, tick - 1), -1)
 
     def facts(self, tick: int) -> Account:
         """The records at the end of that tick."""
@@ -88,13 +88,13 @@ class RunAccount:
     def part(self, first: int, last: int, max_events: int) -> Json:
         """The changes in these ticks, as far as replaying about `max_events` events gives."""
         if self._is_empty():
-            self._told_until = max(self._told_until, last)
+            self.told_until = max(self.told_until, last)
         elif not max_events:
             last = first - 1
-        elif self._told_until < last:
+        elif self.told_until < last:
             with suppress(TurnOver), collecting_rarely():
                 self._tell_until(last, max_events)
-        last = max(min(last, self._told_until), first - 1)
+        last = max(min(last, self.told_until), first - 1)
         changes: list[Json] = []
         start, stop = (bisect_left(self._changes, at, key=_tick) for at in (first, last + 1))
         for place in range(start, stop):
@@ -113,11 +113,11 @@ class RunAccount:
 
     def _tell_until(self, last: int, max_events: int) -> None:
         finder = self._ready(max_events, is_new_question=False)
-        while (tick := finder.next_tick(self._told_until)) is not None and tick <= last:
+        while (tick := finder.next_tick(self.told_until)) is not None and tick <= last:
             if self._replays.allowance <= 0:
                 return
             self._tell(finder, tick)
-        self._told_until = last
+        self.told_until = last
 
     def _tell(self, finder: Finder, tick: int) -> None:
         before = self._changes[-1]
@@ -126,7 +126,7 @@ class RunAccount:
         is_known = all(one in before.causes for one in causes)
         if not is_known or (told.title, told.lines) != (before.title, before.lines):
             self._changes.append(told)
-        self._told_until = tick
+        self.told_until = tick
         self._replays.allowance -= TICK_COST_EVENTS
         self._replays.trim(has_problem=bool(causes))
 

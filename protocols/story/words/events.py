@@ -53,14 +53,13 @@ class EventNarrator:
 
     def tell(self, event: Event, changes: Iterable[do.Intervention]) -> str:  # noqa: C901
         """One sentence; the author's own if there is one."""
-        subject = event.kind.partition("-")[0]
-        if subject == "message":
+        if event.message:
             return (event.kind == "message-delivered" and event.text) or self._repeated(event)
         if event.text:
             return self._authors(event)
         node = self._title(event.node or "")
         more = dict(event.more)
-        match subject:
+        match event.kind.partition("-")[0]:
             case "timer":
                 timer = timer_title(self._places, more["timer"])
                 return _timer(event.kind, node, timer, more.get("due"))
@@ -215,6 +214,10 @@ def intervention_sentence(  # noqa: C901
 ) -> str:
     """The intervention as the list of changes shows it."""
     places = protocol.places
+    if isinstance(one, do.Request):
+        node, name, args, at = one
+        inner = f" ({_asked(args)})" if args else ""
+        return f"{places[node].seat.title} at tick {at}: {request_label(places, node, name)}{inner}"
     titles = titles_of(places)
     match one:
         case do.Drop(name):
@@ -269,9 +272,6 @@ def intervention_sentence(  # noqa: C901
         case do.Choose(coin, outcome):
             node, _, name = coin.partition(".")
             return f"{titles[node]}: the random choice “{name}” is {titles.get(outcome, outcome)}"
-        case do.Request(node, name, args, at):
-            inner = f" ({_asked(args)})" if args else ""
-            return f"{titles[node]} at tick {at}: {request_label(places, node, name)}{inner}"
 
 
 def _said(fields: do.Args) -> str:
@@ -343,7 +343,7 @@ def timer_title(places: Mapping[str, Place], timer: str) -> str:
     """The timer's name in a sentence: `s1.election.2` is the “election timeout”."""
     node, name = timer.split(".")[:2]
     titles = places[node].seat.role.handlers.timer_titles
-    return titles.get(name, f"{_words(name)} timer")
+    return titles[name] if name in titles else f"{_words(name)} timer"
 
 
 def request_label(places: Mapping[str, Place], node: str, request: str) -> str:

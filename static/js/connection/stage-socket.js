@@ -6,7 +6,7 @@ import { openConnection } from "./transport.js";
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
 /** @typedef {{code: string, sentence: string, hint: string, full?: boolean}} Refusal */
 /** @typedef {{revision: number, sentence: string, scenario: string}} ServerFault */
-/** @typedef {{scenario: string, have: number, digest: string, near?: number}} Opening */
+/** @typedef {{scenario: string, have: number, digest: string, near?: number, tick?: number}} Opening */
 /** @typedef {import("./reconnecting-socket.js").Command} Command */
 /** @typedef {import("./reconnecting-socket.js").Line} Line */
 /** @typedef {import("./reconnecting-socket.js").Wire} Wire */

@@ -317,7 +317,8 @@ function placeIn(session, trace, count) {
   const action = typeof wanted === "object" && "added" in wanted ? wanted : null;
   const arrived = typeof wanted === "number" ? trace.events.length >= wanted
     : action && hasEffectArrived(action, trace.events, action.added);
-  if (arrived || (trace.partial ? isAmong(wanted, trace.events) : trace.done)) session.wanted = null;
+  const keepsTick = !action && typeof wanted === "object" && "tick" in wanted && isAmong(wanted, trace.events);
+  if (arrived || keepsTick || (trace.partial ? isAmong(wanted, trace.events) : trace.done)) session.wanted = null;
   const { description } = session.parts.store.get();
   const shown = countToShow(wanted, trace.events, presetTick(description, trace.header?.text));
   const before = typeof wanted === "object" && "events" in wanted ? wanted.tick : undefined;
@@ -545,9 +546,10 @@ function revisit(session, hash) {
 const AGAIN_MS = 1_000;
 
 /** What to open, and how much of it is here. @param {Session} session @param {string} scenario */
-function opening({ trace, long }, scenario) {
+function opening({ trace, long, wanted, parts }, scenario) {
   const near = long.nearIn(scenario);
-  return { scenario, have: trace.events.length, digest: trace.digest, ...(near !== undefined && { near }) };
+  const stays = isLive(trace) && wanted === null && { tick: parts.store.get().tick };
+  return { scenario, have: trace.events.length, digest: trace.digest, ...stays, ...(near !== undefined && { near }) };
 }
 
 /** Shows a run: from memory where it is there, else as the server brings it. Until the server has

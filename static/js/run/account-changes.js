@@ -5,20 +5,22 @@ import { countWhile } from "./binary-search.js";
 /** @typedef {Trace["accounts"][number]} Account */
 
 /** The account of the run before stays for the ticks that both runs share until it comes again, so nothing flickers.
+ * The ticks before the part of a first frame do not come again.
  * @param {Trace} trace @param {import("../types.js").FrameTrace} frame @param {Trace["events"]} events after the frame
  * @returns {Pick<Trace, "accounts" | "accountedTick">} */
 export function nextAccounts(trace, { header, keep, account: part, done, explaining }, events) {
   let { accounts, accountedTick } = trace;
   if (header) {
     const changedTick = Math.min(trace.events[keep]?.at ?? Infinity, events[keep]?.at ?? Infinity);
-    [accounts, accountedTick] = [upTo(accounts, changedTick - 1), -1];
+    [accounts, accountedTick] = [upTo(accounts, changedTick - 1), Math.min(accountedTick, (part?.first ?? 0) - 1)];
   }
   if (part) {
     const next = [...upTo(accounts, Math.min(part.first - 1, accountedTick))];
     for (const { keep: kept, lines, ...rest } of part.changes) {
       next.push({ ...rest, lines: (next.at(-1)?.lines.slice(0, kept) ?? []).concat(lines) });
     }
-    accounts = next.concat(accounts.slice(indexAt(accounts, part.last) + 1));
+    const replaced = indexAt(accounts, part.last) + 1;
+    if (part.changes.length > 0 || next.length < replaced) accounts = next.concat(accounts.slice(replaced));
     accountedTick = Math.max(accountedTick, part.last);
   }
   return { accounts: done && !explaining ? upTo(accounts, accountedTick) : accounts, accountedTick };

@@ -39,7 +39,7 @@ export function readReply(text, name, shapes) {
 /** Before it is expanded: `keep` can stand for many lines.
  * @param {import("../wire.js").AccountPart} part @param {Trace} before */
 function checkAccount({ first, last, changes }, { accounts }) {
-  const ticks = [first, ...changes.map(({ tick }) => tick), last];
+  const ticks = changes.length > 0 ? [first, ...changes.map(({ tick }) => tick), last] : [first - 1, last];
   if (ticks.some((tick, at) => tick < ticks[at - 1]) || changes.some(({ keep }) => keep < 0)) throw invalid("its account is out of order");
   const sizes = [...accounts.map(({ lines }) => lines.length), ...changes.map(({ keep, lines }) => keep + lines.length)];
   const total = sizes.reduce((sum, size) => sum + size, 0);
@@ -51,7 +51,7 @@ function checkAccount({ first, last, changes }, { accounts }) {
 export function continuedTrace(before, frame, revision) {
   const first = before.revision !== revision;
   const counts = frame.events.map((entry) => (Array.isArray(entry) ? entry[1] : 1));
-  const inOrder = frame.revision === revision && first === "header" in frame && frame.done === "report" in frame
+  const inOrder = frame.revision === revision && first === "header" in frame && ("report" in frame ? frame.done : !frame.done || (!first && before.done))
     && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || before.explaining || Boolean(before.header?.live)))
     && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
   if (!inOrder) throw invalid("its frames are out of order");

@@ -32,11 +32,14 @@ export function recordRun(wire, scenario, { signal, extend, onTick }) {
   );
   /** @type {object} */
   let command = { open: { scenario, have: 0, digest: "" } };
+  /** @type {FrameTrace["report"]} */
+  let report;
   let sent = 0;
   const send = () => wire.send(JSON.stringify({ id: `record-${++sent}`, ...command }));
 
   /** @param {FrameTrace} frame @returns {boolean} whether the recording is complete */
-  function add({ header, keep, events, report, digest, until = 0, account, explaining }) {
+  function add({ header, keep, events, done, digest, until = 0, account, explaining, ...frame }) {
+    report = frame.report ?? report;
     recording.header = header ?? recording.header;
     recording.events.length = keep;
     // The first run on a connection has no earlier one to refer to.
@@ -44,7 +47,7 @@ export function recordRun(wire, scenario, { signal, extend, onTick }) {
     if (account)
       recording.account = recording.account.filter(({ tick }) => tick < account.first).concat(account.changes);
     onTick?.(recording.events.at(-1)?.at ?? 0, until || recording.header.until);
-    if (!report || explaining) return false;
+    if (!(done && report) || explaining) return false;
     recording.ends.push({ until, count: recording.events.length, digest, report });
     if (!(extend && until > 0 && report.end?.reason === "horizon" && until < lastTick(recording))) return true;
     command = { extend: until + EXTENSION_TICKS };

@@ -33,7 +33,9 @@ def folded(held: list[Any], received: list[Frame]) -> list[Any]:
             events = [json.loads(one)] if isinstance(one, bytes) else former[one[0] : sum(one)]
             held = [*held, *events]
         assert (frame.header is not None) == (number == 0)
-        assert (frame.report is not None) == frame.done
+        assert (frame.report is not None) == (
+            frame.done and not (number and received[number - 1].done)
+        )
     return held
 
 

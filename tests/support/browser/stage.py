@@ -189,7 +189,10 @@ class Stage:
         return found
 
     def last(self) -> dict[str, Any]:
-        return self.traces()[-1]
+        """With the report, which the frames of the account do not repeat."""
+        *_, last = traces = self.traces()
+        reports = [one["report"] for one in traces if "report" in one]
+        return last | {"report": reports[-1]} if last["done"] and reports else last
 
     def revision(self) -> int:
         return self.last()["revision"]

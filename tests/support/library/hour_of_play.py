@@ -39,7 +39,10 @@ class HourOfPlay:
         while stream := self._revisions.stream:
             frame = stream.turn(FRAME_EVENTS)
             self._revisions.advanced(stream)
-            self.report = frame.report
+            if frame is None:
+                continue
+            if frame.report:
+                self.report = frame.report
             for entry in (one for one in frame.events if isinstance(one, bytes)):
                 self.bytes += len(entry)
                 if b'"button"' in entry or b'"stopped"' in entry:

@@ -21,6 +21,7 @@ RAFT = "raft/?n=5&seed=1&live=1"
 def forget_early(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, events in {"KEPT_EVENTS": 8, "RECENT_SPACING": 8, "FORGOTTEN_SPACING": 40}.items():
         monkeypatch.setattr(rolling_run, name, events)
+    monkeypatch.setattr(rolling_run, "KEPT_TICKS", 4)
 
 
 def played(text: str = RAFT, until: int = 100) -> Conversation:
@@ -53,7 +54,7 @@ def test_the_effect_of_a_click_comes_first_and_its_causes_follow() -> None:
     talk = played(f"{RAFT}&do=crash:s1@20&do=crash:s2@20&do=request:s4:submit:command=a@95")
     *before, last = traces(talk, add="crash:s3@90")
     assert before[-1]["explaining"]
-    assert not any("account" in frame for frame in before if frame["events"])
+    assert not any(frame.get("account", {}).get("changes") for frame in before if frame["events"])
     assert (last["events"], last["done"], last.get("explaining")) == ([], True, None)
     assert talk.page.account[-1]["causes"][-1]["text"] == "Cause: S1, S2 and S3 are down."
     assert_has_the_run(talk)

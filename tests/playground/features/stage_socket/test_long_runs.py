@@ -67,6 +67,7 @@ def small_distances(monkeypatch):
     sizes = {
         rolling_run: {
             "KEPT_EVENTS": 24,
+            "KEPT_TICKS": 4,
             "RECENT_SPACING": 12,
             "FAR_SPACING": 30,
             "FORGOTTEN_SPACING": 90,
