@@ -142,9 +142,13 @@ class Annotations:
         return self._checkpoints[count].situation
 
     def forget(self, start: int, stop: int, kept: Container[int]) -> None:
-        """Frees the annotations of these events, and all checkpoints but those in `kept`."""
+        """Frees the annotations of these events, and the checkpoints that no one needs."""
         self._news[start:stop] = [NOTHING] * (stop - start)
-        self._checkpoints = {at: one for at, one in self._checkpoints.items() if at in kept}
+        self._checkpoints = {
+            at: one
+            for at, one in self._checkpoints.items()
+            if at in kept or at == self.first_laid_out >= stop
+        }
 
     def _reader_after(self, count: int) -> _Reader:
         start = max((at for at in self._checkpoints if at <= count), default=0)

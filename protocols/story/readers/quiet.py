@@ -188,6 +188,8 @@ class QuietTicks:
         kind = kind_of_label(shape_of(self._variable, label))
         earlier = summary.decisive if is_decisive else summary.held
         steps = (earlier or FoldedSteps(kind, who)).adding(who, label)
+        if steps == earlier and steps.kind == kind:  # one more node takes the same step
+            return summary
         if steps.kind != kind or not steps.words:
             return None
         return summary._replace(decisive=steps) if is_decisive else summary._replace(held=steps)

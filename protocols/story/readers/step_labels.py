@@ -49,11 +49,7 @@ class StepLabels:
         node, message = event.node or "", event.body
         key = (node, event.sender, type(message) if message else _name_in(event))
         state, known = past.states[node], self._latest.get(key)
-        if (
-            known is None
-            or known[0] is not state
-            or (known[1] is not message and known[1] != message)
-        ):
+        if known is None or known[0] is not state or known[1] != message:
             said = self._declared.label_of(past.machine.protocol, _step(past, state, event))
             known = self._latest[key] = (state, message, said)
         return known[2]
