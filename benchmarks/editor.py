@@ -1,20 +1,28 @@
-"""How soon the editor runs code in the browser, and whether that code can hold up the page."""
+"""How soon the editor runs code in the browser, and whether that code can hold up the page.
+
+With `BASELINE=../parley-93925c3b` it measures only the starts, in turn with that checkout.
+"""
 
 from __future__ import annotations
 
 import os
 import statistics
 import tempfile
+from contextlib import ExitStack
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 from playwright.sync_api import Page, sync_playwright
 
+from benchmarks.clicks import both_checkouts
+from benchmarks.state_views import compared
 from benchmarks.support.browsing import Row, drawn, serving, table, visit
 from tests.support.browser.misbehaving_protocols import MISBEHAVIOUR, shared_link, with_handler
 from tests.support.chromium import launched
+from tests.support.serving import Site
 
-VISITS = 3
+VISITS = 7
+SETTLE_MS = 1_000
 WAIT_MS = 120_000
 FIRST_S, LATER_S, RESPONSE_MS = 7.0, 1.5, 100
 # Protocols whose runs the page draws, at least until a limit stops them.
@@ -47,15 +55,38 @@ ENDED = "() => seen.run || document.querySelector('#source-status[data-state=bro
 
 
 def main() -> None:
+    if "BASELINE" in os.environ:
+        compare_starts()
+    else:
+        measure_alone()
+    print(f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}")
+
+
+def compare_starts() -> None:
+    with both_checkouts() as sites, sync_playwright() as playwright, ExitStack() as stack:
+        browser = launched(playwright)
+        pages = {site.url: watched(stack.enter_context(visit(browser))) for site in sites}
+
+        def first_run_ms(site: Site) -> float:
+            return open_editor(pages[site.url], site.url)[1] * 1000
+
+        table([compared("click to Python's run, first visit", first_run_ms, sites, 1)])
+        table([compared("click to Python's run, later", first_run_ms, sites, VISITS)])
+
+
+def measure_alone() -> None:
     with tempfile.TemporaryDirectory() as folder, serving(Path(folder)) as site:  # noqa: SIM117
         with sync_playwright() as playwright, visit(launched(playwright)) as page:
-            page.set_default_timeout(WAIT_MS)
-            page.add_init_script(WATCH)
-            table(start_times(page, site.url))
+            table(start_times(watched(page), site.url))
             codes = {name: code for name, (code, _) in MISBEHAVIOUR.items()} | HEAVY
             for name, code in codes.items():
                 table([longest_task(page, site.url, name, code)])
-    print(f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}")
+
+
+def watched(page: Page) -> Page:
+    page.set_default_timeout(WAIT_MS)
+    page.add_init_script(WATCH)
+    return page
 
 
 def start_times(page: Page, url: str) -> list[Row]:
@@ -70,12 +101,13 @@ def start_times(page: Page, url: str) -> list[Row]:
 
 def open_editor(page: Page, url: str) -> tuple[float, float]:
     """Seconds from the click to the editor, and to the first run that the browser has computed."""
-    page.goto(f"{url}/raft/")
+    page.goto(urljoin(url, "/raft/"))
     drawn(page)
-    page.wait_for_timeout(1_000)
+    page.wait_for_timeout(SETTLE_MS)
     clicked = page.locator("[data-edit]").evaluate("link => (link.click(), Date.now())")
     page.wait_for_function("() => window.seen?.run", polling=200)
     seen = page.evaluate("seen")
+    page.goto(urljoin(url, "/privacy/"))  # or Python would compete with the next measurement
     return (seen["editor"] - clicked) / 1000, (seen["run"] - clicked) / 1000
 
 

@@ -5,20 +5,16 @@ BASELINE=../parley-5b3d9629 ./dev bench benchmarks/first_visit.py
 
 from __future__ import annotations
 
-import os
-import sys
-import tempfile
-from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
 
 from playwright.sync_api import Browser, sync_playwright
 
+from benchmarks.clicks import both_checkouts
 from benchmarks.stage import RUN, first_load
 from benchmarks.state_views import compared, first_diagram_ms
 from benchmarks.support.browsing import drawn, table, visit
 from tests.support.chromium import launched
-from tests.support.serving import ROOT, Site, static_root
+from tests.support.serving import Site
 
 TURNS = 15
 WIFI = {"offline": False, "latency": 30, "downloadThroughput": 1_250_000, "uploadThroughput": -1}
@@ -36,17 +32,11 @@ def first_diagram_on_wifi_ms(browser: Browser, site: Site) -> float:
 
 
 def main() -> None:
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
-    with ExitStack() as stack:
-        browser = launched(stack.enter_context(sync_playwright()))
-        sites = []
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
-            folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            sites.append(Site(static_root(folder / "static", root), folder / "log", root))
-            stack.callback(sites[-1].stop)
-            print(f"\n{root}")
-            table(first_load(browser, sites[-1]))
+    with both_checkouts() as sites, sync_playwright() as playwright:
+        browser = launched(playwright)
+        for name, site in zip(("BASELINE", "this checkout"), sites, strict=True):
+            print(f"\n{name}")
+            table(first_load(browser, site))
         print(f"\nfirst diagram, medians of {TURNS}", flush=True)
         measures = {
             "a changed run": partial(first_diagram_ms, browser, RUN),

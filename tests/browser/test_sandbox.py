@@ -257,18 +257,31 @@ def test_python_starts_without_storage(page):
 
 
 @pytest.mark.soak
-def test_a_damaged_snapshot_is_replaced(page):
-    kept = """async (damage) => {
-        const { keepSnapshot, readSnapshot } = await import("/static/js/sandbox/snapshot-store.js");
-        const html = await (await fetch("/sandbox/frame.html")).text();
-        const [, version] = html.match(/"version": "(.*?)"/);
-        if (damage) await keepSnapshot({ version, snapshot: new Blob([new Uint8Array(1000)]) });
-        return (await readSnapshot()).snapshot.size;
-    }"""
-    assert without_editor(page).evaluate(kept, True) == 1000
-    assert "description" in load(page, source_of(TEMPLATE))
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "kept.snapshot = new Blob([new Uint8Array(1000)])",
+        "files.wasm = new Blob([new Uint8Array(files.wasm.size)])",
+        "kept.version = 'older'",
+    ],
+)
+def test_a_later_start_downloads_python_only_to_replace_a_damaged_copy(page, damage):
+    def downloads_of_a_start() -> int:
+        assert "description" in load(without_editor(page), source_of(TEMPLATE))
+        names = page.evaluate("performance.getEntriesByType('resource').map(({ name }) => name)")
+        return sum(name.endswith((".wasm", ".mjs", ".bin")) for name in names)
+
+    first = downloads_of_a_start()
+    page.evaluate(f"""async () => {{
+        const store = await import("/static/js/sandbox/snapshot-store.js");
+        const kept = await store.readSnapshot();
+        const {{ files }} = kept.download;
+        {damage};
+        await store.keepSnapshot(kept);
+    }}""")
+    assert downloads_of_a_start() == first > 0
+    assert downloads_of_a_start() == 0
     assert page.evaluate("heard.onProgress.at(-1)") == "Starting Python…"
-    assert page.evaluate(kept, False) > 1000
 
 
 @pytest.mark.soak

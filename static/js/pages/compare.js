@@ -27,7 +27,6 @@ import { createDropDowns } from "../ui/drop-down.js";
 import { siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
 
-/** @typedef {import("../interventions/intervention.js").Change} Change */
 /** @typedef {import("../interventions/intervention.js").Held} Held */
 /** @typedef {import("../compare/link.js").Side} Side */
 

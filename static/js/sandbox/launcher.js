@@ -4,9 +4,8 @@ import { START_SECONDS } from "./limits.js";
 import { CUT_OFF, LASTING, pythonFiles } from "./python-files.js";
 import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 
-/** @typedef {{worker: string, shapes: Record<string, any>}} Setup the worker's script, and the schemas of its replies */
-/** @typedef {import("./python-files.js").FileList & {version: string, setup?: Setup}} Manifest without `setup`, a file has it */
-/** @typedef {{setup: Setup, files: Record<string, Blob>}} Download */
+/** @typedef {import("./snapshot-store.js").Download} Download */
+/** @typedef {import("./python-files.js").FileList & {version: string, setup?: Download["setup"]}} Manifest without `setup`, a file has it */
 /** @typedef {{frame: HTMLIFrameElement, manifest: Manifest, download: Download, snapshot?: Blob}} Prepared */
 
 /** A frame that has loaded and is silent shows an error page, may not run its script, or is on a busy device.

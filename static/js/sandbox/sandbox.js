@@ -6,7 +6,6 @@ import { labWire, stageWire } from "./wires.js";
 /** @typedef {import("./interpreter.js").Source} Source */
 /** @typedef {{sentence: string, file: string, line: number, mayStartLater?: boolean}} Mistake without a place: "" and 0.
  *   `mayStartLater`: Python could not start, so the same code may work at the next attempt */
-/** @typedef {ReturnType<typeof createSandbox>} Sandbox */
 /**
  * @typedef {object} Listeners
  * @property {(sentence: string, mayStartLater?: boolean) => void} [onStopped] a limit was passed, or Python could not start

@@ -1,7 +1,9 @@
 // Keeps one snapshot of Python's memory in IndexedDB, with the unpacked files from which it was made. It only saves
 // time, so failures are ignored.
 
-/** @typedef {{version: string, snapshot: Blob, download?: import("./launcher.js").Download}} Kept */
+/** @typedef {{worker: string, shapes: Record<string, any>}} Setup the worker's script, and the schemas of its replies */
+/** @typedef {{setup: Setup, files: Record<string, Blob>}} Download */
+/** @typedef {{version: string, snapshot: Blob, download?: Download}} Kept */
 
 const DATABASE = "parley-sandbox";
 const STORE = "snapshots";

@@ -96,6 +96,7 @@ function encoded(text) {
 
 /** @param {string} value @param {string} subject @param {number} maxChars */
 function readText(value, subject, maxChars) {
+  if (!value) return { text: "", problem: "" };
   let once = value;
   for (let count = 1; count < ENCODINGS_MAX && ENCODED_AGAIN.test(once); count += 1) {
     once = once.replace(/%25|%2B/gi, decodeURIComponent);

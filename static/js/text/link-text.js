@@ -6,6 +6,8 @@ export const ENCODINGS_MAX = 3;
 const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|sees|vs|title|note|[ebdtkc])\b.*)/;
 const AMPERSAND = /&(?:amp;|amp%3B|#0*38;|#x26;)*/i;
 const NEVER_IN_A_LINK = /[\s\p{Cf}\p{Quotation_Mark}\x60\\]/gu;
+/** Nothing in it needs repair. The expressions with Unicode classes take milliseconds to compile, before the first diagram. */
+const PLAIN_FIELD = /^(?:[a-z]=[a-z\d]*)?$/;
 /** The sender's title or a note, which link-notes.js decodes. */
 const TEXT_FIELD = /^(?:title|note)=/;
 const ENCODED_TEXT_FIELD = /(?:^|%(?:25)*26)(?:title|note)(?:=|%(?:25)*3[Dd])/;
@@ -34,6 +36,7 @@ function splitFields(text, decodings) {
 
 /** The fields between two `&`: several, if those between them were encoded. @param {string} part */
 function fieldsOf(part) {
+  if (PLAIN_FIELD.test(part)) return [part];
   const text = decoded(part).replace(NEVER_IN_A_LINK, "").split(/[?#]/)[0];
   // The value of `vs` is a query, whose `&` do not end the field.
   const [before, query] = text.split(AMPERSAND).join("&").split(/(?:^|&)vs=/);
