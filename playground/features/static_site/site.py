@@ -11,6 +11,7 @@ from hashlib import sha256
 from typing import Any, Final
 from urllib.parse import urlsplit
 
+from django.core.cache import caches
 from django.http import HttpRequest, QueryDict
 from django.urls import resolve
 from django.utils.html import json_script
@@ -63,6 +64,7 @@ def pages_part(
     add: Callable[..., None], frame: str, recorded: Mapping[str, tuple[str, str]], *arguments: Any
 ) -> Part:
     """What `add` adds to a new Site, which it gets before the `arguments`."""
+    caches["template_fragments"].clear()  # no page may depend on what its process made before
     site = Site(frame, recorded)
     add(site, *arguments)
     return Part(site.files, sorted(site.assets))

@@ -145,7 +145,7 @@ def test_the_same_files_give_the_same_bytes_in_any_place_and_environment(
 @pytest.mark.parametrize(
     "changes",
     [
-        {"own/week-1.md": ("\n", ", new\n"), f"{TOURS}/paxos.md": ("\n", ", new\n")},
+        {"own/Week 1.md": ("\n", ", new\n"), f"{TOURS}/paxos.md": ("\n", ", new\n")},
         {"own/tally.py": ('"""', '"""New: '), "templates/stage.html": ("<div", "<div data-new")},
         {"protocols/library/bully/__init__.py": ('"""', '"""New: ')},
     ],
@@ -156,10 +156,11 @@ def test_an_updated_folder_equals_a_new_one(published: Path, tmp_path: Path, cha
     shutil.copytree(OWN_FILES, root / "own")
     shutil.copytree(published, root / "updated")
     for path, (old, new) in changes.items():
-        assert old in (text := (root / path).read_text("utf-8"))
+        text = (root / path).read_text("utf-8")
+        assert old in text
         (root / path).write_text(text.replace(old, new, 1), "utf-8")
     for folder in ("updated", "new"):  # without the second lesson
-        done = run_publish(folder, "own/week-1.md", "own/tally.py", cwd=root)
+        done = run_publish(folder, "own/Week 1.md", "own/tally.py", cwd=root)
         assert done.returncode == 0, done.stderr
     updated, new = files_of(root / "updated"), files_of(root / "new")
     assert [path for path in updated | new if updated.get(path) != new.get(path)] == []
