@@ -1,7 +1,7 @@
 """From a click to its painted effect, early and late in free play, against another checkout.
 
 BASELINE=../parley-93925c3b python -m benchmarks.clicks [--protocols SLUG …] [--ticks TICK …]
-The two checkouts take turns. All protocols at both ticks take about ten minutes.
+The two checkouts take turns. All protocols at both ticks take about fifteen minutes.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ PLAYS: Final = {
 REQUEST_TICKS: Final = 50
 """between two requests in the past of a run"""
 AHEAD_TICKS: Final = 20
-PLAY_MS: Final = 350
+PLAY_MS: Final = 400
 """before each click, and after the last one of a turn"""
 OPEN_MAX_MS: Final = 300_000
 RATIO_MAX: Final = 0.7
@@ -66,7 +66,11 @@ CLICK: Final = """async (button) => {
     await new Promise(requestAnimationFrame);
     return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
 }"""
-PRESS: Final = """(label) => document.querySelector(`#play[aria-label="${label}"]`)?.click()"""
+# In older checkouts, Play rewinds a run that is paused at its end. So a run that comes to rest
+# is opened before its end, and is not paused there.
+BEFORE_END_EVENTS: Final = 2
+PRESS: Final = """(label) => document.querySelector("#place").textContent.includes("waiting")
+    || document.querySelector(`#play[aria-label="${label}"]`)?.click()"""
 
 Times = dict[str, list[float]]
 """milliseconds, by action"""
@@ -90,7 +94,7 @@ def link_at(play: Play, tick: int) -> str:
     ticks = range(10, tick, REQUEST_TICKS) if play.request else ()
     requests = "".join(f"&do=request:{play.request}@{at}" for at in ticks)
     scenario = parse(f"{play.link}&until={tick + AHEAD_TICKS}{requests}")
-    count = sum(event.at <= tick for event in Run(scenario).finish().events[:-1])
+    count = sum(event.at <= tick for event in Run(scenario).finish().events[:-BEFORE_END_EVENTS])
     return f"{scenario.text}#e={count}"
 
 
@@ -113,8 +117,8 @@ def turn(page: Page, play: Play) -> Iterator[tuple[str, float]]:
         page.evaluate(PRESS, "Play")
         page.wait_for_timeout(PLAY_MS)
         yield action, page.evaluate(CLICK, button)
-    page.evaluate(PRESS, "Pause")
     page.wait_for_timeout(PLAY_MS)
+    page.evaluate(PRESS, "Pause")
 
 
 def measure(pages: list[Page], play: Play, clicks: int) -> list[Times]:

@@ -2,7 +2,7 @@
 // until the browser has painted that.
 
 /** A frame that is scrolled out of sight is not painted. */
-const PAINT_MAX_MS = 100;
+const PAINT_MAX_MS = 250;
 
 /** While it is held, calls wait for the release, and each one replaces the earlier call of its function. */
 function createQueue() {
