@@ -1,6 +1,7 @@
 """What free play costs a worker: `python -m benchmarks.free_play [--visitors N] [--speed TIMES]`.
 
-First one visitor acts in a short and in a long live run, on a bare socket and then in Chromium.
+This checkout and that in `BASELINE` take turns. First one visitor acts in a short and in a long
+live run, on a bare socket; benchmarks/clicks.py does so in Chromium.
 Then many visitors watch a different Raft each. With `--command-seconds 30` each of them also sends
 a command twice a minute. With `--speed` they play the same ticks faster, and the worker's CPU time
 is still divided by the time at normal speed. `--visitors 0` leaves out the many visitors.
@@ -17,18 +18,17 @@ import os
 from pathlib import Path
 from random import Random
 from statistics import median, quantiles
-from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any, Final
 
 from playwright.sync_api import Page, sync_playwright
 from websockets.asyncio.client import ClientConnection, connect
 
+from benchmarks.clicks import CLICK, both_checkouts
 from playground.infrastructure.wire import socket_limits
-from protocols import Run, parse
 from tests.support.chromium import launched
 from tests.support.library.hour_of_play import HourOfPlay
-from tests.support.serving import Site, static_root
+from tests.support.serving import Site
 
 TICKS_PER_S: Final = 4
 STEP_TICKS: Final = 20
@@ -40,32 +40,12 @@ CLICK_MAX_MS: Final = 100
 CLICK_PAUSE_MS: Final = 800
 VISITORS: Final = 300
 CORES_MAX: Final = 0.5
+RATIO_MAX: Final = 0.8
+"""of the processor time to that of the other checkout"""
+TURNS: Final = 10
 MEMORY_MAX_MB: Final = 500
 OPEN_MAX_MS: Final = 300_000
 PLAY_MS: Final = 5_000
-BUTTONS: Final = {
-    "Crash or Restart": '.node-control[data-node="s2"]',
-    "Send a command": "#usual-request",
-}
-# The first frame of a changed run has a header, and the page draws it in the next animation frame.
-# The task that follows that frame comes after the browser's layout and painting. Polling with
-# animation frames would make the browser render frames that a user does not cause.
-CLICK: Final = """async (button) => {
-    const [parse, began] = [JSON.parse, performance.now()];
-    await new Promise((answered) => {
-        JSON.parse = (...given) => {
-            const value = parse(...given);
-            if (value?.trace?.header) answered();
-            return value;
-        };
-        setTimeout(answered, 5000);
-        document.querySelector(button).click();
-    });
-    JSON.parse = parse;
-    await new Promise(requestAnimationFrame);
-    return scheduler.postTask(() => performance.now() - began, { priority: "user-blocking" });
-}"""
-
 SCRUB: Final = """async (share) => {
     const [scrubber, began] = [document.querySelector("#scrubber"), performance.now()];
     scrubber.value = Math.floor(share * scrubber.max);
@@ -85,7 +65,7 @@ class Visitor:
         self.asked = self.commands = self.bytes = 0
 
     async def ask(self, **command: Any) -> float:
-        """The milliseconds until the last frame of the answer."""
+        """The milliseconds until the last event of the answer. It also waits for the account."""
         await asyncio.sleep(1 / socket_limits.commands_per_second)
         self.asked += 1
         began = perf_counter()
@@ -100,9 +80,11 @@ class Visitor:
             for event in trace.get("events", ()):
                 if isinstance(event, dict) and event.get("state", {}).get("role") == "leader":
                     self.leader = event["node"]
-            if trace.get("done"):
+            if "report" in trace:
+                ended = perf_counter()
+            if trace.get("done") and not trace.get("explaining"):
                 self.until = trace["until"]
-                return 1000 * (perf_counter() - began)
+                return 1000 * (ended - began)
 
     def request(self, ticks_ago: int) -> str:
         command = self.dice.choice("abcde")
@@ -141,33 +123,13 @@ async def one_visitor(site: Site, tick: int) -> bool:
             change = visitor.request(number) if number % 2 else crash
             clicks += [await visitor.ask(add=change), await visitor.ask(remove=change)]
         slow = quantiles(clicks, n=20)[-1]
-        print(f"At tick {tick:,} with {visitor.commands} commands")
+        print(f"{site.root}, at tick {tick:,} with {visitor.commands} commands")
         used = 1000 * (cpu_s(site) - cpu) / SAMPLES
         print(f"  action: p95 {slow:.0f} ms (at most {CLICK_MAX_MS}), {used:.1f} ms of CPU")
         cpu, size = cpu_s(site), visitor.bytes
         steps = [await visitor.ask(extend=visitor.until + STEP_TICKS) for _ in range(SAMPLES)]
         used, size = 1000 * (cpu_s(site) - cpu) / SAMPLES, (visitor.bytes - size) // SAMPLES
         print(f"  extension: median {median(steps):.0f} ms, {used:.1f} ms of CPU, {size:,} bytes")
-    return slow <= CLICK_MAX_MS
-
-
-def in_chromium(site: Site, tick: int, button: str, samples: int) -> bool:
-    """From a click to the frame that shows its effect, while the run plays."""
-    ticks = range(10, tick, COMMAND_TICKS)
-    commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in ticks)
-    link = f"raft/?n=5&live=1&until={tick + STEP_TICKS}&do=fire:s1.election@2{commands}"
-    count = sum(event.at <= tick for event in Run(parse(link)).finish().events)
-    with sync_playwright() as playwright:
-        page = launched(playwright).new_page(viewport={"width": 1366, "height": 768})
-        page.goto(f"{site.url}{link}#e={count}")
-        page.locator(f'#scrubber[aria-valuetext^="event {count} "]').wait_for()
-        page.locator("#play").click()
-        clicks = []
-        for _ in range(samples):
-            page.wait_for_timeout(CLICK_PAUSE_MS)
-            clicks.append(page.evaluate(CLICK, BUTTONS[button]))
-    slow: float = quantiles(clicks, n=20)[-1]
-    print(f"“{button}” at tick {tick:,}: median {median(clicks):.0f}, p95 {slow:.0f} ms")
     return slow <= CLICK_MAX_MS
 
 
@@ -197,7 +159,7 @@ def after_an_hour(site: Site, slug: str) -> None:
         busy = metric("TaskDuration")
         page.wait_for_timeout(PLAY_MS)
         print(f"  playing on: {1000 * (metric('TaskDuration') - busy) / PLAY_MS:.0%} of a core")
-        _print_times(page, "action", CLICK, [BUTTONS["Send a command"]] * 10)
+        _print_times(page, "action", CLICK, ["#usual-request"] * 10)
         _print_times(page, "scrubbing", SCRUB, [tenth / 10 for tenth in (9, 5, 1, 7, 0, 3, 10)])
 
 
@@ -209,20 +171,33 @@ def _print_times(page: Page, name: str, script: str, arguments: list[Any]) -> No
     print(f"  {name}: median {median(times):.0f} ms, at most {max(times):.0f} ms")
 
 
-async def many_visitors(site: Site, options: argparse.Namespace, idle_mb: float) -> bool:
+async def many_visitors(sites: list[Site], options: argparse.Namespace) -> bool:
     count: int = options.visitors
     seconds, command_ticks = options.seconds, options.command_seconds * TICKS_PER_S
-    sockets = [await connect(site.socket_url, origin=site.url.rstrip("/")) for _ in range(count)]
-    visitors = [Visitor(socket, seed, command_ticks) for seed, socket in enumerate(sockets, 2)]
-    cpu, step_s = cpu_s(site), STEP_TICKS / TICKS_PER_S / options.speed
-    print(f"{count} visitors")
-    for played in (seconds // 2, seconds):
-        await asyncio.gather(*(one.play(played * TICKS_PER_S, step_s) for one in visitors))
-        cores, memory = (cpu_s(site) - cpu) / played, memory_mb(site) - idle_mb
-        print(f"  after {played} s: {cores:.3f} cores, {memory:.0f} MB more than an idle worker")
-    await asyncio.gather(*(socket.close() for socket in sockets))
-    print(f"  {VISITORS} visitors may use {CORES_MAX} cores and {MEMORY_MAX_MB} MB")
-    return cores * VISITORS / count <= CORES_MAX and memory <= MEMORY_MAX_MB
+    idle = [(cpu_s(site), memory_mb(site)) for site in sites]
+    groups = []
+    for site in sites:
+        origin = site.url.rstrip("/")
+        sockets = [await connect(site.socket_url, origin=origin) for _ in range(count)]
+        groups.append([Visitor(one, seed, command_ticks) for seed, one in enumerate(sockets, 2)])
+    step_s = STEP_TICKS / TICKS_PER_S / options.speed
+    for turn in range(1, TURNS + 1):
+        until = seconds * TICKS_PER_S * turn // TURNS
+        for visitors in groups:
+            await asyncio.gather(*(one.play(until, step_s) for one in visitors))
+    print(f"{count} visitors; {VISITORS} may use {CORES_MAX} cores and {MEMORY_MAX_MB} MB")
+    cores = []
+    for site, (cpu, idle_mb) in zip(sites, idle, strict=True):
+        cores.append((cpu_s(site) - cpu) / seconds)
+        memory = memory_mb(site) - idle_mb
+        print(f"  {site.root}: {cores[-1]:.3f} cores, {memory:.0f} MB more than before")
+    await asyncio.gather(*(one.socket.close() for visitors in groups for one in visitors))
+    before, now = cores
+    print(f"  {now / before:.2f} of the baseline's processor time (at most {RATIO_MAX})")
+    return (
+        bool(now <= min(RATIO_MAX * before, CORES_MAX * count / VISITORS))
+        and memory <= MEMORY_MAX_MB
+    )
 
 
 def main() -> int:
@@ -231,27 +206,19 @@ def main() -> int:
     parser.add_argument("--seconds", type=int, default=600, help="of play at normal speed")
     parser.add_argument("--command-seconds", type=int, default=0, help="between two commands")
     parser.add_argument("--speed", type=float, default=1)
-    parser.add_argument("--clicks", type=int, default=SAMPLES, help="for each button and tick")
+    parser.add_argument("--ticks", type=int, nargs="*", default=(100, 5_000), help="of one visitor")
     parser.add_argument("--hour", nargs="+", metavar="SLUG", help="protocols to play for an hour")
     options = parser.parse_args()
-    with TemporaryDirectory() as folder:
-        site = Site(static_root(Path(folder, "static")), Path(folder, "log"))
-        try:
-            if options.hour:
-                for slug in options.hour:
-                    after_an_hour(site, slug)
-                return 0
-            idle_mb = memory_mb(site)
-            passed = [asyncio.run(one_visitor(site, tick)) for tick in (100, 5_000)]
-            passed += [
-                in_chromium(site, tick, one, options.clicks)
-                for tick in (100, 5_000)
-                for one in BUTTONS
-            ]
-            if options.visitors:
-                passed.append(asyncio.run(many_visitors(site, options, idle_mb)))
-        finally:
-            site.stop()
+    with both_checkouts() as sites:
+        if options.hour:
+            for slug in options.hour:
+                after_an_hour(sites[-1], slug)
+            return 0
+        passed = []
+        for tick in options.ticks:
+            passed += [asyncio.run(one_visitor(site, tick)) for site in sites][-1:]
+        if options.visitors:
+            passed.append(asyncio.run(many_visitors(sites, options)))
     return int(not all(passed))
 
 

@@ -22,7 +22,8 @@ from typing import Any, Final
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from benchmarks.first_visit import WIFI
-from benchmarks.free_play import BUTTONS, CLICK, CLICK_PAUSE_MS
+from benchmarks.clicks import CLICK
+from benchmarks.free_play import CLICK_PAUSE_MS
 from benchmarks.stage import Load
 from benchmarks.support.browsing import Row, drawn, table, visit
 from protocols import describe
@@ -36,7 +37,7 @@ BYTES_MAX_KB: Final = 250
 TIMES_MAX: Final = 1.5
 FOLDER_MAX_MB: Final = 60
 PYTHON_MS: Final = 120_000
-CRASH: Final = BUTTONS["Crash or Restart"]
+CRASH: Final = '.node-control[data-node="s2"]'
 
 
 @cache
