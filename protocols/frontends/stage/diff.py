@@ -6,10 +6,10 @@ and later events that it already has are sent as references to their places in i
 
 from __future__ import annotations
 
-import json
-from functools import lru_cache
+from json.encoder import encode_basestring
 from typing import Any, Final, NamedTuple
 
+from protocols.kernel.common.values import json_writer
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.run import Run
 from protocols.story.readers.network_views import ends_step
@@ -23,9 +23,7 @@ VERDICTS: Final = frozenset(
 """the annotations that judge the run, or say what a request would come to"""
 Entry = bytes | list[int]
 """An event as JSON, or a pair [from, count]: so many events of the old list from that place on."""
-_encode = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), check_circular=False).encode
-
-Pairs = tuple[tuple[str, Any], ...]
+_encode: Final = json_writer(sort_keys=False)
 
 
 class Claim(NamedTuple):
@@ -92,27 +90,30 @@ class RunDiff:
         """
         entries: list[Entry] = []
         run, size = self.run, 0
+        beside = run.beside if self.unjudged_from is None else self._unjudged
         for seq, line in enumerate(run.lines[start:upto], start):
             if size > FRAME_BYTES:
                 return entries, seq
-            place = seq if seq < self.shared else self._place(seq, line)
+            place = self._place(seq, line) if self.base else None
             if place is None:
-                entries.append(line[:-1] + _asides(self._beside(seq), run.tell(seq)))
-                size += len(entries[-1])
+                entries.append(entry := line[:-1] + _asides(beside(seq), run.tell(seq)))
+                size += len(entry)
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1
             else:
                 entries.append([place, 1])
         return entries, upto
 
-    def _beside(self, seq: int) -> dict[str, Any]:
+    def _unjudged(self, seq: int) -> dict[str, Any]:
         beside = self.run.beside(seq)
         if self.unjudged_from is None or seq < self.unjudged_from:
             return beside
         return {key: value for key, value in beside.items() if key not in VERDICTS}
 
     def _place(self, seq: int, line: bytes) -> int | None:
-        place = self._places.get(line) if self._places else None
+        if seq < self.shared:
+            return seq
+        place = self._places.get(line)
         if place is None or self.base is None:
             return None
         return place if _same_asides(self.base.run, place, self.run, seq) else None
@@ -143,18 +144,5 @@ def _same_asides(old: Run, place: int, new: Run, seq: int) -> bool:
 
 def _asides(beside: dict[str, Any], sentence: str) -> bytes:
     """The end of an event as it is sent: what is shown with its canonical bytes."""
-    if not beside:
-        return _repeated_asides(sentence)
-    if len(beside) == 1 and "arrow" in beside:
-        arrow = dict(beside["arrow"])
-        phase = arrow.pop("phase", {})
-        return _repeated_asides(sentence, tuple(arrow.items()), tuple(phase.items()))
-    return f',{_encode(beside)[1:-1]},"text":{_encode(sentence)}}}'.encode()
-
-
-@lru_cache(4_096)
-def _repeated_asides(sentence: str, arrow: Pairs = (), phase: Pairs = ()) -> bytes:
-    """Cached, because most messages of a long run have the same sentence and arrow as others."""
-    look = dict(arrow) | ({"phase": dict(phase)} if phase else {})
-    fields = {"arrow": look, "text": sentence} if arrow else {"text": sentence}
-    return f",{_encode(fields)[1:]}".encode()
+    fields = f",{_encode(beside)[1:-1]}" if beside else ""
+    return f'{fields},"text":{encode_basestring(sentence)}}}'.encode()

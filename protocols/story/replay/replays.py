@@ -138,7 +138,6 @@ class Replay:
             states = world.states.items()
             world.states = {n: machine.number(n, owner.machine.state(one)) for n, one in states}
         self.past, self._labels = past, StepLabels(type(scenario.protocol))
-        self._unlabelled: dict[object, object] = {}  # the latest state and message, by channel
         self.reached = world.now  # the last tick that is known
         self.checkpoints: list[Checkpoint] = []
         self.ticks: list[Tick] = [self._tick(start.length if start else 0, self._holders(), {})]
@@ -276,15 +275,9 @@ class Replay:
         return steps, problems
 
     def _may_have_label(self, event: Event) -> bool:
-        """The protocol is asked only once about a heartbeat that repeats and changes nothing."""
         if event.kind != "message-delivered" or event.state:
             return self._labels.concerns(event)
-        channel, state = (event.sender, event.node), self.past.states[event.node or ""]
-        if self._unlabelled.get(channel) != (state, event.body):
-            if self._labels.read(self.past, state, event, 0):
-                return True
-            self._unlabelled[channel] = state, event.body
-        return False
+        return self._labels.of_idle_step(self.past, event) is not None
 
     def _holders(self) -> dict[str, str]:
         return {one: name for one in self.past.machine.places if (name := held_by(self.past, one))}

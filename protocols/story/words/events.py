@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from typing import Any, Final
 
 from protocols.kernel.authoring.fault import HardwareFault
@@ -12,6 +13,7 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place, titles_of
 from protocols.kernel.authoring.strategy import Strategy, person, title_of
 from protocols.kernel.common.fault_words import FAULT_WORDS
+from protocols.kernel.common.memo import Memo
 from protocols.kernel.common.twins import Sides, second_copy
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario import intervention as do
@@ -50,11 +52,15 @@ class EventNarrator:
         self._titles, self._rounds = titles_of(protocol.places), protocol.rounds()
         self._properties = {one.name: one for one in protocol.properties}
         self._of_messages: dict[tuple[object, ...], str] = {}
+        self._settings = Memo(partial(_setting, protocol.places))
 
     def tell(self, event: Event, changes: Iterable[do.Intervention]) -> str:  # noqa: C901
         """One sentence; the author's own if there is one."""
         if event.message:
             return (event.kind == "message-delivered" and event.text) or self._repeated(event)
+        if event.kind == "timer-set" and not event.text:
+            (_, timer), (_, due) = event.more
+            return f"{self._settings[event.node or '', timer.split('.')[1]]} for tick {due}."
         if event.text:
             return self._authors(event)
         node = self._title(event.node or "")
@@ -62,7 +68,7 @@ class EventNarrator:
         match event.kind.partition("-")[0]:
             case "timer":
                 timer = timer_title(self._places, more["timer"])
-                return _timer(event.kind, node, timer, more.get("due"))
+                return _timer(event.kind, node, timer)
             case "node" if sides := sides_of(event):
                 return f"{node} is a traitor{_copies(event.node or '', sides, self._titles)}."
             case "node" if original := copied_node(event):
@@ -153,14 +159,13 @@ class EventNarrator:
                 return f"{receiver} receives the message {what} from {sender}."
 
 
-def _timer(kind: str, node: str, timer: str, due: int | None) -> str:
-    match kind:
-        case "timer-set":
-            return f"{node} sets its {timer} for tick {due}."
-        case "timer-cancelled":
-            return f"{node} cancels its {timer}."
-        case _:
-            return f"The {timer} of {node} fires."
+def _setting(places: Mapping[str, Place], timer: tuple[str, str]) -> str:
+    return f"{places[timer[0]].seat.title} sets its {timer_title(places, '.'.join(timer))}"
+
+
+def _timer(kind: str, node: str, timer: str) -> str:
+    is_cancelled = kind == "timer-cancelled"
+    return f"{node} cancels its {timer}." if is_cancelled else f"The {timer} of {node} fires."
 
 
 def _node(kind: str, node: str, more: dict[str, Any]) -> str:
