@@ -19,6 +19,7 @@ from protocols.kernel.authoring.state_view import (
     Dag,
     Grid,
     Intervals,
+    Ledger,
     StateView,
     Tally,
 )
@@ -117,10 +118,20 @@ class ViewTracker:
         if not (outdated or number == 0 or self.reads_message(event)):
             return None
         content = self.returned = self._call()
+        if self.state and content is not None and self._stays(self.state, content, event):
+            self.state = self.state._replace(content=content)
+            return Update(False, [], _least_cost(content, self._rows))
         if content is not None:
             return self._show(content, number, event)
         shown, self.state, self._rows = self.state, None, {}
         return Update(False, [], 1) if shown else None
+
+    def _stays(self, state: ViewState, content: Content, event: Event) -> bool:
+        """Mostly it does: a node has learned what the view already shows of another one."""
+        is_unusual = self.past.unstarted or event.kind.startswith("node-")
+        if is_unusual or content != state.content or self._has_new_note(event.node):
+            return False
+        return _row_keys(content) == _row_keys(state.content)
 
     def _thawed(self, node: str) -> Node[Any]:
         thawed = self.past.machine.places[node].thawed(self.past.states[node], None)
@@ -135,8 +146,9 @@ class ViewTracker:
             self._nodes[node] = self._thawed(node)
             self._results.pop(node, None)
             return True
-        if event.kind.startswith("node-"):
-            return True
+        return event.kind.startswith("node-") or self._has_new_note(node)
+
+    def _has_new_note(self, node: str | None) -> bool:
         if self.state is None or node not in self.state.rows:
             return False
         return self.state.rows[node].note != self._note(self.state.content, node)
@@ -212,7 +224,7 @@ class ViewTracker:
             shown[key] = ShownRow(key, title, note, cells, row.detail, since)
             written, cost = written or changed, cost + compared
         if isinstance(content, Dag):  # the blocks of unchanged rows were read too
-            cost = sum(1 + len(row.cells) for row in rows.values())
+            cost = _least_cost(content, rows)
         marks = {at: words for at, words in old.marks.items() if _broken(shown, at)} if old else {}
         self._rows = rows
         over = old.over if old else frozenset[CellKey]()
@@ -346,6 +358,16 @@ class ViewTracker:
             self._overlaps, over = (*self._overlaps, lasting), over - lasting
         self.state = self.state._replace(rows=rows, marks=marks, over=over)
         return Update(False, marked, len(marked))
+
+
+def _row_keys(content: Any) -> list[Any]:
+    """Equal dicts may differ in their order, which a layout follows."""
+    return [*content.rows, *(content.totals if isinstance(content, Ledger) else ())]
+
+
+def _least_cost(content: Content, rows: Rows) -> int:
+    blocks = sum(len(row.cells) for row in rows.values()) if isinstance(content, Dag) else 0
+    return len(rows) + blocks
 
 
 def _with_cells(

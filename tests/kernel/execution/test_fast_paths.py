@@ -27,6 +27,7 @@ from protocols.kernel.execution.property_cache import CachedProperty
 from protocols.kernel.execution.state_machine import GlobalState, StateMachine
 from protocols.kernel.simulation.event import PROSE
 from protocols.story.readers import annotations, step_labels
+from protocols.views.tracker import ViewTracker
 from tests.support.library.random_faults import disturbed
 
 FOLLOWER = Heartbeats().places["2"]
@@ -162,7 +163,7 @@ def test_a_value_is_not_thawed_like_an_earlier_one_at_the_same_address() -> None
         assert repr(thaw(freeze([item] * 10))) == repr([item] * 10)
 
 
-@pytest.mark.parametrize("slug", ["bully", "two-phase-commit", "chain-replication", "paxos"])
+@pytest.mark.parametrize("slug", ["bully", "hotstuff", "chain-replication", "paxos"])
 def test_repeated_events_get_the_bytes_and_annotations_of_any_other(slug, monkeypatch) -> None:
     run = protocols.Run(disturbed(slug, 2).scenario).finish()
     for event, line in zip(run.events, run.deeds(0, None).splitlines(), strict=True):
@@ -171,6 +172,7 @@ def test_repeated_events_get_the_bytes_and_annotations_of_any_other(slug, monkey
     fast = [run.beside(number) for number in range(len(run.events))]
     monkeypatch.setattr(annotations, "REPEATED", frozenset())
     monkeypatch.setattr(step_labels, "HANDLED", frozenset())
+    monkeypatch.setattr(ViewTracker, "_stays", lambda *_: False)
     again = protocols.Run(run.scenario).finish()
     assert fast == [again.beside(number) for number in range(len(run.events))]
 
