@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import Cell, Dag
 from protocols.kernel.common.twins import PRIME, SUFFIX
-from protocols.kernel.common.values import new_tuple, order
+from protocols.kernel.common.values import order
 from protocols.kernel.common.wording import quoted
 
 RELATED_GROUPS_MAX: Final = 3  # of one block; each has a style and a line under the view
@@ -35,7 +35,7 @@ def read_rows(dag: Dag) -> Iterator[tuple[Any, dict[Any, Cell], dict[Any, Links]
             if key in seen:
                 raise ValueError(f"each block needs its own key, but two rows have {quoted(key)}")
             related = _related(dag, key) if key in with_related else ()
-            cells[key], links[key] = cell, new_tuple(Links, (column, _keys(parents), related))
+            cells[key], links[key] = cell, Links(column, _keys(parents), related)
         seen.update(cells)
         yield row, cells, links
 

@@ -15,7 +15,7 @@ from protocols.kernel.authoring.property import View
 from protocols.kernel.authoring.scene import Transfer
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.common.twins import Sides, identity, is_second_copy, second_copy
-from protocols.kernel.common.values import new_tuple, shallow_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of, copied_node, sides_of
 from protocols.views.palette import palette_of
@@ -119,7 +119,7 @@ class Past:
         """These nodes with the faults so far. To code that expects no traitor, a twin is none."""
         if self.twins and not self.expects_traitors:
             return View(nodes, self.down, self.crashed, frozenset(), quiet=False, idle=False)
-        return new_tuple(View, (nodes, self.down, self.faulty, self.traitors, False, False))
+        return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
 
     def is_repetition(self, send: Event) -> bool:
         """Whether the sender's role says that the message only repeats what is settled."""
@@ -137,8 +137,7 @@ class Past:
 
     def _keep_transfer(self, event: Event) -> None:
         if event.node is not None and event.body is not None:
-            channel = channel_of(event) if self.twins else (event.sender, event.receiver)
-            transfer = new_tuple(Transfer, (event.at, *channel, event.body))
+            transfer = Transfer(event.at, *channel_of(event), event.body)
             self._transfers.setdefault((event.kind, event.node), []).append(transfer)
         elif original := copied_node(event):
             for kind, node in [key for key in self._transfers if key[1] == original]:

@@ -20,7 +20,7 @@ from protocols.kernel.authoring.state_view import (
     Tree,
 )
 from protocols.kernel.common.limits import nodes_max
-from protocols.kernel.common.values import new_tuple, order
+from protocols.kernel.common.values import order
 from protocols.kernel.simulation.event import Event
 from protocols.views.dag_blocks import read_rows
 from protocols.views.interval_map import IntervalMap
@@ -35,7 +35,6 @@ class Row(NamedTuple):
 
 
 Rows = dict[Any, Row]
-SETS: Final = (set, frozenset)
 NO_ROW: Final = Row({}, {})
 NO_INTERVALS: Final = Row(IntervalMap(), IntervalMap())
 
@@ -46,7 +45,7 @@ def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, s
         case Grid():
             if not all(isinstance(cells, dict) for cells in content.rows.values()):
                 raise TypeError("a row of a Grid is a dict")
-            return {key: new_tuple(Row, (cells, None)) for key, cells in content.rows.items()}
+            return {key: Row(cells) for key, cells in content.rows.items()}
         case Tally():
             return {key: _votes(*row, titles) for key, row in content.rows.items()}
         case Tree():
@@ -100,9 +99,7 @@ def with_retained_blocks(rows: Rows, before: Rows, keep: bool | CellState) -> Ro
 
 
 def _tree_row(parent: Hashable, cell: Cell, inputs: Sequence[Cell] = ()) -> Row:
-    cells: dict[Any, Cell] = {MAIN: cell}
-    cells.update(enumerate(inputs))
-    return new_tuple(Row, (cells, parent))
+    return Row({MAIN: cell, **dict(enumerate(inputs))}, parent)
 
 
 def _votes(
@@ -116,11 +113,11 @@ def _votes(
     for phase, (given, needed) in phases.items():
         if isinstance(given, str) and len(given) > 1:
             raise TypeError("each letter of a text would count as a voter")
-        voters = sorted(given, key=order) if isinstance(given, SETS) else list(given)
+        voters = sorted(given, key=order) if isinstance(given, set | frozenset) else list(given)
         state = FINAL if len(voters) >= needed else HELD
         for place, voter in enumerate(voters):
             name = _voter_name(titles.get(voter) or str(voter))
-            cell = new_tuple(Cell, (name, colour, state, "", False))
+            cell = Cell(name, colour, state)
             cells[phase, voter, voters[:place].count(voter)] = cell
     return Row(cells, {phase: needed for phase, (_, needed) in phases.items()})
 

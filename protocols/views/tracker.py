@@ -26,7 +26,7 @@ from protocols.kernel.authoring.state_view import (
 from protocols.kernel.common.limits import view_text_max_chars
 from protocols.kernel.common.long_runs import VIEW_WORK_PER_EVENT
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.common.values import freeze, new_tuple, shallow_copy, text
+from protocols.kernel.common.values import freeze, shallow_copy, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.views.both_copies import copies_together, with_both_copies
@@ -102,7 +102,7 @@ class ViewTracker:
         if update is None:
             return None
         allowance, self._updated = VIEW_WORK_PER_EVENT * (number - self._updated), number
-        return new_tuple(Update, (update.written, update.marked, update.cost - allowance))
+        return Update(update.written, update.marked, update.cost - allowance)
 
     def reads_message(self, event: Event) -> bool:
         """Whether the event adds to the messages that the view has asked for."""

@@ -61,7 +61,7 @@ class NetworkView(View):
         requested: str,
     ) -> Self:
         """Only the kernel creates a NetworkView."""
-        made = tuple.__new__(cls, view)
+        made = super().__new__(cls, *view)
         made._traffic, made.paused, made.broken, made.requested = traffic, paused, broken, requested
         return made
 

@@ -40,7 +40,7 @@ class Scene(View):
         sent_of_kind: SentOfKind | None = None,
     ) -> Self:
         """`results` is the cache of `by_node`; the caller removes a node that has changed."""
-        made = tuple.__new__(cls, view)
+        made = super().__new__(cls, *view)
         made._transfers, made._results, made._sent_of_kind = transfers, results, sent_of_kind
         return made
 

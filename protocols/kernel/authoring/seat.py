@@ -36,9 +36,7 @@ class Place(NamedTuple):
         given = self.seat.fields
         try:
             return tuple(
-                freeze(given[name])
-                if (name := f.flushed_of or f.name) in given
-                else f.default and freeze(thaw(f.default))
+                freeze(given.get(f.flushed_of or f.name, thaw(f.default)))
                 for f in self.seat.role.fields
             )
         except TypeError as error:

@@ -177,11 +177,12 @@ def _frequent_event(event: Event) -> str:
             f'"from":{quoted(sender)},"kind":"{kind}","message":{quoted(message)},'
             f'"node":{quoted(node)}{fields},"to":{quoted(receiver)}'
         )
-    due = f',"due":{more[1][1]}' if kind == "timer-set" else ""
+    details = dict(more)
+    due = f',"due":{details["due"]}' if kind == "timer-set" else ""
     if due or (kind in ("timer-fired", "timer-cancelled") and len(more) == 1):
         return (
             f'{{"at":{at},"cause":{quoted(cause)}{due},"kind":"{kind}",'
-            f'"node":{quoted(node)}{fields},"timer":{quoted(more[0][1])}'
+            f'"node":{quoted(node)}{fields},"timer":{quoted(details["timer"])}'
         )
     return ""
 

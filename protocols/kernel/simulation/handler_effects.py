@@ -139,11 +139,11 @@ def _act(
     more: tuple[tuple[str, object], ...],
 ) -> None:
     _, changed, effects, why, rule, text = step or NOTHING
-    values = (
+    event = Event(
         live.world.now, kind, node, None, None, None, None, None, None,
-        cause, changed, why, rule, more, text, None, (),
+        cause, changed, why, rule, more, text,
     )  # fmt: skip
-    live.events.append(event := new_tuple(Event, values))
+    live.events.append(event)
     if effects:
         perform(live, node, step, event.name or "")
 

@@ -10,7 +10,7 @@ from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity, second_copy
-from protocols.kernel.common.values import new_tuple, shallow_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.traffic import Traffic
@@ -103,7 +103,7 @@ class Moments:
     def moment(self, broken: frozenset[str] = frozenset()) -> NetworkView:
         """The nodes and the network after the last step."""
         past, idle = self.past, self._was_idle
-        view = new_tuple(View, (self._nodes, past.down, past.faulty, past.traitors, idle, idle))
+        view = View(self._nodes, past.down, past.faulty, past.traitors, idle, idle)
         return NetworkView(view, self.traffic, past.paused, broken, self.requested)
 
     def with_one_copy(self, *, second: bool) -> NetworkView:

@@ -20,7 +20,7 @@ from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.state_view import FINAL
 from protocols.kernel.common.twins import identity
-from protocols.kernel.common.values import new_tuple, shallow_copy
+from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quantity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.simulation.event import Event, channel_of
@@ -212,8 +212,7 @@ class QuietTicks:
         if phase and not self._paced_words:
             is_loud = self._completes(phase, event, is_loud=is_loud) or is_loud
         if event.kind == "message-sent":
-            flight = (event.at, self._step.began, is_loud, bool(phase))
-            self._flights[event.message] = new_tuple(Flight, flight)
+            self._flights[event.message] = Flight(event.at, self._step.began, is_loud, bool(phase))
         return is_loud
 
     def _completes(self, phase: Shown, event: Event, *, is_loud: bool) -> bool:
@@ -274,7 +273,7 @@ class QuietTicks:
                 self._pending | name if kind.endswith("pending") else self._pending - name
             )
         elif kind not in ("timer-cancelled", "coin-tossed", "property-violated"):
-            self._step = new_tuple(Flight, (now, now, False, False))
+            self._step = Flight(now, now, is_loud=False)
         if kind == "round-started":
             return self._counts_rounds
         return kind not in BY_ITSELF and self._read_action(event)

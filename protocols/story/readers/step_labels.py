@@ -47,7 +47,7 @@ class StepLabels:
         if self._declared is None:
             return None
         node, message = event.node or "", event.body
-        key = (node, event.sender, type(message) if message else _name_in(event))
+        key = (node, event.sender, type(message) if message else _timer_of(event))
         state, known = past.states[node], self._latest.get(key)
         if known is None or known[0] is not state or known[1] != message:
             said = self._declared.label_of(past.machine.protocol, _step(past, state, event))
@@ -80,31 +80,25 @@ class StepLabels:
 
 
 def _step(past: Past, before: State, event: Event) -> Step:
-    node = event.node or ""
+    node, more = event.node or "", dict(event.more)
     place = past.machine.places[node]
     was = place.thawed(before, None)
     now = place.thawed(past.states[node], None) if event.state else was
-    fields: dict[str, object] = {"before": was, "after": now, "args": {}}
     match event.kind:
         case "message-delivered":
-            fields["message"], fields["sender"] = event.body, identity(event.sender or "")
+            return Step(was, now, event.body, identity(event.sender or ""))
         case "timer-fired":
-            fields["timer"] = _name_in(event)
+            return Step(was, now, timer=_timer_of(event))
         case "request-made":
-            more = dict(event.more)
-            fields["request"], fields["args"] = more["request"], dict(more["args"])
+            return Step(was, now, request=more["request"], args=dict(more["args"]))
         case "coin-tossed":
-            fields["choice"], fields["outcome"] = _name_in(event), dict(event.more)["outcome"]
-    # The constructor of a frozen dataclass takes longer than most labels.
-    step = object.__new__(Step)
-    object.__setattr__(step, "__dict__", fields)
-    return step
+            return Step(was, now, choice=more["coin"].split(".")[1], outcome=more["outcome"])
+        case _:
+            return Step(was, now)
 
 
-def _name_in(event: Event) -> str:
-    """That of the timer or the random choice, without its node and its number."""
-    name: str = event.more[0][1]
-    return name.split(".")[1]
+def _timer_of(event: Event) -> str:
+    return str(dict(event.more)["timer"]).split(".")[1]
 
 
 def _general_note(past: Past, event: Event) -> str:
@@ -121,7 +115,7 @@ def _general_note(past: Past, event: Event) -> str:
             )
             label = request_label(places, node, request)
             return f"{label}: {values}" if values else label
-        case "coin-tossed" if _name_in(event) == "coin":
+        case "coin-tossed" if more["coin"].split(".")[1] == "coin":
             return f"tosses a coin: {more['outcome']}"
         case "coin-tossed":
             return f"picks {past.titles.get(more['outcome'], more['outcome'])} at random"

@@ -86,7 +86,7 @@ class Tries:
         for at, one in enumerate(self._declared):
             outcome, offered = self._outcomes[at], tuple(self._faults[at].get("do", ()))
             if one.when == "now":
-                offered = tuple([f"{text}@{self._moments.now}" for text in offered])
+                offered = tuple(f"{text}@{self._moments.now}" for text in offered)
             if not outcome.do and effective.keys().isdisjoint(offered):
                 continue
             # A fault that acts now is offered anew at once, perhaps for other nodes.

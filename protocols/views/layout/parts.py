@@ -299,7 +299,7 @@ def titles_width(
     """The width of the column with the titles of these rows, and of the space after it."""
     rows = [state.rows[key] for key in keys if key is not FOLD]
     least = notes_min if rows and rows[0].key in state.nodes else 0
-    return _titles_width(tuple([(row.title, row.note) for row in rows]), pitch > 2 * LINE_PX, least)
+    return _titles_width(tuple((row.title, row.note) for row in rows), pitch > 2 * LINE_PX, least)
 
 
 @lru_cache(256)
