@@ -75,10 +75,10 @@ const LOW_WINDOW = "(max-height: 27rem)";
 
 /** @param {HTMLElement} root @param {Callbacks} callbacks */
 export function createDiagram(root, callbacks = {}) {
+  const measure = textMeasure(LABEL_STYLE); // first, while no new element needs its style
   const frame = createLayers(root);
   const motion = createPlayheadAnimation();
   const eye = createViewport(frame, () => draw(), resize, slideNames, callbacks.led);
-  const measure = textMeasure(`${LABEL_STYLE} ${getComputedStyle(document.body).fontFamily}`);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
   /** What the diagram is moving the focus to. */

@@ -48,7 +48,7 @@ export function createMapLayers(root) {
   const part = html("button", { type: "button", class: "mp-part", hidden: true }, ["Partition…"]);
   root.classList.add("mp");
   root.replaceChildren(ground, lines, nodes, dots, plates, more, sides, part);
-  const widthOf = textMeasure(`700 ${MEASURED_PX}px ${getComputedStyle(root).fontFamily}`);
+  const widthOf = textMeasure(`700 ${MEASURED_PX}px`);
   const measure = (/** @type {string} */ text) => widthOf(text) / MEASURED_PX;
   return { root, ground, twins, channels, gutters, walls, lines, nodes, dots, plates, more, sides, part, measure };
 }

@@ -13,6 +13,7 @@ import { printPages } from "../diagram/print-pages.js";
 import { createOverview } from "../panels/explanation/overview.js";
 import { createAccountSection } from "../panels/account/section.js";
 import { createAnnouncements } from "../panels/announcements.js";
+import { createLostChangesNotice } from "../panels/lost-changes.js";
 import { createPrintedParameters } from "../panels/printed-parameters.js";
 import { createTryThis } from "../panels/try-this.js";
 import { copyPictureAndLink } from "../share/copy-picture.js";
@@ -28,7 +29,7 @@ import { createSelection } from "./selection.js";
  * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string,
  *   connect: import("../connection/lab-socket.js").Connect}} parts
  * @param {{actions: {closePanel: () => void, closeDrawer: () => void}
- *   & Pick<Openers, "openWithParameters" | "openChanged">,
+ *   & Pick<Openers, "openWithParameters" | "openChanged" | "beforeNewParameters">,
  *   explain: (hasSelection: boolean) => void}} panels
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} loadWholeView
  */
@@ -57,6 +58,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   createCompareMenu(store, { go: session.flip, forget: branches.forget });
   connectViews(store, diagram, loadWholeView);
   createPrintedParameters(store);
+  actions.beforeNewParameters(createLostChangesNotice(store));
   printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link, store.get);
   connectSees(parts);
   connectGuilt(parts, selection.take);

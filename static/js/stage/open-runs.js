@@ -1,5 +1,4 @@
 // The ways to put another run on the stage. They differ in what becomes of the original run.
-import { createLostChangesNotice } from "../panels/lost-changes.js";
 import { createClearFaults } from "../panels/replay-and-clear.js";
 import { restarted } from "../player/live.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";
@@ -8,7 +7,8 @@ import { createToasts } from "../ui/toast.js";
 
 /** @param {import("./parts.js").Parts} parts @param {() => void} closeDrawer */
 export function createRunOpeners({ store, session, branches, inRoom }, closeDrawer) {
-  const noteLostChanges = createLostChangesNotice(store);
+  /** @type {((text: string) => void) | undefined} */
+  let noteLostChanges;
   const toast = createToasts(byId("toasts"));
   const { noteRepair, forgetRepair } = createClearFaults(
     store,
@@ -19,7 +19,12 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     },
     () => store.get().description.free_play ?? "", // the editor has none until Python has started
   );
-  return { open, openChanged, openWithParameters, noteRepair, startNewRun };
+  return { open, openChanged, openWithParameters, beforeNewParameters, noteRepair, startNewRun };
+
+  /** @param {(text: string) => void} note */
+  function beforeNewParameters(note) {
+    noteLostChanges = note;
+  }
 
   /** Opens a run, which becomes the original. @param {string} text */
   function open(text) {
@@ -44,7 +49,7 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     const next = joinUntil({ ...wanted, until });
     if (next === joinUntil(store.get())) return;
     forgetRepair();
-    if (!inRoom.reins.held) noteLostChanges(next);
+    if (!inRoom.reins.held) noteLostChanges?.(next);
     if (until === 0) return openChanged(next, atResult);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);

@@ -86,11 +86,15 @@ function drop(known, key, element) {
 /** @param {Element} layer @param {string} key @returns {Element|undefined} */
 export const elementByKey = (layer, key) => kept.get(layer)?.get(key);
 
+/** Read once: in the middle of drawing, it would make the browser compute all styles. */
+let fontFamily = "";
+
 /** Measures text as the labels are drawn; answers are remembered. The page draws all digits equally
- * wide, which a canvas cannot do, so each counts as a zero. @param {string} font */
+ * wide, which a canvas cannot do, so each counts as a zero. @param {string} font its weight and size */
 export function textMeasure(font) {
   const context = document.createElement("canvas").getContext("2d");
-  if (context) context.font = font;
+  fontFamily ||= getComputedStyle(document.body).fontFamily;
+  if (context) context.font = `${font} ${fontFamily}`;
   /** @type {Map<string, number>} */
   const known = new Map();
   return (/** @type {string} */ text) => {

@@ -41,7 +41,7 @@ const measures = {};
 
 /** @type {import("../layout/head-texts.js").Measure} */
 function measure(text, type) {
-  measures[type] ??= textMeasure(`${FONTS[type]} ${getComputedStyle(document.body).fontFamily}`);
+  measures[type] ??= textMeasure(FONTS[type]);
   return measures[type](text) - (type === "tight" ? TIGHT_PX.perLetter * text.length + TIGHT_PX.padding : 0);
 }
 
