@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from difflib import get_close_matches
 from functools import cache
 from importlib import import_module
@@ -36,6 +36,8 @@ from protocols.story.report.protocol_json import describe as _describe
 from protocols.tools.diagram import OwnDiagram
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
+PREPARED_MAX: Final = 8
+"""protocols that `prepare_source` keeps; they count towards the sandbox's limit of memory"""
 TOOLS: Final[dict[str, type[Protocol]]] = {OwnDiagram.slug(): OwnDiagram}
 """These have runs and links like a protocol, but the catalogue does not list them."""
 
@@ -64,6 +66,7 @@ class _Own(NamedTuple):
 
 
 _own = _Own(None, {})
+_prepared: dict[str, _Own] = {}
 
 
 def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) -> str:
@@ -77,6 +80,9 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
     With `trial_run`, a mistake in the run of each protocol's first scenario counts too.
     """
+    if not (files or trial_run) and main in _prepared:
+        _activate(_prepared.pop(main))  # only once, because runs may change its modules
+        return own_slugs()[0]
     texts = with_shared_files(main, _with_main(main, files))
     main_file = main if main in texts else f"{folder_of(main)}__init__.py"
     if main_file not in texts:
@@ -96,6 +102,20 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
         raise mistake from error
     _activate(_Own(modules, loaded, (main, with_shared_files(main, files))))
     return found[0].slug()
+
+
+def prepare_source(main: str) -> bool:
+    """Does the work of a later `use_source(main, {})`, for a snapshot of the browser's Python.
+
+    It runs only the library's code, and offers nothing yet. Returns whether it has added anything.
+    """
+    if main in _prepared or len(_prepared) >= PREPARED_MAX:
+        return False
+    with suppress(ProtocolMistake):  # the later call reports it
+        use_source(main, {})
+        _prepared[main] = _own
+        forget_source()
+    return main in _prepared
 
 
 def forget_source() -> None:

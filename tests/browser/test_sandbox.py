@@ -285,6 +285,23 @@ def test_a_later_start_downloads_python_only_to_replace_a_damaged_copy(page, dam
 
 
 @pytest.mark.soak
+def test_the_snapshot_gains_each_unedited_protocol_and_nothing_of_a_visitor(page):
+    kept = """async (words) => {
+        const { readSnapshot } = await import("/static/js/sandbox/snapshot-store.js");
+        const memory = await (await readSnapshot()).snapshot.text();
+        return words.filter((word) => memory.includes(word));
+    }"""
+    slugs = ["raft", "mysticeti", "pbft"]
+    for slug in [*slugs, "raft"]:
+        about = load(without_editor(page), {"main": f"library/{slug}.py", "files": {}})
+        query = about["description"]["presets"][0]["query"]
+        assert run(page, query)["trace"]["done"]
+    assert "description" in load(without_editor(page), source_of(f"{TEMPLATE}\nof_a_visitor = 1"))
+    modules = [f"parley_own.{slug}" for slug in slugs]
+    assert page.evaluate(kept, [*modules, "of_a_visitor"]) == modules
+
+
+@pytest.mark.soak
 def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
     watch.allow("ERR_FAILED")
     sandbox.route("**/*.wasm", lambda route: route.abort(), times=1)

@@ -11,6 +11,7 @@ import pytest
 import protocols
 from protocols.__main__ import main
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.loader import prepare_source
 from protocols.own_file.loading import use_file
 from tests.support.own_file.packages import INIT, PINGS, SEVEN, changed, write_files
 from tests.support.own_file.texts import GOOD, line_of
@@ -43,6 +44,24 @@ def zipped(path, files, compression=zipfile.ZIP_DEFLATED):
 
 def inside(folder, files):
     return {f"{folder}{name}": text for name, text in files.items()}
+
+
+@pytest.mark.parametrize("slug", ["raft", "bully"])
+def test_a_prepared_protocol_is_used_once_and_equals_a_fresh_one(slug, monkeypatch):
+    def results():
+        protocols.use_source(file, {})
+        about = protocols.describe(slug)
+        return about, whole(about["presets"][0]["query"]).report()
+
+    file = f"library/{slug}.py"
+    assert (prepare_source(file), prepare_source(file), protocols.own_slugs()) == (True, False, ())
+    assert not prepare_source("library/unknown.py")
+    use(PINGS, name=slug)
+    assert count(slug) == 2
+    checked = []
+    monkeypatch.setattr("protocols.loader.check", lambda protocol, _: checked.append(protocol))
+    assert results() == results()
+    assert len(checked) == 1
 
 
 def test_a_package_has_the_name_of_its_folder_and_follows_each_edit():

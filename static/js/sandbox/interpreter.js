@@ -19,7 +19,7 @@ import { readReply } from "./replies.js";
  */
 
 /**
- * @param {() => Promise<PythonWorker>} launch
+ * @param {(first?: Source) => Promise<PythonWorker>} launch gets the source that the worker will load first
  * @param {{source?: Source, isLimited: boolean}} current the last source that loaded, which a successful `load`
  *   sets, and whether any source was sent: one that fails to load has run too
  * @param {(text: string) => void} [onOutput] without it, prints are discarded
@@ -82,7 +82,7 @@ export function createInterpreter(launch, current, onOutput) {
   async function perform(name, args, options = {}) {
     options.signal?.throwIfAborted();
     if (name === "close" && !worker) return null; // its runs have ended with it
-    const to = (worker ??= await launch());
+    const to = (worker ??= await launch(name === "load" ? args : undefined));
     const { source } = current;
     if (name !== "load" && to.source !== source) {
       resultOf(await exchange(to, "load", source, { signal: options.signal }));

@@ -4,6 +4,7 @@ import { START_SECONDS } from "./limits.js";
 import { CUT_OFF, LASTING, pythonFiles } from "./python-files.js";
 import { keepSnapshot, readSnapshot } from "./snapshot-store.js";
 
+/** @typedef {import("./interpreter.js").Source} Source */
 /** @typedef {import("./snapshot-store.js").Download} Download */
 /** @typedef {import("./python-files.js").FileList & {version: string, setup?: Download["setup"]}} Manifest without `setup`, a file has it */
 /** @typedef {{frame: HTMLIFrameElement, manifest: Manifest, download: Download, snapshot?: Blob}} Prepared */
@@ -64,12 +65,19 @@ async function prepare() {
   }
 }
 
+/** The name of an unedited protocol of the library, or "". Nothing else of a source may reach a worker before its snapshot.
+ * @param {Source} [source] */
+function libraryMain(source) {
+  const isUnedited = source && Object.keys(source.files).length === 0;
+  return (isUnedited && /^library\/\w+\.py$/.exec(source.main)?.[0]) || "";
+}
+
 /** The port of a new worker. A snapshot is taken only from its first message, before any request.
- * @param {Prepared} prepared @param {Blob} [snapshot] @returns {Promise<MessagePort>} */
-async function startWorker(prepared, snapshot) {
+ * @param {Prepared} prepared @param {string} main as `libraryMain` gives it @param {Blob} [snapshot] @returns {Promise<MessagePort>} */
+async function startWorker(prepared, main, snapshot) {
   const { port1: port, port2 } = new MessageChannel();
   const { frame, manifest, download } = prepared;
-  frame.contentWindow?.postMessage({ script: download.setup.worker, files: download.files, snapshot }, "*", [port2]);
+  frame.contentWindow?.postMessage({ script: download.setup.worker, files: download.files, main, snapshot }, "*", [port2]);
   const first = await new Promise((resolve) => {
     port.onmessage = ({ data }) => resolve(data);
     setTimeout(resolve, START_SECONDS * 1000, { isLate: true });
@@ -79,7 +87,7 @@ async function startWorker(prepared, snapshot) {
     if (first.forbidden) throw new Error(FORBIDDEN, LASTING);
     if (snapshot) {
       prepared.download = await downloadOf(manifest); // a kept file may be what is damaged
-      return startWorker(prepared);
+      return startWorker(prepared, main);
     }
     if (first.isLate) throw new Error(noAnswerIn(START_SECONDS));
     throw new Error(`It needs a current browser with WebAssembly (${first.failed ?? "the worker crashed"}).`);
@@ -96,14 +104,14 @@ async function startWorker(prepared, snapshot) {
 export function createLauncher(onProgress) {
   /** @type {Prepared | undefined} */
   let prepared;
-  return async () => {
+  return async (/** @type {Source | undefined} */ first) => {
     try {
       if (!prepared) {
         onProgress("Loading Python…");
         prepared = await prepare();
         onProgress(prepared.snapshot ? "Starting Python…" : "Starting Python. The first time takes a few seconds…");
       }
-      return { port: await startWorker(prepared, prepared.snapshot), shapes: prepared.download.setup.shapes };
+      return { port: await startWorker(prepared, libraryMain(first), prepared.snapshot), shapes: prepared.download.setup.shapes };
     } catch (error) {
       const { message, cause } = /** @type {Error} */ (error);
       throw new Error(`Python could not start. ${message}`, { cause: { stopped: true, mayStartLater: cause !== LASTING.cause } });

@@ -4,7 +4,8 @@
  * @typedef {object} Start
  * @property {Record<string, Blob>} files by the keys of the manifest's addresses
  * @property {WebAssembly.Module} module
- * @property {Blob} [snapshot] Python's memory after PRELOAD
+ * @property {Blob} [snapshot] Python's memory after `preload`
+ * @property {string} main a protocol of the library that the snapshot shall contain, or ""
  */
 
 export const ROOT = "/parley";
@@ -16,12 +17,16 @@ export const PYODIDE_OPTIONS = {
   env: { PYTHONPATH: ROOT, PYTHONDONTWRITEBYTECODE: "1" },
 };
 const NEWLINE = 0x0a;
-/** Modules stay for good, so the collector would visit them in vain. */
-const PRELOAD = `import gc
+const WASM_PAGE_BYTES = 65_536;
+/** Modules stay for good, so the collector would visit them in vain. Its value says whether `main` was added.
+ * @param {string} main */
+const preload = (main) => `import gc
 gc.disable()
 import protocols.frontends.browser.requests, protocols.frontends.browser.stage_commands
+is_added = ${main ? `protocols.loader.prepare_source("${main}")` : "False"}
 gc.freeze()
-gc.enable()`;
+gc.enable()
+is_added`;
 
 /** The cause of an error is `{forbidden}`: a TypeError says that the browser refused to load the module.
  * @param {Blob} file */
@@ -32,16 +37,18 @@ async function importFile(file) {
   });
 }
 
-/** Returns Pyodide, and a new snapshot if none was given.
+/** Returns Pyodide, and a new snapshot if none was given or that one lacks `main`.
  * @param {Start} start @param {(imports: any) => void} adapt may change what the WebAssembly imports
  * @returns {Promise<{pyodide: any, snapshot?: Blob}>} */
-export async function startPython({ files, module, snapshot }, adapt) {
+export async function startPython({ files, module, snapshot, main }, adapt) {
   // Pyodide refuses classic workers, which it recognises by importScripts; an opaque origin cannot
   // start a module worker. The only download whose content it reads is the standard library.
   Object.assign(globalThis, { importScripts: undefined, "fetch": async () => new Response(files.library) });
   WebAssembly.instantiateStreaming = async (_, imports) => {
     adapt(imports);
-    return { module, instance: await WebAssembly.instantiate(module, imports) };
+    const instance = await WebAssembly.instantiate(module, imports);
+    if (snapshot) makeRoom(/** @type {WebAssembly.Memory} */ (instance.exports.memory), snapshot);
+    return { module, instance };
   };
   const [loader, runtime, archive, sources, memory] = await Promise.all([
     importFile(files.loader), importFile(files.runtime),
@@ -56,11 +63,17 @@ export async function startPython({ files, module, snapshot }, adapt) {
       if (sources) unpack(new Uint8Array(sources), disk); // a saved page has them only for own code
     },
     _loadSnapshot: memory,
-    _makeSnapshot: !memory,
+    _makeSnapshot: true,
   });
-  if (memory) return { pyodide };
-  pyodide.runPython(PRELOAD);
+  const isAdded = pyodide.runPython(preload(main));
+  if (memory && !isAdded) return { pyodide };
   return { pyodide, snapshot: new Blob([pyodide.makeMemorySnapshot()]) };
+}
+
+/** Pyodide fails on a snapshot of a memory that had grown. A snapshot's header is smaller than a page.
+ * @param {WebAssembly.Memory} memory @param {Blob} snapshot */
+function makeRoom(memory, snapshot) {
+  memory.grow(Math.max(Math.floor((snapshot.size - memory.buffer.byteLength) / WASM_PAGE_BYTES), 0));
 }
 
 /** A snapshot contains no files, so every start writes them. playground/features/sandbox/archive.py packs them.
