@@ -43,7 +43,7 @@ LONG_JOBS = {
     "story.json": PictureOptions(),
     "run.svg": PictureOptions(ticks=(0, 50)),
 }
-FIRST_MS, CACHED_MS, STEP_MS = 300, 5, 100
+FIRST_MS, STEP_MS = 300, 100
 VISITOR, CRAWLER = "127.0.0.1", "127.0.0.2"
 HEADERS = {"Accept-Encoding": "gzip", "User-Agent": "Slackbot-LinkExpanding 1.0"}
 
