@@ -212,7 +212,7 @@ class Node(Generic[P]):
     display: ClassVar[dict[str, str]] = {}  # field -> list, order, grid, ledger, history
     options: ClassVar[dict[str, tuple[str, ...]]] = {}  # field -> what a player may choose
     player_rule: ClassVar[str] = ""  # tells a person in one sentence how to play this role
-    alike: ClassVar[bool] = False  # no handler depends on the order of ids
+    alike: ClassVar[bool] = False  # released, but without effect
     id: str
     index: int
     title: str
