@@ -13,6 +13,10 @@ P = TypeVar("P")
 PAGE_BLOCKS: Final = 32
 STALLED_TURNS: Final = 4
 """of each honest proposer without a final block, after which the situation expects none"""
+CACHED_NAMES: Final = 1024
+"""blocks or cells whose results a pure function keeps"""
+CACHED_VIEWS: Final = 64
+"""Most steps only tell a validator what another one knows, and leave a joint view as it is."""
 
 
 class Finaliser(Node[P]):

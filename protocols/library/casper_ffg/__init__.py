@@ -258,7 +258,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
         stakes = [EQUAL_STAKE_COINS] * self.n if is_equal else read_stakes(self.stakes)
         return {f"v{i}": stake for i, stake in enumerate(stakes)}
 
-    @property
+    @cached_property
     def total_deposit(self) -> int:
         return sum(self.deposits.values())
 

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import lru_cache
 
+from .._shared.finality import CACHED_NAMES
+
 Parents = Mapping[str, str]
 """the parent of each known block"""
 Pair = tuple[str, str]
@@ -18,11 +20,12 @@ GENESIS = "g0"
 EPOCHS_MAX = 10
 
 
-@lru_cache
+@lru_cache(CACHED_NAMES)
 def height(checkpoint: str) -> int:
     return int(checkpoint[1:].rpartition(".")[2])
 
 
+@lru_cache(CACHED_NAMES)
 def by_height(checkpoint: str) -> tuple[int, str]:
     return height(checkpoint), checkpoint
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
+from functools import lru_cache
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from protocols.kernel import (
     FINAL,
@@ -28,7 +29,7 @@ from protocols.kernel import (
     step_label,
 )
 
-from .._shared.finality import newest_final
+from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
 from .checkpoints import (
     GENESIS,
     Pair,
@@ -42,8 +43,8 @@ from .checkpoints import (
     named,
 )
 from .narration import who_can_be_slashed
-from .rules import Block, Chain, Validator, Vote, two_thirds_of
-from .slashing import Proof, convicted, votes_known_to
+from .rules import Block, Chain, Link, Validator, Vote, two_thirds_of
+from .slashing import Proof, by_target, convicted, known_pairs, votes_known_to
 
 if TYPE_CHECKING:
     from . import CasperFfg
@@ -55,6 +56,7 @@ GAP = Cell("…", state=MISSING, derived=True)
 Rows = dict[str, tuple[str | None, Cell]]
 
 
+@lru_cache(CACHED_NAMES)
 def _colour(checkpoint: str, parent: str = "") -> str:
     """That of its branch. `parent` is the parent of a new block."""
     block = parent if checkpoint == block_of(checkpoint) else block_of(checkpoint)
@@ -105,7 +107,7 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
         return Cell(block_of(final), _colour(final), FINAL, said)
     if new:
         return Cell(block_of(new), _colour(new), HELD, f"justifies {_in_diagram(new)}")
-    if me.total_stake < was.total_stake:
+    if protocol.leak and me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
 
@@ -131,20 +133,39 @@ def highest_justified(me: Validator) -> str:
     return max(me.justified, key=by_height)
 
 
+def _rank(me: Validator) -> tuple[int, int, int]:
+    return -me.final_count, -max(map(height, me.justified)), -me.epoch
+
+
 def witnesses(view: View) -> list[Validator]:
     """The validators whose knowledge the page shows, the one that has come furthest first."""
-    validators = view.honest(Validator) or view.each(Validator)
-    return sorted(
-        validators, key=lambda one: (-one.final_count, -height(highest_justified(one)), -one.epoch)
-    )
+    return sorted(view.honest(Validator) or view.each(Validator), key=_rank)
+
+
+class _Known(NamedTuple):
+    """What the witnesses know together, without the voters."""
+
+    parents: frozenset[tuple[str, str]]
+    justified: frozenset[str]
+    finalised: frozenset[str]
+    pairs: frozenset[Pair]
+    cast: frozenset[Pair]  # by the witnesses themselves
+    tips: frozenset[str]  # their last final checkpoints
+    newest: str  # of these
+    epoch: int
+
+
+def _own_part(me: Validator) -> tuple[tuple[int, int, int], set[Pair]]:
+    return _rank(me), {pair for pair, voters in me.votes.items() if me.id in voters}
 
 
 def _voters(
     validators: list[Validator], parents: Parents, target: str
 ) -> tuple[Validator, Collection[str]]:
     """A validator with the link to the target, or else with most valid votes, and their senders."""
-    if me := next((one for one in validators if target in one.justified), None):
-        return me, me.votes.get((me.justified[target][0], target), ())
+    for me in validators:
+        if link := me.justified.get(target):
+            return me, me.votes.get((link[0], target), ())
     counts = [
         (one, voters)
         for one in validators
@@ -156,40 +177,17 @@ def _voters(
     return max(counts, key=lambda count: count[0].stake_of(count[1]) / count[0].total_stake)
 
 
-def _support(validators: list[Validator], parents: Parents, target: str) -> str:
-    me, voters = _voters(validators, parents, target)
-    if target not in me.justified:
-        return f"{me.stake_of(voters)}/{me.total_stake}" if voters else ""
-    source, stake, total = me.justified[target]
-    if not me.leaked:  # so later votes can be added to those that made the link
-        stake = max(stake, me.stake_of(voters))
-    skips = height(target) > height(source) + 1
-    return f"{stake}/{total}" + f"; from {block_of(source)}" * skips
-
-
-def _recent_checkpoints(
-    protocol: CasperFfg, validators: list[Validator], parents: Parents
-) -> set[str]:
-    justified = {checkpoint for one in validators for checkpoint in one.justified}
-    top = max(map(height, justified))
-    settled = max(top, max(one.epoch for one in validators) - UNJUSTIFIED_EPOCHS)
-    voted = {
-        target
-        for source, target in {
-            pair for one in validators for pair, by in one.votes.items() if one.id in by
-        }
-        if height(target) > settled and leads_to(parents, source, target)
-    }
-    rivals = {  # such as the second target of a traitor
-        target
-        for one in validators
-        for source, target in one.votes
-        if height(target) == top and leads_to(parents, source, target)
-    }
-    known = {*justified, *parents, *voted, *rivals}
+def _recent_checkpoints(protocol: CasperFfg, known: _Known, parents: Parents) -> set[str]:
+    top = max(map(height, known.justified))
+    settled = max(top, known.epoch - UNJUSTIFIED_EPOCHS)
+    voted = [pair for pair in known.cast if height(pair[1]) > settled]
+    # Such as the second target of a traitor.
+    rivals = [pair for pair in known.pairs if height(pair[1]) == top]
+    targets = [target for source, target in voted + rivals if leads_to(parents, source, target)]
+    found = {*known.justified, *parents, *targets}
     if not protocol.endless:
-        return known
-    return {one for one in known if top - TREE_EPOCHS < height(one) <= top or height(one) > settled}
+        return found
+    return {one for one in found if top - TREE_EPOCHS < height(one) <= top or height(one) > settled}
 
 
 @state_view(
@@ -198,51 +196,92 @@ def _recent_checkpoints(
 )  # fmt: skip
 def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
     """A checkpoint is justified or final here once an honest validator knows that."""
-    validators = witnesses(view)
-    parents = {block: parent for one in validators for block, parent in one.parents.items()}
-    justified = {checkpoint for one in validators for checkpoint in one.justified}
-    finalised = {checkpoint for one in validators for checkpoint in one.finalised}
-    tips = {last_final(one) for one in validators}
-    newest = last_final(validators[0])
-    ends = {newest} | {one for one in tips | finalised if are_conflicting(parents, one, newest)}
+    own = view.by_node(Validator, _own_part)
+    validators = sorted(
+        view.honest(Validator) or view.each(Validator), key=lambda me: own[me.id][0]
+    )
+    parents: dict[str, str] = {}
+    for me in validators:
+        parents |= me.parents
+    known = _Known(
+        frozenset(parents.items()),
+        frozenset().union(*[me.justified for me in validators]),
+        frozenset().union(*[me.finalised for me in validators]),
+        known_pairs(validators),
+        frozenset().union(*[own[me.id][1] for me in validators]),
+        frozenset(map(last_final, validators)),
+        last_final(validators[0]),
+        max([me.epoch for me in validators]),
+    )
+    outline, headings, caption = _outline(protocol, known, validators[0].total_stake)
+    rows = {}
+    for one, (parent, cell) in outline.items():
+        me, voters = _voters(validators, parents, one)
+        link, stake = me.justified.get(one), me.stake_of(voters)
+        support = _Support(tuple(voters), link, stake, me.total_stake, bool(me.leaked))
+        rows[one] = (parent, *_with_votes(protocol, one, cell, support))
+    return Tree(rows, headings, caption=caption)
+
+
+@lru_cache(CACHED_VIEWS)
+def _outline(protocol: CasperFfg, known: _Known, total_stake: int) -> tuple[Rows, list[str], str]:
+    """The tree without its votes, its headings and its caption."""
+    parents, final = dict(known.parents), known.tips | known.finalised
+    ends = {known.newest} | {one for one in final if are_conflicting(parents, one, known.newest)}
     rows: Rows = {}
-    shown = _recent_checkpoints(protocol, validators, parents) | (ends & tips)
+    shown = _recent_checkpoints(protocol, known, parents) | (ends & known.tips)
     for one in sorted(shown, key=lambda one: (height(one), one != block_of(one), one)):
-        state = HELD if one in justified else MISSING
-        note = "genesis" if one == GENESIS else _support(validators, parents, one)
-        if one in finalised or one in tips:
+        state = HELD if one in known.justified else MISSING
+        note = "genesis" if one == GENESIS else ""
+        if one in final:
             state = FINAL
         elif any(leads_to(parents, one, end) for end in ends):
-            state, note = FINAL, note if one in justified else "ancestor"
+            state, note = FINAL, note if one in known.justified else "ancestor"
         elif all(are_conflicting(parents, one, end) for end in ends):
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
         name = one if one == block_of(one) else f"{block_of(one)} again"
-        rows[one] = (
-            parent,
-            Cell(name, _colour(one, parents.get(one, "")), state, note, derived=True),
-        )
+        colour = _colour(one, parents.get(one, ""))
+        rows[one] = (parent, Cell(name, colour, state, note, derived=True))
     # After a conflict, the panel needs the room for the guilty validators.
-    caption = "" if len(ends) > 1 else _tree_caption(validators, rows)
+    caption = "" if len(ends) > 1 else _tree_caption(total_stake, rows)
     rows = _with_gaps(rows, parents)
-    with_votes = {
-        one: (*row, _vote_circles(validators, parents, one, row[1])) for one, row in rows.items()
-    }
-    return Tree(with_votes, _epoch_headings(rows), caption=caption)
+    return rows, _epoch_headings(rows), caption
 
 
-def _vote_circles(
-    validators: list[Validator], parents: Parents, target: str, cell: Cell
-) -> list[Cell]:
-    """One for each validator. Empty if the votes of the link are no longer stored."""
-    me, voters = _voters(validators, parents, target)
-    if not voters or (target in me.justified and me.stake_of(voters) < me.justified[target][1]):
-        return []
-    return [
-        Cell("", cell.colour, FINAL, f"vote of {me.name_of(one)}", derived=True)
-        if one in voters
-        else Cell(state=MISSING, note=f"no vote of {me.name_of(one)}")
-        for one in me.everyone
+class _Support(NamedTuple):
+    """What one validator knows of a checkpoint."""
+
+    voters: tuple[str, ...]
+    link: Link | None
+    stake: int  # of the voters
+    total_stake: int
+    has_leaked: bool
+
+
+def _stake_note(target: str, support: _Support) -> str:
+    if not support.link:
+        return f"{support.stake}/{support.total_stake}" if support.voters else ""
+    source, stake, total = support.link
+    if not support.has_leaked:  # so later votes can be added to those that made the link
+        stake = max(stake, support.stake)
+    skips = height(target) > height(source) + 1
+    return f"{stake}/{total}" + f"; from {block_of(source)}" * skips
+
+
+@lru_cache(CACHED_NAMES)
+def _with_votes(
+    protocol: CasperFfg, target: str, cell: Cell, support: _Support
+) -> tuple[Cell, list[Cell]]:
+    """A circle for each validator, unless the votes of the link are no longer stored."""
+    cell = cell._replace(note=cell.note or _stake_note(target, support))
+    if not support.voters or (support.link and support.stake < support.link[1]):
+        return cell, []
+    return cell, [
+        Cell("", cell.colour, FINAL, f"vote of {place.seat.title}", derived=True)
+        if one in support.voters
+        else Cell(state=MISSING, note=f"no vote of {place.seat.title}")
+        for one, place in protocol.places.items()
     ]
 
 
@@ -268,8 +307,8 @@ def _with_gaps(rows: Rows, parents: Parents) -> Rows:
     return marked
 
 
-def _tree_caption(validators: list[Validator], rows: Rows) -> str:
-    needed = two_thirds_of(validators[0].total_stake)
+def _tree_caption(total_stake: int, rows: Rows) -> str:
+    needed = two_thirds_of(total_stake)
     said = f"Dots are votes. A stake of {needed} justifies."
     if any(one != block_of(one) for one in rows):
         said += " If an epoch is empty on a chain, the block before is the checkpoint again."
@@ -288,25 +327,25 @@ def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:
     return Cell(text, derived=True)
 
 
+@lru_cache(CACHED_VIEWS)
+def _vote_row(votes: tuple[Pair, ...], proof: Proof | None) -> dict[int, Cell]:
+    by_epoch = groupby(votes, key=lambda pair: height(pair[1]))
+    return {epoch: _vote_cell(list(some), proof) for epoch, some in by_epoch}
+
+
 @state_view("Who can be slashed?", columns="epoch", held="vote: source→target", final="evidence")
 def votes_by_epoch(protocol: CasperFfg, view: Scene) -> Grid:
     """The votes that honest validators have."""
-    validators = view.honest(Validator) or view.each(Validator)
-    votes, proofs = votes_known_to(validators), convicted(protocol, validators)
-    epochs = {height(target) for some in votes.values() for _, target in some}
+    validators = view.honest(Validator) or list(view.each(Validator))
+    pairs, proofs = by_target(known_pairs(validators)), convicted(protocol, validators)
+    epochs = {height(target) for _, target in pairs}
     if protocol.endless:
         proving = {height(pair[1]) for one in proofs.values() for pair in (one.one, one.other)}
         epochs = proving.union(sorted(epochs)[-1 if proofs else -GRID_EPOCHS :])
     # Under its id, a twin would get two equal rows.
     titles = {voter: place.seat.title for voter, place in protocol.places.items()}
-    rows = {}
-    for voter, title in titles.items():
-        by_epoch = groupby(votes[voter], key=lambda pair: height(pair[1]))
-        rows[title] = {
-            epoch: _vote_cell(list(some), proofs.get(voter))
-            for epoch, some in by_epoch
-            if epoch in epochs
-        }
+    votes = votes_known_to(validators, [pair for pair in pairs if height(pair[1]) in epochs])
+    rows = {title: _vote_row(tuple(votes[one]), proofs.get(one)) for one, title in titles.items()}
     notes = {titles[voter]: proof.offence for voter, proof in proofs.items()}
     caption = who_can_be_slashed(protocol, proofs) if proofs else "These votes convict nobody."
     columns = {one: str(one) for one in sorted(epochs)}

@@ -92,18 +92,18 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
     asked: dict[str, int] = {}  # who got a Fetch in which of the last n epochs
 
     def stake_of(self, validators: Iterable[str]) -> int:
-        deposits = self.protocol.deposits
-        return sum(deposits[one] - self.leaked.get(one, 0) for one in validators)
+        deposits, leaked = self.protocol.deposits, self.leaked
+        return sum([deposits[one] - leaked.get(one, 0) for one in validators])
 
     @property
     def total_stake(self) -> int:
-        return self.stake_of(self.everyone)
+        return self.protocol.total_deposit - sum(self.leaked.values())
 
     @property
     def source(self) -> str | None:
         """The highest justified checkpoint before this epoch. None if its clock is far behind."""
-        earlier = (one for one in self.justified if height(one) < self.epoch)
-        return max(earlier, key=by_height, default=None)
+        highest_first = sorted(self.justified, key=by_height, reverse=True)
+        return next((one for one in highest_first if height(one) < self.epoch), None)
 
     def head(self, source: str, epoch: int) -> str:
         """The fork choice, among the blocks up to that epoch."""
@@ -165,10 +165,11 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
 
     def follow_links(self) -> None:
         """Votes may have waited for a block, or for their source to be justified."""
+        finalised, justified = set(self.finalised), self.justified
         unused = [
             (height(target), source, target)
             for source, target in self.votes
-            if source not in self.finalised or target not in self.justified
+            if source not in finalised or target not in justified
         ]
         for _, source, target in sorted(unused):
             if source in self.justified and self.is_link(source, target):

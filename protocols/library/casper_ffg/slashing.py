@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
+from .._shared.finality import CACHED_VIEWS
 from .checkpoints import Pair, height
 
 if TYPE_CHECKING:
@@ -36,27 +38,40 @@ def proof_from(protocol: CasperFfg, one: Pair, other: Pair) -> Proof | None:
     return None
 
 
-def votes_known_to(validators: Iterable[Validator]) -> dict[str, list[Pair]]:
-    """By voter, the lowest target first."""
-    voters: dict[Pair, set[str]] = defaultdict(set)
-    for one in validators:
-        for pair, some in one.votes.items():
-            voters[pair].update(some)
-    votes = defaultdict(list)
-    for pair in sorted(voters, key=lambda pair: (height(pair[1]), pair)):
-        for voter in sorted(voters[pair]):
+def known_pairs(validators: Iterable[Validator]) -> frozenset[Pair]:
+    return frozenset().union(*[one.votes for one in validators])
+
+
+def votes_known_to(
+    validators: Collection[Validator], pairs: Iterable[Pair]
+) -> dict[str, list[Pair]]:
+    """Which of these pairs each validator has voted for, in their order."""
+    votes, stores = defaultdict(list), [one.votes for one in validators]
+    for pair in pairs:
+        for voter in {voter for store in stores for voter in store.get(pair, ())}:
             votes[voter].append(pair)
     return votes
 
 
-def convicted(protocol: CasperFfg, witnesses: Iterable[Validator]) -> dict[str, Proof]:
+@lru_cache(CACHED_VIEWS)
+def by_target(pairs: frozenset[Pair]) -> tuple[Pair, ...]:
+    return tuple(sorted(pairs, key=lambda pair: (height(pair[1]), pair)))
+
+
+def convicted(protocol: CasperFfg, witnesses: Collection[Validator]) -> dict[str, Proof]:
     """A proof against each validator that the witnesses can convict if they pool their votes."""
-    proofs = {}
-    for voter, votes in sorted(votes_known_to(witnesses).items()):
-        # If any two votes break a condition, so do two neighbours in one of these lists.
-        upwards = [one for one in votes if height(one[0]) < height(one[1])]
-        for one, other in dict.fromkeys((*pairwise(votes), *pairwise(upwards))):
-            if proof := proof_from(protocol, one, other):
-                proofs[voter] = proof
-                break
-    return proofs
+    pairs = by_target(known_pairs(witnesses))
+    if not _first_proof(protocol, pairs):  # one validator could have cast them all
+        return {}
+    votes = sorted(votes_known_to(witnesses, pairs).items())
+    return {voter: proof for voter, its in votes if (proof := _first_proof(protocol, tuple(its)))}
+
+
+@lru_cache(CACHED_VIEWS)
+def _first_proof(protocol: CasperFfg, votes: tuple[Pair, ...]) -> Proof | None:
+    # If any two votes break a condition, so do two neighbours in one of these lists.
+    upwards = [one for one in votes if height(one[0]) < height(one[1])]
+    for one, other in dict.fromkeys((*pairwise(votes), *pairwise(upwards))):
+        if proof := proof_from(protocol, one, other):
+            return proof
+    return None

@@ -10,12 +10,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from hashlib import sha256
+from itertools import groupby
 from typing import NamedTuple
+
+from .._shared.finality import CACHED_NAMES, CACHED_VIEWS
 
 AUTHORS = "abcdefg"
 PAYLOAD_MARKS = {"a": "", "b": "′", "c": "″"}
 HASH_DIGITS = 12
-CACHED_NAMES = 1024
 
 Parents = tuple[str, ...]
 Graph = Mapping[str, Parents]
@@ -28,6 +30,7 @@ class Decision(NamedTuple):
     anchor: str = ""
 
 
+@lru_cache(CACHED_NAMES)
 def author_of(block: str) -> str:
     return block[0].lower()
 
@@ -50,7 +53,7 @@ def shown(block: str) -> str:
 
 
 def count_authors(blocks: Iterable[str]) -> int:
-    return len({block[0] for block in blocks})
+    return len(set(map(author_of, blocks)))
 
 
 def in_order(blocks: Iterable[str]) -> list[str]:
@@ -63,8 +66,13 @@ def history(dag: Graph, blocks: Iterable[str], oldest_round: int) -> set[str]:
     found: set[str] = set()
     while new := {one for one in blocks if round_of(one) >= oldest_round} - found:
         found |= new
-        blocks = {parent for one in new for parent in dag.get(one, ())}
+        blocks = set[str]().union(*[dag.get(one, ()) for one in new])
     return found
+
+
+@lru_cache(CACHED_VIEWS)
+def _in_rounds(blocks: frozenset[str]) -> dict[int, tuple[str, ...]]:
+    return {number: tuple(some) for number, some in groupby(in_order(blocks), round_of)}
 
 
 class Rounds:
@@ -72,13 +80,11 @@ class Rounds:
 
     def __init__(self, dag: Graph, quorum: int) -> None:
         self.dag, self.quorum = dag, quorum
-        self._blocks: dict[int, list[str]] = {}
-        for block in sorted(dag):
-            self._blocks.setdefault(round_of(block), []).append(block)
+        self._blocks = _in_rounds(frozenset(dag))
         self.newest = max(self._blocks, default=0)
 
-    def blocks(self, number: int) -> list[str]:
-        return self._blocks.get(number, [])
+    def blocks(self, number: int) -> tuple[str, ...]:
+        return self._blocks.get(number, ())
 
     def blocks_by(self, author: str, number: int) -> list[str]:
         """Only a traitor has several."""
@@ -94,7 +100,8 @@ class Rounds:
     def certificates(self, block: str) -> list[str]:
         """The blocks two rounds later that refer to a quorum of its votes."""
         votes, later = set(self.votes(block)), self.blocks(round_of(block) + 2)
-        return [one for one in later if self.is_quorum(votes.intersection(self.dag[one]))]
+        # The parents of a block have different authors.
+        return [one for one in later if len(votes.intersection(self.dag[one])) >= self.quorum]
 
     def non_votes(self, author: str, number: int) -> list[str]:
         """The blocks of the next round that refer to no block of this author."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -26,7 +27,8 @@ from protocols.kernel import (
     step_label,
 )
 
-from .blocks import Decision, Rounds, author_of, round_of, shown
+from .._shared.finality import CACHED_NAMES, CACHED_VIEWS
+from .blocks import Decision, Parents, Rounds, author_of, round_of, shown
 from .messages import Ancestors, Block, Fetch, Snapshot
 from .narration import deciding, named
 from .rules import Validator
@@ -141,7 +143,7 @@ def result_of(protocol: Mysticeti, view: View) -> str:
 def _shown_rounds(protocol: Mysticeti, view: View) -> range:
     if not protocol.endless:
         return range(1, protocol.last_round + 1)
-    last = max(SHOWN_ROUNDS, *(one.round for one in view.each(Validator)))
+    last = max(SHOWN_ROUNDS, *[one.round for one in view.each(Validator)])
     return range(last - SHOWN_ROUNDS + 1, last + 1)
 
 
@@ -155,15 +157,36 @@ def _shown_rounds(protocol: Mysticeti, view: View) -> range:
 def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
     """The blocks of all honest validators, with the decisions of the one that is furthest."""
     ahead, numbers = furthest(view), _shown_rounds(protocol, view)
-    blocks = dict(ahead.dag)
+    blocks, is_decided = dict(ahead.dag), False
     for one in view.honest(Validator):
         blocks.update(one.dag)
+        is_decided |= ahead.next_slot in one.decided
+    decided, undecided = (
+        tuple(map(ahead.decided.get, numbers)),
+        0 if is_decided else ahead.next_slot,
+    )
+    order = (ahead.output_start, tuple(ahead.output))
+    return _dag(protocol, frozenset(blocks.items()), numbers, decided, undecided, order)
+
+
+@lru_cache(CACHED_VIEWS)
+def _dag(
+    protocol: Mysticeti,
+    with_parents: frozenset[tuple[str, Parents]],
+    numbers: range,
+    decided: tuple[tuple[str, str] | None, ...],
+    undecided: int,
+    order: tuple[int, tuple[str, ...]],
+) -> Dag:
+    """`decided` has one item for each of the rounds, and `order` begins with its first position."""
+    blocks, (start, output) = dict(with_parents), order
     dag = Rounds(blocks, protocol.quorum)
-    positions = {block: str(at) for at, block in enumerate(ahead.output, ahead.output_start)}
-    rows: dict[str, dict[str, tuple[int, Sequence[str], Cell]]] = {node: {} for node in view.nodes}
+    positions = {block: at for at, block in enumerate(output, start)}
+    rows: dict[str, dict[str, tuple[int, Sequence[str], Cell]]]
+    rows = {node: {} for node in protocol.places}
     related, passed_over = {}, ""
-    for number in numbers:
-        leader, decision = protocol.leader(number), ahead.decided.get(number)
+    for number, decision in zip(numbers, decided, strict=True):
+        leader = protocol.leader(number)
         for block in dag.blocks(number):
             colour = ""
             if author_of(block) == leader:
@@ -174,14 +197,12 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
                     "votes": dag.votes(block),
                     "certificates": dag.certificates(block),
                 }
-            state = FINAL if block in positions else HELD
-            note = positions.get(block, "?" if colour == LEADER else "")
-            cell = Cell(shown(block), colour, state, note, derived=True)
+            cell = _block_cell(block, colour, positions.get(block))
             rows[author_of(block)][block] = (number, blocks[block], cell)
         if decision and not dag.blocks_by(leader, number):
             name = protocol.slot_name(number)
             rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
-    caption = _caption(view, dag, ahead)
+    caption = _caption(protocol, dag, undecided)
     if passed_over:
         caption += (
             f" {shown(passed_over)} is no committed leader, but is ordered as an ancestor of one."
@@ -189,13 +210,18 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
     return Dag(rows, related=related, caption=caption)
 
 
-def _caption(view: View, dag: Rounds, ahead: Validator) -> str:
+@lru_cache(CACHED_NAMES)
+def _block_cell(block: str, colour: str, position: int | None) -> Cell:
+    if position:
+        return Cell(shown(block), colour, FINAL, str(position), derived=True)
+    return Cell(shown(block), colour, HELD, "?" if colour == LEADER else "", derived=True)
+
+
+def _caption(protocol: Mysticeti, dag: Rounds, slot: int) -> str:
     """The view has the certificates of all validators, also if none has received enough of them."""
-    slot = ahead.next_slot
-    blocks = dag.blocks_by(ahead.protocol.leader(slot), slot)
-    is_decided = any(slot in one.decided for one in view.honest(Validator))
-    if not is_decided and any(dag.is_quorum(dag.certificates(one)) for one in blocks):
-        return f"{ahead.protocol.slot_name(slot)} waits for its certificates to arrive."
+    blocks = dag.blocks_by(protocol.leader(slot), slot)
+    if any(dag.is_quorum(dag.certificates(one)) for one in blocks):
+        return f"{protocol.slot_name(slot)} waits for its certificates to arrive."
     return "Numbers give the order; ? means undecided."
 
 

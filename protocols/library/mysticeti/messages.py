@@ -31,10 +31,12 @@ class Block(Message, label="{name}"):
 
         A link cannot give a hash, so `extends` is looked up in the blocks that the receiver knows.
         """
+        name = self.name + PAYLOAD_MARKS[self.payload]
+        if self.omits == "none" and self.extends == "original":
+            return name, self.parents
         omitted = "" if self.omits == "none" else self.omits
         kept = (one for one in self.parents if author_of(one) not in omitted)
         parents = tuple(self._version_of(one, known) for one in kept)
-        name = self.name + PAYLOAD_MARKS[self.payload]
         return name if parents == self.parents else with_hash(name, parents), parents
 
     def _version_of(self, parent: str, known: Iterable[str]) -> str:

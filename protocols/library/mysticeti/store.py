@@ -40,21 +40,20 @@ class BlockStore(Finaliser["Mysticeti"]):
         return max(1, slot - KEPT_ROUNDS) if self.protocol.endless else 1
 
     def missing(self, blocks: Iterable[str]) -> tuple[str, ...]:
-        oldest = self.oldest_round(self.next_slot)
-        return tuple(one for one in blocks if one not in self.dag and round_of(one) >= oldest)
+        absent = [one for one in blocks if one not in self.dag]
+        return tuple([one for one in absent if round_of(one) >= self.oldest_round(self.next_slot)])
 
     def add_blocks(self, blocks: Iterable[tuple[str, Parents]]) -> None:
         """A block enters the DAG only after all its parents."""
-        self.waiting.update(blocks)
-        count = len(self.dag)
-        for block in in_order(self.missing(self.waiting)):
-            if not self.missing(self.waiting[block]):
-                self.dag[block] = self.waiting[block]
+        waiting, count = self.waiting | dict(blocks), len(self.dag)
         # A block that has waited for long is fetched again if a newer one needs it.
-        oldest = self.oldest_round(max(map(round_of, self.waiting), default=0))
-        self.waiting = {
-            one: self.waiting[one] for one in self.missing(self.waiting) if round_of(one) >= oldest
-        }
+        oldest = self.oldest_round(max(map(round_of, waiting), default=0))
+        self.waiting = {}
+        for block in in_order(self.missing(waiting)):
+            if not self.missing(waiting[block]):
+                self.dag[block] = waiting[block]
+            elif round_of(block) >= oldest:
+                self.waiting[block] = waiting[block]
         if len(self.dag) > count:
             self.on_dag_grown()
 

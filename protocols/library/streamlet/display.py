@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
 
 from protocols.kernel import (
     FINAL,
@@ -28,7 +29,7 @@ from protocols.kernel import (
     step_label,
 )
 
-from .._shared.finality import newest_final
+from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
 from .rules import GENESIS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
@@ -105,18 +106,24 @@ def result_of(protocol: Streamlet, view: View) -> str:
 def furthest(view: View) -> Validator:
     """The honest validator with the most final blocks, and then with the longest chain."""
     validators = view.honest(Validator) or view.each(Validator)
-    return max(validators, key=lambda one: (one.final_count, one.height(one.tip)))
+    return max(validators, key=lambda one: (one.final_count, one.longest))
 
 
-def _most_votes(validators: list[Validator]) -> dict[tuple[str, str], int]:
-    """That one validator has, by block and parent, for proposed blocks outside its chains."""
-    counts = sorted(
+class _Chains(NamedTuple):
+    """What one validator adds to the tree. `votes` are for proposed blocks outside its chains."""
+
+    progress: tuple[int, int]
+    final: frozenset[str]
+    votes: list[tuple[int, int, tuple[str, str]]]  # the epoch, how many, and block and parent
+
+
+def _chains(me: Validator) -> _Chains:
+    votes = [
         (epoch_of(block), len(voters), (block, parent))
-        for one in validators
-        for (block, parent), voters in one.votes.items()
-        if one.protocol.leader(epoch_of(block)) in voters
-    )
-    return {key: count for _, count, key in counts}
+        for (block, parent), voters in me.votes.items()
+        if me.protocol.leader(epoch_of(block)) in voters
+    ]
+    return _Chains((me.final_count, me.longest), frozenset(me.final + me.reverted), votes)
 
 
 @state_view(
@@ -124,37 +131,52 @@ def _most_votes(validators: list[Validator]) -> dict[tuple[str, str], int]:
 )
 def block_tree(protocol: Streamlet, view: Scene) -> Tree:
     """A block is notarised or final here once an honest validator knows that."""
-    ahead = furthest(view)
-    validators = [*view.honest(Validator), ahead]
+    chains, honest = view.by_node(Validator, _chains), view.honest(Validator)
+    ahead = max(honest or view.each(Validator), key=lambda one: chains[one.id].progress)
+    known: dict[str, tuple[str, int]] = {}
+    counts, final = [], {GENESIS}
+    for one in honest or [ahead]:
+        known |= one.notarised
+        counts += chains[one.id].votes
+        final |= chains[one.id].final
     oldest = epoch_of(ahead.chain_to(ahead.tip)[0])
-    notarised = {
-        block: parent
-        for one in validators
-        for block, (parent, _) in one.notarised.items()
-        if epoch_of(block) >= oldest
-    }
-    final = {GENESIS}.union(*((*one.final, *one.reverted) for one in validators))
-    votes = _most_votes(validators)
+    known |= ahead.notarised
+    notarised = {block: parent for block, (parent, _) in known.items() if epoch_of(block) >= oldest}
+    votes = {key: count for _, count, key in sorted(counts)}  # the most that one validator has
     proposed = [key for key in votes if key[0] not in notarised and key[1] in notarised]
     parents = notarised | dict(proposed[-FAILED_BLOCKS:])
-    final &= parents.keys()
-    extensible = final - {parents[block] for block in final}
-    three, rows, is_consistent = _last_three(ahead), {}, len(extensible) == 1
+    short = frozenset((one, votes[one, parents[one]]) for one in parents.keys() - notarised)
+    three = tuple(_last_three(ahead))
+    shown_final = frozenset(final.intersection(parents))
+    return _tree(frozenset(parents.items()), short, shown_final, three, protocol.quorum)
+
+
+@lru_cache(CACHED_VIEWS)
+def _tree(
+    blocks: frozenset[tuple[str, str]],
+    short_of_quorum: frozenset[tuple[str, int]],
+    final: frozenset[str],
+    three: tuple[str, ...],
+    quorum: int,
+) -> Tree:
+    parents, votes = dict(blocks), dict(short_of_quorum)
+    extensible = set(final) - {parents[block] for block in final}
+    rows, is_consistent = {}, len(extensible) == 1
     if three and max(map(epoch_of, parents)) > epoch_of(three[-1]) + 2:  # partly folded away
-        three = []
-    for block in sorted(parents, key=lambda one: (epoch_of(one), one)):
+        three = ()
+    for block in sorted(sorted(parents), key=epoch_of):
         parent = parents[block]
         if parent in extensible:
             extensible.add(block)
-        if block in notarised:
-            state, notes = HELD, [] if block == GENESIS else [f"{protocol.quorum}+ votes"]
+        if block not in votes:
+            state, notes = HELD, [] if block == GENESIS else [f"{quorum}+ votes"]
         else:
-            state, notes = MISSING, [quantity(votes[block, parent], "vote")]
+            state, notes = MISSING, [quantity(votes[block], "vote")]
         state = FINAL if block in final else state if block in extensible else GONE
         notes += [("first", "second", "third")[three.index(block)]] if block in three else []
         cell = Cell(block, _colour(block, parent), state, "; ".join(notes), derived=True)
         rows[block] = (parent if parent in parents else None, cell)
-    caption = f"1a means epoch 1, payload a. {protocol.quorum} received votes notarise a block."
+    caption = f"1a means epoch 1, payload a. {quorum} received votes notarise a block."
     if three and is_consistent:
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
@@ -163,7 +185,8 @@ def block_tree(protocol: Streamlet, view: Scene) -> Tree:
 
 def _last_three(me: Validator) -> list[str]:
     """The blocks that have made the newest final block final, if it is by the correct rule."""
-    children = (one for one, (parent, _) in me.notarised.items() if [parent] == me.final[-1:])
+    newest = me.final[-1:]
+    children = [one for one, (parent, _) in me.notarised.items() if parent in newest]
     return next((three for one in children if are_consecutive(three := me.chain_to(one)[-3:])), [])
 
 
@@ -174,10 +197,15 @@ def _knowledge(me: Validator) -> dict[int, Cell]:
         )
         for (block, parent), voters in sorted(me.votes.items(), key=lambda item: len(item[1]))
     }
+    final = set(me.final)
     for block in me.notarised:
-        state = FINAL if block in me.final else HELD
-        cells[epoch_of(block)] = Cell(block, _colour(block), state, derived=True)
+        cells[epoch_of(block)] = _notarised_cell(block, is_final=block in final)
     return cells
+
+
+@lru_cache(CACHED_NAMES)
+def _notarised_cell(block: str, *, is_final: bool) -> Cell:
+    return Cell(block, _colour(block), FINAL if is_final else HELD, derived=True)
 
 
 @state_view(

@@ -41,7 +41,7 @@ def why_not_now(me: Validator, proposal: Propose, epoch: int) -> Explanation:
 
 
 def why_vote(me: Validator, proposal: Propose) -> Explanation:
-    if me.height(proposal.parent) < me.height(me.tip):
+    if me.height(proposal.parent) < me.longest:
         return Explanation(f"{me.title} overlooks that the chain to {me.tip} is longer")
     longer = f"{me.title} knows no notarised chain that is longer than the one to {proposal.parent}"
     return Explanation(longer, VOTE)

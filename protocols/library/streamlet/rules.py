@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from functools import lru_cache
 from itertools import pairwise
+from operator import itemgetter
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import InEpochs, Message, among, durable, signed, upon
 
-from .._shared.finality import Finaliser
+from .._shared.finality import CACHED_NAMES, Finaliser
 from . import narration
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ KEPT_EPOCHS = 6  # in a run without a last epoch
 BLOCKS = tuple(f"{epoch}{payload}" for epoch in range(1, EPOCHS_MAX + 1) for payload in "ab")
 
 
-@lru_cache
+@lru_cache(CACHED_NAMES)
 def epoch_of(block: str) -> int:
     return 0 if block == GENESIS else int(block[:-1])
 
@@ -80,10 +81,19 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
         return self.notarised[block][1]
 
     @property
+    def longest(self) -> int:
+        """The height of the longest notarised chains."""
+        return max(map(itemgetter(1), self.notarised.values()))
+
+    @property
+    def tips(self) -> list[str]:
+        longest = self.longest
+        return [block for block, (_, height) in self.notarised.items() if height == longest]
+
+    @property
     def tip(self) -> str:
         """Of a longest notarised chain; of several, the newest."""
-        ranked = [(height, epoch_of(block), block) for block, (_, height) in self.notarised.items()]
-        return max(ranked)[-1]
+        return max(sorted(self.tips, reverse=True), key=epoch_of)
 
     def chain_to(self, block: str) -> list[str]:
         """The oldest block first."""
@@ -131,7 +141,7 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
     def ends_longest_chain(self, block: str) -> bool:
         if self.mutated("any-chain"):
             return block in self.notarised
-        return block in self.notarised and self.height(block) == self.height(self.tip)
+        return block in self.notarised and self.height(block) == self.longest
 
     @upon(Vote)
     def on_vote(self, sender: str, vote: Vote) -> None:

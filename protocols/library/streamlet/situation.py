@@ -52,12 +52,9 @@ def _chain_in_words(view: NetworkView) -> str:
     tip, final = ahead.tip, newest_final(view)
     if tip == GENESIS:
         return f"No block is notarised. A validator needs {ahead.protocol.quorum} votes for that."
-    rivals = [
-        one for one in ahead.notarised if one != tip and ahead.height(one) == ahead.height(tip)
-    ]
     if tip in ahead.final:
         return final
-    if rivals:
+    if rivals := [one for one in ahead.tips if one != tip]:
         return f"The conflicting blocks {rivals[0]} and {tip} are both notarised. Neither is final."
     three = ahead.chain_to(tip)[-3:]
     if not are_consecutive(three) and three[-2] not in ahead.final:
