@@ -2,8 +2,11 @@
 
 Chromium opens free play with one action a minute at its last event, and waits for the story and the
 state view. The server's processor time is divided by that of the bare simulation in a new process.
+`--faults 3` has a crash with a restart, a partition that heals and a lasting crash in place of
+these actions, and `--faults 0` has nothing.
 `--embed` instead compares an embed at event 5 with `until=1000000` and with `until=100`.
-The checkout in the folder `BASELINE`, if that is set, is measured in turn. Needs Linux.
+The checkout in the folder `BASELINE`, if that is set, is measured in turn, and both open its free
+play. Needs Linux.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ from playwright.sync_api import Page, sync_playwright
 
 import protocols
 from tests.support.chromium import launched
-from tests.support.library.hour_of_play import HourOfPlay
+from tests.support.library.hour_of_play import MINUTE_TICKS, HourOfPlay
 from tests.support.serving import Site, static_root
 
 SLOWEST: Final = ("hotstuff", "token-ring", "nakamoto")
@@ -37,6 +40,7 @@ protocols.parse(sys.argv[1].partition("?")[0])
 began = time.process_time()
 protocols.Run(protocols.parse(sys.argv[1])).finish()
 print(time.process_time() - began)"""
+FREE_PLAY: Final = "import sys, protocols; print(protocols.describe(sys.argv[1])['free_play'])"
 
 
 def cpu_s(site: Site) -> float:
@@ -96,15 +100,38 @@ def measure_in(checkout: str, links: list[tuple[str, int]]) -> list[list[float]]
     )
 
 
+def free_play(slug: str) -> protocols.Scenario:
+    """That of the baseline, which would refuse a newer parameter."""
+    command, checkout = [sys.executable, "-c", FREE_PLAY, slug], os.environ.get("BASELINE") or "."
+    return protocols.parse(subprocess.check_output(command, cwd=checkout, text=True).strip())
+
+
+def with_three_faults(scenario: protocols.Scenario) -> protocols.Scenario:
+    first, *others = scenario.protocol.places
+    by_tenth = {
+        2: f"crash:{others[-1]}",
+        3: f"recover:{others[-1]}",
+        5: f"cut:{first}/{','.join(others)}",
+        6: "heal",
+        8: f"crash:{others[0]}",
+    }
+    for tenth, fault in by_tenth.items():
+        scenario = scenario.add(f"{fault}@{scenario.until * tenth // 10 + 1}")
+    return scenario
+
+
 def links_of(options: argparse.Namespace) -> Iterator[tuple[str, int]]:
     for slug in options.slugs:
+        scenario = free_play(slug)._replace(until=options.minutes * MINUTE_TICKS)
         if options.embed:
-            scenario = protocols.parse(protocols.describe(slug)["free_play"])
             for seed, until in ((2, 100), (3, 1_000_000)):
                 yield f"embed/{scenario._replace(seed=seed, until=until).text}", 5
-        else:
-            played = HourOfPlay(slug, options.minutes)
-            yield played.scenario.text, played.event_count
+            continue
+        if options.faults is None:
+            scenario = scenario._replace(do=HourOfPlay(slug, options.minutes).scenario.do)
+        elif options.faults:
+            scenario = with_three_faults(scenario)
+        yield scenario.text, len(protocols.Run(scenario).finish().events)
 
 
 def main() -> int:
@@ -112,6 +139,7 @@ def main() -> int:
     parser.add_argument("slugs", nargs="*", default=SLOWEST, metavar="SLUG")
     parser.add_argument("--minutes", type=int, default=10)
     parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--faults", type=int, choices=(0, 3))
     parser.add_argument("--embed", action="store_true")
     parser.add_argument("--measure", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()

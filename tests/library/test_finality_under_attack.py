@@ -1,5 +1,6 @@
 """Streamlet, Casper FFG and Mysticeti stay safe under all tolerated faults at once."""
 
+import sys
 from random import Random
 
 import pytest
@@ -65,6 +66,24 @@ def attack(slug, seed, faulty=1):
 def test_the_attacks_are_tolerated_and_succeed_with_one_more_traitor(slug):
     assert all(inside(protocols.Run(protocols.parse(attack(slug, n))).finish()) for n in range(5))
     assert any(safety_violations(attack(slug, seed, faulty=2)) for seed in range(200))
+
+
+def shown(link):
+    run = protocols.Run(protocols.parse(link)).finish()
+    return [run.beside(number) for number in range(len(run.events))]
+
+
+@pytest.mark.slow
+@each_protocol
+def test_cached_views_are_those_that_are_computed_anew(slug, monkeypatch):
+    links = [attack(slug, seed, faulty=2) for seed in range(3)]
+    cached = [*map(shown, links)]
+    package = f"protocols.library.{slug.replace('-', '_')}."
+    for module in [one for name, one in sys.modules.items() if name.startswith(package)]:
+        for name, value in list(vars(module).items()):
+            if hasattr(value, "cache_info"):
+                monkeypatch.setattr(module, name, value.__wrapped__)
+    assert [*map(shown, links)] == cached
 
 
 @pytest.mark.soak

@@ -237,6 +237,18 @@ def test_a_validator_catches_up_and_leads_again_with_a_bounded_state(faults, nee
     assert len(late["dag"]) + len(late["waiting"]) <= 40
 
 
+@pytest.mark.parametrize("fault", ["cut:{}@0", "lag:{}:30"])
+def test_a_growing_timeout_bounds_the_dag_if_each_validator_misses_another(fault):
+    faults = "".join(f"&do={fault.format(one)}" for one in ("a~b", "b~c", "c~d", "d~a"))
+    released = state(run_of(f"endless=1&until=100{faults}"), "a")
+    assert not released["final"]
+    assert len(released["dag"]) > 90
+    free_play = protocols.parse(protocols.describe("mysticeti")["free_play"] + faults)
+    run = protocols.Run(free_play._replace(until=200)).finish()
+    assert is_safe(run)
+    assert max(len(dict(one.state).get("dag", ())) for one in run.events) < 90
+
+
 @pytest.mark.parametrize(
     ("fault", "word"), [("traitor:b:silent", "Stuck"), ("crash:b@0", "Waiting")]
 )

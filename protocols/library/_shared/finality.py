@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import combinations
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 from protocols.kernel import NetworkView, Node, Problem, View, Violation, WayOut, durable, ghost
 from protocols.services.shortened_lists import all_or_named, named_or_counted, still_missing
@@ -59,6 +59,16 @@ class Finaliser(Node[P]):
         self.turns_since_final[proposer] = sorted(turns)[:STALLED_TURNS]
 
 
+def differences(one: Finaliser[P], two: Finaliser[P]) -> list[tuple[str, str]]:
+    """The different blocks that the two have at the same position."""
+    if one.final == two.final and one.archive == two.archive:
+        return []
+    pages = min(len(one.archive), len(two.archive))
+    start = pages * PAGE_BLOCKS + 1 if one.archive[:pages] == two.archive[:pages] else 1
+    pairs = zip(one.final_from(start), two.final_from(start), strict=False)
+    return [(a, b) for a, b in pairs if a != b]
+
+
 def conflict(view: View, noun: str = "block", verb: str = "finalised") -> Violation | None:
     """Unless the honest nodes' sequences only grow, and each is a prefix of the longest.
 
@@ -67,12 +77,7 @@ def conflict(view: View, noun: str = "block", verb: str = "finalised") -> Violat
     honest = view.honest(Finaliser)
     found = [(one, one.reverted[0], one, one.reverted[1]) for one in honest if one.reverted]
     for one, two in combinations(honest, 2):
-        if one.final == two.final and one.archive == two.archive:
-            continue
-        pages = min(len(one.archive), len(two.archive))
-        start = pages * PAGE_BLOCKS + 1 if one.archive[:pages] == two.archive[:pages] else 1
-        pairs = zip(one.final_from(start), two.final_from(start), strict=False)
-        found += [(one, a, two, b) for a, b in pairs if a != b]
+        found += [(one, a, two, b) for a, b in differences(one, two)]
     if not found:
         return None
     one, a, two, b = found[0]
@@ -99,10 +104,13 @@ def newest_final(
     return f"{all_or_named(done, len(view.nodes), 'validator')} {verb} {noun} {named(block)}."
 
 
+def _running(view: NetworkView) -> list[Finaliser[Any]]:
+    return [one for one in view.up(Finaliser) if one.id not in view.paused]
+
+
 def cut_off(view: NetworkView) -> Problem | None:
     """The problem if a partition keeps a validator that is behind from asking for blocks."""
-    running = [one for one in view.up(Finaliser) if one.id not in view.paused]
-    if not (view.partitioned and running):
+    if not (view.partitioned and (running := _running(view))):
         return None
     most = max(one.final_count for one in running)
     if all(most - one.final_count <= 1 for one in running):  # they may follow in the same tick
@@ -138,7 +146,7 @@ def cut_in_halves(view: NetworkView) -> list[str]:
 
 def has_stalled(view: NetworkView) -> bool:
     """Whether nothing has become final, although connected honest validators keep proposing."""
-    running = [one for one in view.up(Finaliser) if one.id not in view.paused]
+    running = _running(view)
     return bool(running) and all(
         len(one.turns_since_final.get(proposer.id, ())) >= STALLED_TURNS
         for one in running

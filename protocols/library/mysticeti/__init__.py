@@ -54,14 +54,15 @@ link writes do=traitor:a:person&do=say:a~d.Block.2:payload=b,omits=c.
 This model follows Babel and others (2023), with the decision rules as Sui's code has them. The
 paper allows several leaders in a round, and adds a fast path for some transactions. Here, all
 validators have the same stake, and take turns as the only leader of a round. A quorum is all but f
-of them. The leader timeout never grows. A timer paces the rounds, so a block refers to one block of
-each author whose block of the round before has arrived by then. In Sui, a block can also refer to
-older rounds, which orders late blocks too.
+of them. A timer paces the rounds, so a block refers to one block of each author whose block of the
+round before has arrived by then. In Sui, a block can also refer to older rounds, which orders late
+blocks too.
 
 With “Go on and catch up”, a validator repeats its block while it lacks a quorum, and makes no
 blocks for rounds that are already decided. A leader block orders only the last six rounds before
 it, and older blocks are deleted. A validator that needs those gets a snapshot, which a traitor
-cannot forge in this model.
+cannot forge in this model. Blocks after an undecided slot cannot be deleted. With “Leader timeout
+grows”, each such round after the eighth lengthens the timeout, until leaders get enough votes.
 
 ## What to look for
 
@@ -141,6 +142,8 @@ def _disagreements(view: View, *, with_skip: bool) -> Iterator[Violation]:
 
 def _different_outputs(view: View) -> Violation | None:
     for one, two in combinations(view.honest(Validator), 2):
+        if (one.output_start, one.output) == (two.output_start, two.output):
+            continue
         start = max(one.output_start, two.output_start)
         outputs = (it.output[start - it.output_start :] for it in (one, two))
         for position, (a, b) in enumerate(zip(*outputs, strict=False), start):
@@ -153,12 +156,10 @@ def _different_outputs(view: View) -> Violation | None:
 
 def _different_leaders(view: View) -> Violation | None:
     for one, two in combinations(view.honest(Validator), 2):
-        start = min(len(one.archive), len(two.archive)) * finality.PAGE_BLOCKS + 1
-        for a, b in zip(one.final_from(start), two.final_from(start), strict=False):
-            if a != b:
-                both = f"{one.title} has {a} where {two.title} has {b}"
-                said = f"The sequences of committed leader blocks differ: {both}."
-                return Violation(said, f"{one.id}.final", f"{two.id}.final")
+        for a, b in finality.differences(one, two):
+            both = f"{one.title} has {a} where {two.title} has {b}"
+            said = f"The sequences of committed leader blocks differ: {both}."
+            return Violation(said, f"{one.id}.final", f"{two.id}.final")
     return None
 
 
@@ -195,6 +196,10 @@ class Mysticeti(Protocol, parts=(display, situation)):
     endless: bool = switch(
         False, label="Go on and catch up", varied=(False,),
         help="There is no last round, and a validator repeats its block while it lacks a quorum.",
+    )  # fmt: skip
+    backoff: bool = switch(
+        False, label="Leader timeout grows", added=True, varied=(False,),
+        help="While a slot stays undecided, a validator waits longer for each further leader.",
     )  # fmt: skip
 
     @property
@@ -264,6 +269,6 @@ class Mysticeti(Protocol, parts=(display, situation)):
             ("total_order",)),
     }  # fmt: skip
 
-    free_play = FreePlay("endless=1", strategy="equivocate")
+    free_play = FreePlay("endless=1&backoff=1", strategy="equivocate")
 
     presets = PRESETS

@@ -25,6 +25,7 @@ from .messages import Block
 from .store import BlockStore
 
 ROUNDS_TO_ANCHOR = 3  # the first round after the certificates
+UNDECIDED_ROUNDS = 8  # after the first undecided slot, before the leader timeout grows
 STALLED_REPEATS = 3  # of one block, after which the situation expects no quorum
 
 
@@ -66,7 +67,7 @@ class Validator(BlockStore):
         elif self.awaits != "leader":
             self.awaits = "leader"
             self.because(why := narration.why_wait_for_leader(self))
-            self.set_timer("leader", self.protocol.leader_timeout, why=why)
+            self.set_timer("leader", self.protocol.leader_timeout + self.backoff_ticks(), why=why)
         if self.protocol.endless or not (self.has_finished() or self.awaits == "quorum"):
             self.set_timer("round", self.protocol.round_ticks, why=narration.PACE)
 
@@ -75,6 +76,11 @@ class Validator(BlockStore):
         """{self} makes its next block without the leader's block."""
         self.leave_out_decided_rounds()
         self.make_block()
+
+    def backoff_ticks(self) -> int:
+        """With too short a timeout, no slot is decided, and no round is ever deleted."""
+        excess = self.round - self.next_slot - UNDECIDED_ROUNDS
+        return max(excess, 0) * self.protocol.round_ticks if self.protocol.backoff else 0
 
     def has_finished(self) -> bool:
         return not self.protocol.endless and self.round >= self.protocol.last_round

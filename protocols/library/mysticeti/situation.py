@@ -31,17 +31,16 @@ def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
 
 def _too_few_connected(protocol: Mysticeti, view: NetworkView) -> Problem | None:
     """Rounds can also go on over links that work in one direction only."""
+    blocked = view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
     senders = (sum(view.reaches(one, to) for one in view.nodes) for to in view.nodes)
-    if min(senders) >= protocol.quorum:
-        return None
-    return view.blocked("no new round can be completed", None, view.nodes, protocol.quorum)
+    return blocked if blocked and min(senders) < protocol.quorum else None
 
 
 def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
     """Enough validators run, but traitors withhold blocks, or parents cannot be fetched."""
     honest = view.up(Validator)
-    is_short = view.blocked("", None, view.honest(Validator), protocol.quorum) if honest else None
-    if not (is_short and all(one.repeats == STALLED_REPEATS for one in honest)):
+    is_repeating = {one.repeats for one in honest} == {STALLED_REPEATS}
+    if not (is_repeating and view.blocked("", None, view.honest(Validator), protocol.quorum)):
         return None
     needed = f"valid blocks from {protocol.quorum} of {protocol.n} validators are needed"
     return until_repaired(view, f"No new round can be completed: {needed}.")
@@ -49,7 +48,10 @@ def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
 
 def _stalled(view: NetworkView) -> Problem | None:
     said = "The order does not grow, because too few leader blocks get enough certificates."
-    return until_repaired(view, said) if has_stalled(view) else None
+    if not has_stalled(view):
+        return None
+    may_end = any(one.backoff_ticks() for one in view.up(Validator) if not one.repeats)
+    return None if may_end else until_repaired(view, said)
 
 
 def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
