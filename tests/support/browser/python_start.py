@@ -28,6 +28,12 @@ KEEP = f"""async ({{ files: [file] }}, version) => {{
     const kept = {{ version, snapshot: new Blob([await file.arrayBuffer()]) }};
     await ({WITH_STORE})((store) => store.put(kept, "python"));
 }}"""
+KEEP_NO_FILES = """{
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function ({ download, ...kept }, key) {
+        return put.call(this, kept, key);
+    };
+}"""
 COMPILE = """async ({ files: [file] }) => {
     window.python = await WebAssembly.compile(await file.arrayBuffer());
 }"""
@@ -44,7 +50,11 @@ def save_snapshot(page: Page, folder: Path) -> None:
 
 
 def load_snapshot(page: Page, folder: Path) -> None:
-    """Gives the site at the page's base URL the snapshot from `save_snapshot`."""
+    """Gives the site at the page's base URL the snapshot from `save_snapshot`.
+
+    The profile never keeps Python's files, so each test can watch, hold or refuse their downloads.
+    """
+    page.context.add_init_script(KEEP_NO_FILES)
     page.goto("glossary/")
     _field_with(page, folder / "snapshot").evaluate(KEEP, (folder / "version").read_text("utf-8"))
 
