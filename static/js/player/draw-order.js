@@ -51,6 +51,6 @@ export function drawTogether(change) {
 export function paintFirst() {
   if (typeof requestAnimationFrame === "undefined") return; // Node
   const release = unseen.hold();
-  requestAnimationFrame(() => setTimeout(release));
+  requestAnimationFrame(() => setTimeout(release, 0));
   setTimeout(release, PAINT_MAX_MS);
 }

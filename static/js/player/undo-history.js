@@ -3,7 +3,6 @@
 import { NO_NOTES, withNotes } from "../text/link-notes.js";
 import { escapeMarkup } from "../text/link-text.js";
 import { addressOfPath } from "../ui/site.js";
-import { afterPaint } from "./draw-order.js";
 import { writeFragment } from "./opening-position.js";
 
 /** @typedef {import("../text/link-notes.js").Notes & {sees?: string}} Notes with the node whose view is shown */
@@ -82,7 +81,6 @@ export function createHistory(browser, text, stepped, address = addressOf) {
     addressOfPath(address(step.text, step.count, step.digest, step.other, step.aim, step.notes));
   const stateFor = (/** @type {number} */ step) => ({ parley: { index, text: here.steps[step].text, step } });
   const replace = () => allowed(() => browser.replaceState(stateFor(here.at), "", addressFor(shown())));
-  const replaceSoon = afterPaint(replace);
 
   /** @param {number | null} count @param {string} digest @param {string | null} [other]
    * @param {string} [aim] @param {Notes} [notes] @returns {boolean} whether the browser allowed it */
@@ -104,7 +102,7 @@ export function createHistory(browser, text, stepped, address = addressOf) {
       entries[index] = here;
     } else {
       here.at = here.steps.push(step) - 1;
-      replaceSoon();
+      replace();
     }
     last = index;
   }

@@ -175,3 +175,24 @@ test("a live run that came in parts plays at the same pace as one that came at o
   }
   assert.deepEqual(positions(3, 3, 11, 20), positions(20));
 });
+
+test("views, states and arrows after random changes and moves: as from scratch", () => {
+  let seed = 1;
+  const below = (most) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed % most;
+  };
+  let trace = liveRun();
+  let story = readStory(trace);
+  for (let turn = 0; turn < 12; turn += 1) {
+    trace = changed(trace, 1 + below(trace.events.length - 1));
+    story = readStory(trace, story);
+    const [fresh, first] = [structuredClone(trace), below(trace.events.length)];
+    for (const count of [first, below(trace.events.length), first]) {
+      assert.deepEqual(viewsAt(trace.events, count), viewsAt(fresh.events, count));
+      assert.deepEqual(stateAt(trace, count), stateAt({ ...fresh }, count));
+    }
+    const { byKey } = layout(trace, story, { width: 800, first });
+    for (const { name, end } of story.messages) assert.ok((end ?? first) < first || byKey.has(`message ${name}`), name);
+  }
+});
