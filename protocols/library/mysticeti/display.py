@@ -161,10 +161,8 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
     for one in view.honest(Validator):
         blocks.update(one.dag)
         is_decided |= ahead.next_slot in one.decided
-    decided, undecided = (
-        tuple(map(ahead.decided.get, numbers)),
-        0 if is_decided else ahead.next_slot,
-    )
+    decided = tuple(map(ahead.decided.get, numbers))
+    undecided = 0 if is_decided else ahead.next_slot
     order = (ahead.output_start, tuple(ahead.output))
     return _dag(protocol, frozenset(blocks.items()), numbers, decided, undecided, order)
 

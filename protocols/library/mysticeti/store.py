@@ -40,8 +40,8 @@ class BlockStore(Finaliser["Mysticeti"]):
         return max(1, slot - KEPT_ROUNDS) if self.protocol.endless else 1
 
     def missing(self, blocks: Iterable[str]) -> tuple[str, ...]:
-        absent = [one for one in blocks if one not in self.dag]
-        return tuple([one for one in absent if round_of(one) >= self.oldest_round(self.next_slot)])
+        oldest = self.oldest_round(self.next_slot)
+        return tuple(one for one in blocks if one not in self.dag and round_of(one) >= oldest)
 
     def add_blocks(self, blocks: Iterable[tuple[str, Parents]]) -> None:
         """A block enters the DAG only after all its parents."""
