@@ -73,7 +73,7 @@ class Run:
     @property
     def events(self) -> list[Event]:
         """What has happened so far."""
-        return self._simulation.events
+        return self._simulation.live.events
 
     @property
     def done(self) -> bool:
@@ -132,7 +132,9 @@ class Run:
     def tell(self, number: int) -> str:
         """A sentence for the event with that number."""
         event, scenario = self.events[number], self.scenario
-        if not event.node and is_only_pending(scenario.protocol, event, is_live=scenario.live):
+        if event.node:
+            return self._narrator.tell(event, scenario.do)
+        if is_only_pending(scenario.protocol, event, is_live=scenario.live):
             event = event._replace(kind="property-pending")
         if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
             violated = (_of(one) for one in self.events if one.kind == "property-violated")

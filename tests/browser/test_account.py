@@ -145,7 +145,7 @@ def hold_the_account(page: Page) -> Callable[[], None]:
     def release() -> None:
         Stage(page).until(lambda: held and is_last_frame(held[-1][1]))
         route, last = held[-1]
-        empty = {key: last[key] for key in ("revision", "digest", "done", "report")}
+        empty = {key: last[key] for key in ("revision", "digest", "done")}
         empty |= {"keep": len(promised(RUN).events), "events": []}
         for part in [trace["account"] for _, trace in held if "account" in trace]:
             route.send(json.dumps({"trace": empty | {"account": part, "explaining": True}}))

@@ -92,7 +92,8 @@ class GuardedSocket(WebSocketProtocol):
         if binary or self.state != self.STATE_OPEN or self.send_queue:
             super().serverSend(content, binary)
         else:
-            send_now(self.transport, framed(content))
+            # Only in a room do others get the same text, so only there is it worth keeping.
+            send_now(self.transport, (framed if self.guarded else framed.__wrapped__)(content))
         if self.guarded and self.unread > socket_limits.room_unread_bytes_max:
             self.cut()
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+import asyncio
+from contextlib import suppress
 from typing import Any
 
 from channels.consumer import get_handler_name
+from channels.exceptions import StopConsumer
 from channels.generic.websocket import AsyncWebsocketConsumer
 
 from playground.infrastructure.wire.close_codes import CloseCode
@@ -14,16 +16,18 @@ from playground.infrastructure.wire.close_codes import CloseCode
 class SocketConsumer(AsyncWebsocketConsumer):
     """A WebSocket that uses no channel layer and no database connection of its own."""
 
-    channel_layer_alias = "none"
     gone = False  # closed by us, or the other side cannot be reached any more
 
-    async def dispatch(self, message: dict[str, Any]) -> None:
-        """Channels' own `dispatch` goes through a thread at every message, to close old database
+    async def __call__(self, scope: dict[str, Any], receive: Any, send: Any) -> None:
+        """Channels starts a task for every message, and goes through a thread to close old database
         connections. There are none here, and one slow call there would hold up every socket.
         """
-        handler: Callable[[dict[str, Any]], Awaitable[None]]
-        handler = getattr(self, get_handler_name(message))
-        await handler(message)
+        self.scope, self.base_send = scope, send
+        with suppress(StopConsumer):
+            while True:
+                message = await receive()
+                await getattr(self, get_handler_name(message))(message)
+                await asyncio.sleep(0)  # `receive` does not let others run while messages wait
 
     async def put(self, text: str) -> None:
         """Send a frame, unless the other side has gone. Each ASGI server raises another exception

@@ -63,6 +63,7 @@ class RunDiff:
         self.common = min(common, self.base.length) if self.base else 0
         self.shared = 0
         self._places: dict[bytes, int] = {}
+        self._latest: dict[str, tuple[dict[str, Any], bytes]] = {}  # of one frame, by sentence
 
     def common_start(self) -> int:
         """The length of the common beginning of both, as far as the run is simulated. To be called
@@ -89,20 +90,30 @@ class RunDiff:
         Also says where it stopped: at `upto`, or earlier if the frame is full.
         """
         entries: list[Entry] = []
-        run, size = self.run, 0
+        run, size, self._latest = self.run, 0, {}
         beside = run.beside if self.unjudged_from is None else self._unjudged
         for seq, line in enumerate(run.lines[start:upto], start):
             if size > FRAME_BYTES:
                 return entries, seq
             place = self._place(seq, line) if self.base else None
             if place is None:
-                entries.append(entry := line[:-1] + _asides(beside(seq), run.tell(seq)))
+                entries.append(entry := line[:-1] + self._asides(beside(seq), run.tell(seq)))
                 size += len(entry)
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1
             else:
                 entries.append([place, 1])
         return entries, upto
+
+    def _asides(self, beside: dict[str, Any], sentence: str) -> bytes:
+        """The end of an event as it is sent: what is shown with its canonical bytes."""
+        # Heartbeats repeat both their sentence and their arrow.
+        known = self._latest.get(sentence)
+        if known is None or known[0] != beside:
+            fields = f",{_encode(beside)[1:-1]}" if beside else ""
+            text = f'{fields},"text":{encode_basestring(sentence)}}}'
+            known = self._latest[sentence] = beside, text.encode()
+        return known[1]
 
     def _unjudged(self, seq: int) -> dict[str, Any]:
         beside = self.run.beside(seq)
@@ -140,9 +151,3 @@ def _same_asides(old: Run, place: int, new: Run, seq: int) -> bool:
     beside = new.beside(seq)
     is_equal = _same_text(old, place, new, seq) and old.beside(place) == beside
     return is_equal and not any("omitted" in one for one in beside.get("views", {}).values())
-
-
-def _asides(beside: dict[str, Any], sentence: str) -> bytes:
-    """The end of an event as it is sent: what is shown with its canonical bytes."""
-    fields = f",{_encode(beside)[1:-1]}" if beside else ""
-    return f'{fields},"text":{encode_basestring(sentence)}}}'.encode()

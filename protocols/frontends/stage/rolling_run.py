@@ -32,6 +32,8 @@ KEPT_TICKS: Final = 40
 """the last ticks, whose events stay too. A page has fewer ahead of its playhead"""
 RECENT_SPACING: Final = 96
 """events between two snapshots"""
+WATCHED_SPACING: Final = 256
+"""the same before the first intervention, because many visitors only watch"""
 BUSY_SPACING: Final = 8
 """the same in the KEPT_TICKS if states change, because such events are slow to read again"""
 FAR_SPACING: Final = 512
@@ -192,7 +194,8 @@ class RollingRun(Run):
         self._snapshots.append((count, self._simulation.snapshot()))
         soon = self.world.now < self._changed_at + TICKS_AFTER_CHANGE
         is_far = count + FAR_SPACING < self._annotations.first_laid_out
-        self._snapshot_due = count + (1 if soon else FAR_SPACING if is_far else RECENT_SPACING)
+        near = RECENT_SPACING if self.scenario.do else WATCHED_SPACING
+        self._snapshot_due = count + (1 if soon else FAR_SPACING if is_far else near)
 
 
 def _thin_out(events: list[Event], start: int, stop: int) -> None:

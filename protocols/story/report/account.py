@@ -6,7 +6,7 @@ playground/infrastructure/wire/view_shapes.py describes the JSON.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property
 from itertools import takewhile
@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.simulation.live_run import LiveRun
-from protocols.story.facts.account import Account, Finding
+from protocols.story.facts.account import Account, Finding, Group
 from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import Setting, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
@@ -59,6 +59,7 @@ class RunAccount:
         self._finder: tuple[object, Finder] | None = None  # with what it was made of
         self._keys: dict[str, str] = {}
         self._worded: tuple[Account | None, Told] = (None, NOTHING)
+        self._closed: tuple[object, list[Line]] = (None, [])  # lines, after what they tell of
         self._changes: list[Told] = [NOTHING]
         self.told_until = -1
 
@@ -162,12 +163,16 @@ class RunAccount:
     def _words(self, account: Account) -> Told:
         if account != self._worded[0]:
             title = title_of(self._live.scenario.protocol, account)
-            self._worded = account, Told(0, title, list(self._lines(account)), [])
+            closed, latest = account.groups[:-1], account.groups[-1:]
+            if (basis := (closed, account.faults)) != self._closed[0]:
+                self._closed = basis, list(self._lines(account, closed))
+            lines = [*self._closed[1], *self._lines(account, latest)]
+            self._worded = account, Told(0, title, lines, [])
         return self._worded[1]
 
-    def _lines(self, account: Account) -> Iterator[Line]:
+    def _lines(self, account: Account, groups: Iterable[Group]) -> Iterator[Line]:
         """A row has the key under which released links hold a note on its fault."""
-        for group in account.groups:
+        for group in groups:
             for line in group_lines(self._live.scenario, account, group):
                 name = link_parts(account.faults[line.number - 1])[0]
                 key = self._keys.get(name, f"{line.tick}n{line.number}")

@@ -57,6 +57,12 @@ test("after a change, the account of the shared ticks stays only until Python ha
   assert.deepEqual(ticks(after(begun, {})), [3]);
 });
 
+test("the account before the part of a first frame stays for good, as the same list", () => {
+  const [before, account] = [opened(), { first: 9, last: 8, changes: [] }];
+  const changed = after(before, { revision: 2, header: HEADER, account, explaining: true });
+  assert.equal(after(changed, {}).accounts, before.accounts);
+});
+
 test("causes hold until later ones replace them, and their way out comes first", () => {
   const events = eventsWith({ 4: { situation: { word: "Waiting", asked: 4, way_out: "own" } } });
   const causes = (text, wayOut) => [{ asked: 4, text, way_out: wayOut }];

@@ -22,6 +22,7 @@ def forget_early(monkeypatch: pytest.MonkeyPatch) -> None:
     for name, events in {"KEPT_EVENTS": 8, "RECENT_SPACING": 8, "FORGOTTEN_SPACING": 40}.items():
         monkeypatch.setattr(rolling_run, name, events)
     monkeypatch.setattr(rolling_run, "KEPT_TICKS", 4)
+    monkeypatch.setattr(rolling_run, "WATCHED_SPACING", 8)
 
 
 def played(text: str = RAFT, until: int = 100) -> Conversation:
@@ -141,6 +142,47 @@ def test_an_action_that_is_removed_30_ticks_before_the_end_takes_one_frame() -> 
     assert pump(talk.session, 1_000).trace.done
 
 
+def test_a_change_sends_neither_the_earlier_account_nor_a_second_report() -> None:
+    talk = played(f"{RAFT}&do=crash:s1@20&do=recover:s1@25")
+    frames = traces(talk, add="crash:s4@95")
+    changes = [one for frame in frames for one in frame.get("account", {}).get("changes", ())]
+    assert min(one["tick"] for one in changes) > 90
+    assert sum("report" in frame for frame in frames) == 1
+    assert_has_the_run(talk)
+
+
+def test_the_first_frame_after_undo_ends_just_after_the_playhead() -> None:
+    talk = played(f"{RAFT}&do=crash:s4@70")
+    talk.say(open=opening(talk) | {"scenario": f"{RAFT}&until=100", "tick": 80})
+    talk.pump(1_000)
+    assert len({event["at"] for event in talk.page.events if event["at"] > 80}) == 1
+    assert_has_the_run(talk.finish())
+
+
+@pytest.mark.parametrize("unread_turns", [0, 1, 9])
+def test_a_second_undo_before_the_answer_to_the_first_keeps_the_past(unread_turns: int) -> None:
+    first = f"{RAFT}&until=60&do=crash:s1@20"
+    talk = played(f"{first}&do=crash:s2@40&do=crash:s3@50", until=60)
+    talk.say(open=opening(talk) | {"scenario": f"{first}&do=crash:s2@40"})
+    for _ in range(unread_turns):
+        pump(talk.session, 1_000)
+    keep = traces(talk, open=opening(talk) | {"scenario": first})[0]["keep"]
+    assert talk.page.events[keep]["at"] >= 40
+    assert_has_the_run(talk)
+
+
+@pytest.mark.parametrize("change", ["&do=heal@9", "#e=1", "&n=3", "&do=pause:s5@6-8", "&x"])
+def test_a_link_means_the_same_after_a_similar_one(change: str) -> None:
+    talk, fresh = Conversation(), Conversation()
+    before = parse("raft/?n=5&do=pause:s5@5-9").text
+    talk.send({"id": "first", "open": {"scenario": before}})
+    is_parameter = change == "&n=3"
+    text = before.replace("n=5", "n=3") if is_parameter else before.replace("&do", f"{change}&do")
+    refusal, expected = (one.say(open={"scenario": text}).get("refusal") for one in (talk, fresh))
+    assert refusal == expected
+    assert refusal or talk.session.scenario == fresh.session.scenario
+
+
 def test_another_worker_sends_only_what_is_new() -> None:
     talk, other = played(), Conversation()
     other.page.events = talk.page.events
@@ -216,4 +258,11 @@ def test_random_play_gives_the_run_of_the_link(slug: str, count: int) -> None:
             for _ in range(dice.randrange(5)):
                 talk.pump(64)
             talk.race({"id": f"r{number}", **command}, 64)
+        for _ in range(dice.randrange(5)):
+            talk.pump(64)
+        # A page reads no frame between two quick Undos.
+        wanted = talk.session.scenario
+        for undone in (wanted.doing(wanted.do[1:]), wanted):
+            pump(talk.session, 64)
+            talk.say(open=opening(talk) | {"scenario": undone.text, "tick": 50})
         assert_has_the_run(talk.finish())

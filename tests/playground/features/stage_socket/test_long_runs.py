@@ -68,6 +68,7 @@ def small_distances(monkeypatch):
         rolling_run: {
             "KEPT_EVENTS": 24,
             "KEPT_TICKS": 4,
+            "WATCHED_SPACING": 16,
             "RECENT_SPACING": 12,
             "FAR_SPACING": 30,
             "FORGOTTEN_SPACING": 90,
