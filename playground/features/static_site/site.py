@@ -11,6 +11,7 @@ from hashlib import sha256
 from typing import Any, Final
 from urllib.parse import urlsplit
 
+import msgspec
 from django.core.cache import caches
 from django.http import HttpRequest, QueryDict
 from django.urls import resolve
@@ -54,8 +55,7 @@ def served(address: str) -> bytes:
 def recording_part(text: str) -> Part:
     """One file, with the recording's key as its note. Not `.gz`: some hosts would unpack it."""
     scenario = parse(text)
-    recording = record(scenario, last_tick(scenario))
-    content = _Compact(check_circular=False).encode(recording).encode()
+    content = msgspec.json.encode(record(scenario, last_tick(scenario)))
     file = f"static/runs/{sha256(content).hexdigest()[:12]}.bin"
     return Part({file: gzip.compress(content, GZIP_LEVEL, mtime=0)}, note=recording_key(scenario))
 
