@@ -1138,9 +1138,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The first frame: the version of the wire, and every limit by name.
  *
+ * `takes_tick`: in an opening. A page may meet a worker of an earlier release, which refuses it.
+ *
  * @typedef {object} Hello
  * @property {number} wire
  * @property {Record<string, number>} limits
+ * @property {boolean} takes_tick
  */
 
 /**

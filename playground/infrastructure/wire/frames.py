@@ -83,10 +83,14 @@ class _OnlyId(Struct, frozen=True):
 
 
 class Hello(Struct, frozen=True):
-    """The first frame: the version of the wire, and every limit by name."""
+    """The first frame: the version of the wire, and every limit by name.
+
+    `takes_tick`: in an opening. A page may meet a worker of an earlier release, which refuses it.
+    """
 
     wire: int
     limits: dict[str, int]
+    takes_tick: bool = True
 
 
 class FrameTrace(Struct, frozen=True):

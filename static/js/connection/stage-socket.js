@@ -36,20 +36,25 @@ const PONG_MS = 1_000;
 const stageWire = (origin) => openConnection(origin, "");
 
 /** @param {Opening} opening */
-const openCommand = ({ near, ...open }) => ({ open, near });
+const openCommand = ({ near, tick, ...open }, takesTick = false) => ({ open: takesTick && tick ? { ...open, tick } : open, near });
 
 /** @param {SocketOptions} options */
 export function createStageSocket(options) {
+  let takesTick = true; // Python in the browser sends no hello
   const line = createReconnectingSocket({
     connect: () => (options.connect ?? stageWire)(options.origin),
-    onFrame: (frame) => hearStage(options, line, frame), onLink: options.onLink,
+    onFrame: (frame) => {
+      if (frame.hello) takesTick = Boolean(frame.hello.takes_tick);
+      hearStage(options, line, frame);
+    },
+    onLink: options.onLink,
     onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
     random: options.random, idle: options.idle, pongMs: PONG_MS,
     greet: (pending, number) => (pending[0] && "open" in pending[0] ? pending
       : [number(line.client, openCommand(options.opening())), ...pending]),
   });
   return {
-    open: (/** @type {Opening} */ open) => line.command(openCommand(open)),
+    open: (/** @type {Opening} */ open) => line.command(openCommand(open, takesTick)),
     reopen: () => line.command(openCommand(options.opening())),
     /** @param {string} add @param {number} [near] */
     add: (add, near) => line.command({ add, near }),

@@ -55,7 +55,7 @@ def conversations(draw: st.DrawFn) -> list[tuple[str, Any]]:
 
 def claimed(talk: Conversation, kind: str) -> dict[str, Any]:
     """What a page may say that it has: the truth, a part of it, a lie, or nothing."""
-    run, have = talk.session.held or (None, 0)
+    run, have, _ = talk.session.held or (None, 0, 0)
     if kind == "none" or run is None:
         talk.page.events = []
         return {}
