@@ -21,8 +21,8 @@ from typing import Any, Final
 
 from playwright.sync_api import Browser, Page, sync_playwright
 
-from benchmarks.first_visit import WIFI
 from benchmarks.clicks import CLICK
+from benchmarks.first_visit import WIFI
 from benchmarks.free_play import CLICK_PAUSE_MS
 from benchmarks.stage import Load
 from benchmarks.support.browsing import Row, drawn, table, visit

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from functools import lru_cache
 from itertools import pairwise
-from operator import itemgetter
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import InEpochs, Message, among, durable, signed, upon
@@ -83,7 +82,7 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
     @property
     def longest(self) -> int:
         """The height of the longest notarised chains."""
-        return max(map(itemgetter(1), self.notarised.values()))
+        return max(height for _, height in self.notarised.values())
 
     @property
     def tips(self) -> list[str]:

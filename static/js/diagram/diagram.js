@@ -58,7 +58,7 @@ import { createFoldOpening } from "./fold-opening.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
 import { nodeControlCount } from "./controls/quick-actions.js";
-import { drawnOnce } from "../player/draw-order.js";
+import { drawnOnce } from "../ui/draw-order.js";
 import { countAt, keepPace } from "../player/playback.js";
 import { flagOf, shiftOf } from "../run/causal-steps.js";
 import { ALL_FOLDS, rangeAt } from "../run/folds.js";

@@ -5,7 +5,7 @@
  * @typedef {import("./draw/layers.js").Frame} Frame
  */
 
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { afterFirstFrame, isFirstFrame } from "../player/first-frame.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { FAST, frameAfter } from "../player/playback.js";

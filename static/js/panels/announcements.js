@@ -3,7 +3,7 @@
 import { sentencesAt } from "./narration.js";
 import { plainText } from "./situation.js";
 import { suggestionOf } from "./suggested-change.js";
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { explainedAt } from "../run/latest-annotation.js";

@@ -1,5 +1,5 @@
 // The parameter form in the drawer.
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, el, set } from "../ui/dom.js";
 import { submit } from "../ui/submit.js";

@@ -1,5 +1,5 @@
 // The playback controls: buttons, speed, and the slider.
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { isFault } from "../run/account.js";

@@ -1,5 +1,5 @@
 // The parameters of the run as the printed page lists them.
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { formatValue } from "../text/format.js";
 import { byId, el, fill } from "../ui/dom.js";
 

@@ -1,5 +1,5 @@
 // The list of scenarios in the drawer, and the scenario's name in the top bar and the page's title.
-import { afterPaint } from "../player/draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { isLive } from "../player/live.js";
 import { runTitle } from "../text/run-names.js";
 import { byId, set, setText } from "../ui/dom.js";

@@ -1,6 +1,6 @@
 // Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
 // If a fault meets an idle system in free play, the main button is pressed once.
-import { afterPaint } from "./draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";

@@ -6,7 +6,7 @@
  * Only a live run slows down there, so that one sees its timeouts run down.
  */
 
-import { afterPaint } from "./draw-order.js";
+import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { rangeAt } from "../run/folds.js";
 import { latestAnnotation } from "../run/latest-annotation.js";

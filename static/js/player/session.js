@@ -3,7 +3,7 @@
 import { actingIn } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { createConsequence } from "./consequence.js";
-import { afterPaint, drawTogether, paintFirst } from "./draw-order.js";
+import { afterPaint, drawTogether, paintFirst } from "../ui/draw-order.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, limitOf, playbackOptions, sameSettings, untilNeeded } from "./live.js";

@@ -9,7 +9,7 @@
  *   a head follows its way, the others the playhead
  */
 
-import { afterPaint } from "../../player/draw-order.js";
+import { afterPaint } from "../../ui/draw-order.js";
 import { piecesOf } from "../layout/arrows.js";
 import { prefersLessMotion } from "../../ui/reduced-motion.js";
 

@@ -1,5 +1,5 @@
 // “Your faults” in the side panel: the account, and below it the interventions that have no row there.
-import { afterPaint } from "../../player/draw-order.js";
+import { afterPaint } from "../../ui/draw-order.js";
 import { isLive } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
 import { plural } from "../../text/format.js";

@@ -1,6 +1,6 @@
 // The side panel below the state view while nothing is selected: the event that the user has stepped to, and
 // folded below the account the scenario's text, the properties and the fault budget.
-import { afterPaint } from "../../player/draw-order.js";
+import { afterPaint } from "../../ui/draw-order.js";
 import { NOT_JUDGED } from "../../text/verdict.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { afterPaint, drawnOnce, drawTogether, paintFirst } from "../../../static/js/player/draw-order.js";
+import { afterPaint, drawnOnce, drawTogether, paintFirst } from "../../../static/js/ui/draw-order.js";
 
 test("changes that come together are drawn once, also if one of them fails", () => {
   const drawn = [];
