@@ -265,3 +265,11 @@ def test_the_others_do_not_wait_for_a_validator_that_only_listens():
 def test_rounds_with_commits_are_not_folded_as_repetitions():
     played = Player("mysticeti").wait(40).run
     assert folds(played.events, played.beside, len(played.events)) == []
+
+
+def test_nobody_is_called_cut_off_who_commits_the_same_slots_a_tick_later():
+    cuts = "".join(f"&do=cut:{one}@5" for one in ("a~b", "b~c", "c~d", "d~a"))
+    run = run_of(f"endless=1&backoff=1&live=1&until=130{cuts}")
+    shown = (run.beside(number).get("situation") for number in range(len(run.events)))
+    assert not [one["text"] for one in shown if one and one["word"]]
+    assert all(state(run, node)["final"] for node in "abcd")

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: Mysticeti, view: NetworkView) -> str | Problem:
     if protocol.endless:
         blocked = _too_few_connected(protocol, view) or _without_quorum(protocol, view)
-        problem = blocked or cut_off(view) or _stalled(view)
+        problem = blocked or _left_behind(view) or _stalled(view)
         return problem or _order_in_words(protocol, view)
     if view.idle and (missing := nothing_final(view, verb="ordered")):
         go_on = WayOut("Go on and catch up", parameters="endless=1")
@@ -44,6 +44,15 @@ def _without_quorum(protocol: Mysticeti, view: NetworkView) -> Problem | None:
         return None
     needed = f"valid blocks from {protocol.quorum} of {protocol.n} validators are needed"
     return until_repaired(view, f"No new round can be completed: {needed}.")
+
+
+def _left_behind(view: NetworkView) -> Problem | None:
+    """One anchor can decide many slots. Who keeps up with the rounds soon decides them too."""
+    problem = cut_off(view)
+    if problem is None:
+        return None
+    rounds = [one.round for one in view.up(Validator)]
+    return problem if max(rounds) - min(rounds) > 1 else None
 
 
 def _stalled(view: NetworkView) -> Problem | None:
