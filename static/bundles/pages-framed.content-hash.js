@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{w as t,z as o}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);
+import{B as o,y as t}from"./shared-72bdcfc6.content-hash.js";var i=()=>o(t("new-tab"),{href:location.href});i();window.addEventListener("hashchange",i);

@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{tb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{wb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
