@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import partial
 from inspect import isfunction
 from typing import Any, Final
@@ -24,12 +25,15 @@ def shows_raw_fields(protocol: type[Protocol]) -> bool:
 
 
 def has_wide_view(protocol: type[Protocol]) -> bool:
-    """Whether the first view is a Tree or a Dag, judged by the names in its method.
+    """Whether the first view is a Tree or a Dag, judged by its method's names and return type.
 
     A page reserves the width before there is a run with which the method could be called.
     """
     method = protocol.state_views[0].method if protocol.state_views else None
-    return isfunction(method) and not {"Tree", "Dag"}.isdisjoint(method.__code__.co_names)
+    if not isfunction(method):
+        return False
+    returned = re.findall(r"\w+", str(method.__annotations__.get("return")))
+    return not {"Tree", "Dag"}.isdisjoint((*method.__code__.co_names, *returned))
 
 
 def views_of(protocol: type[Protocol]) -> tuple[StateView, ...]:
