@@ -38,11 +38,6 @@ _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
 _THAWED: Final[dict[type, Any]] = {FrozenList: list, FrozenDict: dict, frozenset: set, tuple: tuple}
 _FROZEN_KINDS: Final = frozenset(_THAWED)
-LARGE_ITEMS: Final = 8
-CONVERSIONS_KEPT: Final = 1_024
-_Conversion = Callable[[Any], Any] | None
-# By the id of a value, because a hash would read all of it. Keeping the value reserves its id.
-_conversions: dict[int, tuple[object, _Conversion]] = {}
 T = TypeVar("T")
 
 
@@ -158,15 +153,15 @@ def thaw(value: Any, new_set: type[set[Any]] = set) -> Any:
         return new_set(value)
     made = _THAWED[kind](value)
     items = made.values() if kind is FrozenDict else value
-    is_flat = len(value) < LARGE_ITEMS and _FROZEN_KINDS.isdisjoint(map(type, items))
-    convert = None if is_flat else _known_conversion(value, items)
+    is_flat = _FROZEN_KINDS.isdisjoint(map(type, items))
+    convert = None if is_flat else _conversion(items)
     if convert is None:
         return made
     thawed = map(thaw, items, repeat(new_set)) if convert is thaw else map(convert, items)
     return _THAWED[kind](zip(made, thawed, strict=True) if kind is FrozenDict else thawed)
 
 
-def _conversion(items: Collection[Any]) -> _Conversion:
+def _conversion(items: Collection[Any]) -> Callable[[Any], Any] | None:
     """The cheapest function that thaws each of these items; None if they stay as they are."""
     kinds = set(map(type, items))
     # Lists by key, such as the voters for each proposal, need no call of `thaw` for each list.
@@ -177,16 +172,6 @@ def _conversion(items: Collection[Any]) -> _Conversion:
         items = [*chain.from_iterable(tuples)]
         kinds = set(map(type, items))
     return thaw if nested else None
-
-
-def _known_conversion(value: object, items: Collection[Any]) -> _Conversion:
-    """Handlers, properties, labels and views all thaw the same log, so it is searched only once."""
-    known = _conversions.get(id(value))
-    if known is None:
-        if len(_conversions) >= CONVERSIONS_KEPT:
-            _conversions.clear()
-        known = _conversions[id(value)] = (value, _conversion(items))
-    return known[1]
 
 
 def weight(value: Any) -> int:
