@@ -13,6 +13,7 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from playground.infrastructure.monitoring.logs import JsonLines, TextLines, redacted
+from scripts.local_servers import wait_for
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.serving import Site
 
@@ -57,6 +58,7 @@ async def test_a_class_appears_in_the_log_and_the_metrics(told: Site) -> None:
         await ask(told.url, {"id": "x", "join": {"code": "22222222"}})
         assert fetch(f"{told.url}j/{room['code']}")[0] == 200
         assert fetch(f"{told.url}j/22222222")[0] == 404
+        wait_for(lambda: "parley_hub_looks_total:poll" in figures(told), "the first poll")
         counted = figures(told)
         page = told.url + "metrics"
         assert fetch(page)[0] == fetch(page, Authorization="Bearer x")[0] == 404
