@@ -48,14 +48,14 @@ def let_ticks_pass(stage: Stage, wanted: int) -> None:
     def has_arrived() -> bool:
         if not (stage.traces() and stage.last()["done"]):
             return False
-        last = stage.last()
+        last, heard = stage.last(), len(stage.traces())
         sizes = (one[1] if isinstance(one, list) else 1 for one in last["events"])
         length = last["keep"] + sum(sizes)
         count, drawn, text = stage.page.evaluate(
             """() => new Promise((done) => requestAnimationFrame(() =>
                 done([Number(scrubber.value), Number(scrubber.max), place.textContent])))"""
         )
-        if drawn != length or stage.last() is not last:
+        if drawn != length or len(stage.traces()) > heard:
             return False
         at_rest = last["report"]["end"]["reason"] != "horizon" and count == length
         if at_rest or int(re.findall(r"\d+", text)[0]) >= wanted:

@@ -181,11 +181,12 @@ class Stage:
         return [frame["trace"] for frame in self.frames if "trace" in frame]
 
     def runs(self) -> dict[str, dict[str, Any]]:
-        """The last trace of each run that was heard, by the run's canonical text."""
+        """The last trace of each run that was heard, with its report, by its canonical text."""
         text, found = "", {}
         for trace in self.traces():
             text = trace.get("header", {}).get("text", text)
-            found[text] = trace
+            report = trace.get("report") or found.get(text, {}).get("report")
+            found[text] = trace | {"report": report} if trace["done"] else trace
         return found
 
     def last(self) -> dict[str, Any]:
