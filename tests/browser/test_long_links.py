@@ -88,11 +88,18 @@ def test_an_endless_link_plays_on_and_the_way_to_its_end_can_be_stopped(page: Pa
 
 
 def test_the_compare_page_loads_a_long_link_as_the_playhead_moves(page: Page):
-    place = page.locator("#place")
+    place, loaded = page.locator("#place"), set()
+
+    def follow(socket):
+        socket.on("framereceived", lambda text: '"done":true' in text and loaded.add(socket))
+
+    page.on("websocket", follow)
     page.goto("/compare/raft/nakamoto/?live=1&until=1000000#t=5")
     expect(place).to_have_text("Tick 0 of 1000000")  # nothing happens in ticks 1 to 5
     stage = page.locator("#left-stage")
     expect(stage).to_have_attribute("href", re.compile(r"until=1000000#e=\d+$"))
+    Stage(page).until(lambda: len(loaded) == 2)  # End goes to the last event that has arrived
+    page.evaluate("new Promise(requestAnimationFrame)")
     page.keyboard.press("End")
     expect(place).to_have_text(re.compile(r"^Tick 1\d\d of"))
     expect(page.locator("#to-end")).to_be_enabled()
