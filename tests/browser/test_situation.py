@@ -147,6 +147,7 @@ def show_sentence(page: Page, sentence: str) -> Locator:
     page.goto(f"/{BLOCKED}")
     situation = page.locator("#situation")
     expect(situation).to_contain_text(sentence)
+    expect(situation).to_contain_text("Cause")  # it comes later, and the line is then drawn anew
     if page.locator("body[data-watch]").count():  # a phone first shows what happened
         page.locator("#watch-card").wait_for()
         page.keyboard.press("Escape")
