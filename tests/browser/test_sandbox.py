@@ -85,6 +85,12 @@ def ask(page: Page, wire: str, **command) -> list[dict]:
     return page.evaluate("given => ask(...given)", [wire, command])
 
 
+def reported(page, **command):
+    """The frame with the run's report. Those of the account may follow it."""
+    traces = (one.get("trace", {}) for one in ask(page, "stage", **command))
+    return next(one for one in traces if "report" in one)
+
+
 def run(page: Page, scenario: str = "counter/") -> dict:
     return ask(page, "stage", open={"scenario": scenario})[-1]
 
@@ -178,7 +184,7 @@ def test_a_connection_outlives_a_mistake_and_an_endless_loop(sandbox):
     assert load(sandbox, source_of("def"))["mistake"]["line"] == 1
     endless = "sandbox.call('text', {scenario: 'counter/?n=3'}, {seconds: 1}).catch(String)"
     assert "ran for more than" in sandbox.evaluate(endless)
-    after = ask(sandbox, "stage", add="drop:server~c1.Done")[-1]["trace"]
+    after = reported(sandbox, add="drop:server~c1.Done")
     assert after["revision"] == before["revision"] + 1
     assert after["report"]["counts"]["dropped"] == 1
     assert ask(sandbox, "stage", add="nonsense")[-1]["refusal"]["code"] == "Malformed"
@@ -194,7 +200,7 @@ def test_the_stage_works_during_a_job_and_cancel_ends_the_job(sandbox):
 
     search = {"scenario": "counter/?n=1", "property": "at_most_once", "seconds": 2}
     found = ask(sandbox, "lab", find=search)[-2]["line"]["finding"]["found"]["scenario"]
-    assert run(sandbox, found)["trace"]["report"]["result"]["broken"]
+    assert reported(sandbox, open={"scenario": found})["report"]["result"]["broken"]
     assert "shrunk" in ask(sandbox, "lab", shrink={"scenario": found})[-2]["line"]
     assert ask(sandbox, "lab", measure=sweep | {"sweep": "n=1..2"})[-2]["line"]["charts"]
     assert sandbox.evaluate("heard.onStopped") == []
