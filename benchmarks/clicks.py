@@ -8,20 +8,16 @@ from __future__ import annotations
 
 import argparse
 import os
-import sys
 from collections import defaultdict
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
-from pathlib import Path
 from statistics import geometric_mean, median, quantiles
-from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
 from playwright.sync_api import Browser, Page, sync_playwright
 
+from benchmarks.support.baseline import both_checkouts
 from protocols import Run, parse
 from tests.support.chromium import launched
-from tests.support.serving import ROOT, Site, static_root
 
 
 class Play(NamedTuple):
@@ -74,20 +70,6 @@ PRESS: Final = """(label) => document.querySelector("#place").textContent.includ
 
 Times = dict[str, list[float]]
 """milliseconds, by action"""
-
-
-@contextmanager
-def both_checkouts() -> Iterator[list[Site]]:
-    """The servers of BASELINE and of this checkout."""
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
-    with ExitStack() as stack:
-        sites = []
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
-            folder = Path(stack.enter_context(TemporaryDirectory()))
-            sites.append(Site(static_root(folder / "static", root), folder / "log", root))
-            stack.callback(sites[-1].stop)
-        yield sites
 
 
 def link_at(play: Play, tick: int) -> str:

@@ -14,8 +14,7 @@ from urllib.parse import urljoin, urlsplit
 
 from playwright.sync_api import Page, sync_playwright
 
-from benchmarks.clicks import both_checkouts
-from benchmarks.state_views import compared
+from benchmarks.support.baseline import both_checkouts, compared
 from benchmarks.support.browsing import Row, drawn, serving, table, visit
 from tests.support.browser.misbehaving_protocols import MISBEHAVIOUR, shared_link, with_handler
 from tests.support.chromium import launched

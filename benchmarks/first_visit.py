@@ -9,10 +9,9 @@ from functools import partial
 
 from playwright.sync_api import Browser, sync_playwright
 
-from benchmarks.clicks import both_checkouts
 from benchmarks.stage import RUN, first_load
-from benchmarks.state_views import compared, first_diagram_ms
-from benchmarks.support.browsing import drawn, table, visit
+from benchmarks.support.baseline import both_checkouts, compared
+from benchmarks.support.browsing import drawn, first_diagram_ms, table, visit
 from tests.support.chromium import launched
 from tests.support.serving import Site
 

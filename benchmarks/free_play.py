@@ -24,7 +24,8 @@ from typing import Any, Final
 from playwright.sync_api import Page, sync_playwright
 from websockets.asyncio.client import ClientConnection, connect
 
-from benchmarks.clicks import CLICK, both_checkouts
+from benchmarks.clicks import CLICK
+from benchmarks.support.baseline import both_checkouts
 from playground.infrastructure.wire import socket_limits
 from tests.support.chromium import launched
 from tests.support.library.hour_of_play import HourOfPlay

@@ -7,20 +7,16 @@ TURNS sets how often each is measured.
 from __future__ import annotations
 
 import os
-import sys
-import tempfile
-from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
 
 from playwright.sync_api import Browser, sync_playwright
 
 from benchmarks.first_visit import WIFI
-from benchmarks.state_views import compared
+from benchmarks.support.baseline import both_checkouts, compared
 from benchmarks.support.browsing import table, visit
 from benchmarks.support.school import number
 from tests.support.chromium import launched
-from tests.support.serving import ROOT, Site, static_root
+from tests.support.serving import Site
 
 TURNS = number("TURNS", 15)
 STARTS = 3
@@ -46,10 +42,9 @@ def demo_ms(browser: Browser, site: Site, *, on_wifi: bool = False) -> float:
         return float(page.wait_for_function("() => window.demoArrow").json_value())
 
 
-def after_start_ms(browser: Browser, statics: dict[Path, Path], site: Site) -> float:
+def after_start_ms(browser: Browser, site: Site) -> float:
     """The first visit to a new server of the site's checkout, which has rendered no page yet."""
-    static = statics[site.root]
-    fresh = Site(static, static.with_name("fresh-log"), site.root)
+    fresh = Site(site.statics, site.statics.with_name("fresh-log"), site.root)
     try:
         return demo_ms(browser, fresh)
     finally:
@@ -57,21 +52,14 @@ def after_start_ms(browser: Browser, statics: dict[Path, Path], site: Site) -> f
 
 
 def main() -> None:
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
-    with ExitStack() as stack:
-        browser = launched(stack.enter_context(sync_playwright()))
-        sites, statics = [], {}
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
-            folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            statics[root] = static_root(folder / "static", root)
-            sites.append(Site(statics[root], folder / "log", root))
-            stack.callback(sites[-1].stop)
-            demo_ms(browser, sites[-1])  # the server renders a page only once
+    with both_checkouts() as sites, sync_playwright() as playwright:
+        browser = launched(playwright)
+        for site in sites:
+            demo_ms(browser, site)  # the server renders a page only once
         measures = (
             ("the demonstration's first arrow", partial(demo_ms, browser), TURNS),
             ("the same at 10 Mbit/s and 30 ms", partial(demo_ms, browser, on_wifi=True), TURNS),
-            ("the same on a new server", partial(after_start_ms, browser, statics), STARTS),
+            ("the same on a new server", partial(after_start_ms, browser), STARTS),
         )
         table([compared(name, measure, sites, turns) for name, measure, turns in measures])
     print(f"load average {os.getloadavg()[0]:.1f}, CPUs {os.cpu_count()}")

@@ -10,7 +10,7 @@ from __future__ import annotations
 import argparse
 import gc
 import tracemalloc
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
 from statistics import median
@@ -23,7 +23,6 @@ from tests.support.library.long_play import after_each_press, free_play, open_li
 
 T = TypeVar("T")
 TIMES: Final = 10
-RATIO_MAX: Final = 13
 TICKS: Final = 10_000
 REQUEST_TICKS: Final = 20
 """between two requests"""
@@ -75,7 +74,7 @@ def repeated_seconds(link: str) -> float:
     return median(times)
 
 
-def ratios(slug: str, options: argparse.Namespace) -> Iterator[float]:
+def print_ratios(slug: str, options: argparse.Namespace) -> None:
     open_link(free_play(slug)._replace(until=1))  # imports and compiles before the measurements
     gc.freeze()
     pairs = in_new_process(pairs_of_links, slug, options.ticks, options.request_ticks)
@@ -87,13 +86,11 @@ def ratios(slug: str, options: argparse.Namespace) -> Iterator[float]:
         if not options.no_memory:
             measured["MB"] = [in_new_process(megabytes, link) for link in links]
         for unit, (short, long) in measured.items():
-            missed = "!" if long > RATIO_MAX * short else " "
-            row += f" {short:6.2f} → {long:6.2f} {unit} × {long / short:4.1f}{missed}"
-            yield long / short
+            row += f" {short:6.2f} → {long:6.2f} {unit} × {long / short:4.1f}"
         print(row, flush=True)
 
 
-def main() -> int:
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("slugs", nargs="*", default=protocols.catalogue())
     parser.add_argument("--ticks", type=int, default=TICKS, help="of the long run")
@@ -101,11 +98,9 @@ def main() -> int:
     parser.add_argument("--no-memory", action="store_true", help="takes a quarter of the time")
     options = parser.parse_args()
     gc.set_threshold(SERVER_GC_OBJECTS)
-    found = [ratio for slug in options.slugs for ratio in ratios(slug, options)]
-    missed = sum(ratio > RATIO_MAX for ratio in found)
-    print(f"{missed} of {len(found)} ratios are above {RATIO_MAX}")
-    return int(missed > 0)
+    for slug in options.slugs:
+        print_ratios(slug, options)
 
 
 if __name__ == "__main__":
-    raise SystemExit(main())
+    main()

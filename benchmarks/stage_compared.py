@@ -13,11 +13,10 @@ from statistics import geometric_mean, median
 
 from playwright.sync_api import Browser, Page, sync_playwright
 
-from benchmarks.clicks import both_checkouts
 from benchmarks.stage import RUN, first_load
-from benchmarks.state_views import first_diagram_ms
 from benchmarks.support import long_runs
-from benchmarks.support.browsing import Row, frames, metrics, table, visit
+from benchmarks.support.baseline import both_checkouts
+from benchmarks.support.browsing import Row, first_diagram_ms, frames, metrics, table, visit
 from benchmarks.support.school import number
 from tests.support import serving
 from tests.support.chromium import launched

@@ -5,22 +5,17 @@ BASELINE=../parley-5b3d9629 ./dev bench benchmarks/state_views.py
 
 from __future__ import annotations
 
-import os
 import subprocess
 import sys
-import tempfile
-from collections.abc import Callable
-from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
-from statistics import median
 
 from playwright.sync_api import Browser, sync_playwright
 
-from benchmarks.support.browsing import Row, drawn, frames, table, visit
+from benchmarks.support.baseline import both_checkouts, compared
+from benchmarks.support.browsing import first_diagram_ms, frames, table, visit
 from benchmarks.support.long_runs import opened, scrub
 from tests.support.chromium import launched
-from tests.support.serving import ROOT, Site, static_root
+from tests.support.serving import Site
 
 COMMANDS = (f"&do=request:s1:submit:command={'abcde'[n % 5]}@{10 + 21 * n}" for n in range(100))
 LONG_RUN = f"raft/?n=5&until=3000&do=fire:s1.election@2{''.join(COMMANDS)}"
@@ -44,13 +39,6 @@ def processor_ms(code: str, site: Site) -> float:
     return 1000 * float(subprocess.check_output([sys.executable, "-c", timed], cwd=site.root))
 
 
-def first_diagram_ms(browser: Browser, path: str, site: Site) -> float:
-    with visit(browser) as page:
-        page.goto(site.url + path)
-        drawn(page)
-        return float(page.evaluate("window.firstArrow"))
-
-
 def scrubbing_p95_ms(browser: Browser, site: Site) -> float:
     with visit(browser) as page:
         opened(page, site.url + LONG_RUN)
@@ -59,22 +47,9 @@ def scrubbing_p95_ms(browser: Browser, site: Site) -> float:
     return gaps[int(len(gaps) * 0.95)]
 
 
-def compared(name: str, measure: Callable[[Site], float], sites: list[Site], turns: int) -> Row:
-    results = [[measure(site) for site in sites] for _ in range(turns)]
-    old, new = map(median, zip(*results, strict=True))
-    return (name, f"{old:.1f} → {new:.1f} ms", f"× {new / old:.2f}", None)
-
-
 def main() -> None:
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
-    with ExitStack() as stack:
-        sites = []
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
-            folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            sites.append(Site(static_root(folder / "static", root), folder / "log", root))
-            stack.callback(sites[-1].stop)
-        browser = launched(stack.enter_context(sync_playwright()))
+    with both_checkouts() as sites, sync_playwright() as playwright:
+        browser = launched(playwright)
         table([
             compared("Raft with 100 commands, as frames", partial(processor_ms, STREAM), sites, 5),
             compared("an exhaustive search of Paxos", partial(processor_ms, SEARCH), sites, 3),

@@ -68,6 +68,13 @@ def drawn(page: Page) -> None:
     page.wait_for_function("window.firstArrow")
 
 
+def first_diagram_ms(browser: Browser, path: str, site: Site) -> float:
+    with visit(browser) as page:
+        page.goto(site.url + path)
+        drawn(page)
+        return float(page.evaluate("window.firstArrow"))
+
+
 @contextmanager
 def frames(page: Page) -> Iterator[list[float]]:
     """The gaps between the frames drawn meanwhile, in milliseconds, sorted."""
