@@ -6,7 +6,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from math import inf
 from operator import attrgetter
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.common.errors import Interrupted
@@ -231,8 +231,10 @@ class Replay:
             deeds.update(holders.items() ^ before.holders.items())
         told = tuple(s for s in steps if s.is_honest or identity(s.nodes[0]) in self.past.twins)
         decisive = tuple(one for one in told if one.is_honest and one.weight >= Weight.DECISIVE)
-        news = (*problems,), told, decisive, frozenset(deeds)
-        self.ticks.append(self._tick(before.length + len(events) - start, holders, latest, *news))
+        tick = self._tick(before.length + len(events) - start, holders, latest)._replace(
+            problems=tuple(problems), steps=told, decisive=decisive, deeds=frozenset(deeds)
+        )
+        self.ticks.append(tick)
         if self.variant.scenario.live:  # only the end of a run looks back
             events.clear()
 
@@ -279,13 +281,8 @@ class Replay:
         return {one: name for one in self.past.machine.places if (name := held_by(self.past, one))}
 
     def _tick(
-        self,
-        length: int,
-        holders: Mapping[str, str],
-        latest: Mapping[tuple[str, ...], int],
-        *news: Any,
+        self, length: int, holders: Mapping[str, str], latest: Mapping[tuple[str, ...], int]
     ) -> Tick:
-        """`news` are its fields from `problems` on."""
         live, situation = self._simulation.live, self._situation
         world, names = live.world, situation.moments.pending
         verdicts = zip(live.scenario.protocol.properties, world.verdicts, strict=False)
@@ -293,9 +290,7 @@ class Replay:
         state = (*world.states.values(), *world.timers, *world.timers.values(), *world.flights)
         used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
         said = situation.shown.get("text", "")
-        return Tick(
-            world.now, length, problem, holders, latest, used, pending, rests, state, said, *news
-        )
+        return Tick(world.now, length, problem, holders, latest, used, pending, rests, state, said)
 
     def _remember(self) -> None:
         kept, length, situation = self.checkpoints, self.ticks[-1].length, self._situation
