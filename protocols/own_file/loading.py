@@ -77,6 +77,15 @@ def loaded_source() -> Source | None:
     return Source(*source) if source else None
 
 
+def use_parents_source(source: Source | None) -> None:
+    """In a child process, forked or spawned. `source` is the parent's `loaded_source()`."""
+    if source:
+        start_watchdog.cache_clear()  # a fork has none of the threads
+        start_watchdog()
+        if not own_source():  # a fork has it already
+            use_source(*source)
+
+
 def read_source(path: Path) -> Source:
     """Runs nothing. Raises Refused or ProtocolMistake for what cannot be read."""
     package = package_at(path)

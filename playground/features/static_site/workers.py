@@ -15,10 +15,8 @@ from typing import Any, Final
 
 import django
 
-from protocols import use_source
 from protocols.operating_system.processes import usable_cores
-from protocols.own_file.loading import Source, loaded_source
-from protocols.own_file.watchdog import start_watchdog
+from protocols.own_file.loading import Source, loaded_source, use_parents_source
 
 GC_OBJECTS: Final = 100_000
 """between two collections. Simulations make many objects and hardly any cycles."""
@@ -66,11 +64,7 @@ def _begin(source: Source | None, is_cancelled: Callable[[], bool]) -> None:
     _is_cancelled = is_cancelled
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process ends this one
     Thread(target=_end_with_parent, daemon=True).start()
-    if source:
-        start_watchdog.cache_clear()  # a fork has none of the threads
-        start_watchdog()
-        if not loaded_source():  # a fork has it already
-            use_source(*source)
+    use_parents_source(source)
     set_up_django()
     gc.freeze()
 

@@ -10,12 +10,10 @@ from multiprocessing import get_context
 from multiprocessing.connection import Connection
 from typing import Any, Final
 
-from protocols import use_source
 from protocols.kernel.common.errors import ProtocolMistake
 from protocols.operating_system.processes import usable_cores
-from protocols.own_file.loading import Source, loaded_source
+from protocols.own_file.loading import Source, loaded_source, use_parents_source
 from protocols.own_file.prints import own_prints_on_standard_error
-from protocols.own_file.watchdog import start_watchdog
 from protocols.search.analysis.search import Clock, Line
 from protocols.search.jobs import Find, Job, run_job
 
@@ -97,12 +95,9 @@ def _search(
 ) -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process ends this one
     reader.close()  # so that sending fails if the first process was killed
-    start_watchdog.cache_clear()  # a fork has none of the threads
-    start_watchdog()
     with suppress(BrokenPipeError), own_prints_on_standard_error():
         try:
-            if source and not loaded_source():  # a fork has it already
-                use_source(*source)
+            use_parents_source(source)
             for line in run_job(job, clock, attempt):
                 writer.send(line)
         except ProtocolMistake as mistake:
