@@ -2,7 +2,7 @@
 // playground/features/static_site/tour_pages.py writes the pages and the lesson's file.
 import { request } from "../connection/request.js";
 import { protocolOf, readPath, stepAddress } from "../lesson/link.js";
-import { withSettings } from "../lesson/settings.js";
+import { buttonSettings, withSettings } from "../lesson/settings.js";
 import { createDescribedForm } from "../own-protocol/parameter-form.js";
 import { readPublished, useRecordingsAndPython } from "../published/published-page.js";
 import { recordingKey } from "../standalone/recording.js";
@@ -53,7 +53,7 @@ function afterButtons({ steps }, recordings) {
   const sorted = (/** @type {string} */ text) => text.split(/[?&]/).sort().join("&");
   const paths = new Map(Object.entries(recordings).map(([key, path]) => [sorted(key), path]));
   const keys = steps.flatMap(({ task }) =>
-    task ? recordingKey(withSettings(task.start.scenario, task.parameters)) : [],
+    task ? recordingKey(withSettings(task.start.scenario, buttonSettings(task))) : [],
   );
   return Object.fromEntries(keys.map((key) => [key, paths.get(sorted(key))]).filter(([, path]) => path));
 }
