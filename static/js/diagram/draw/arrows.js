@@ -199,7 +199,9 @@ function cell({ w, text, cell: marked, tagSide = 1 }) {
     class: name, x: -w / 2 - out, y: -height / 2 - out, width: w + 2 * out, height: height + 2 * out, rx: 4 + out,
   });
   const body = [outline("dg-cell", 0), svg("text", { class: "dg-chip", dy: "0.34em" }, [text])];
-  return marked?.broken ? [outline("dg-cell-ring", ring), ...body, tag("!", tagSide * (w / 2 + ring), ring - height / 2, CELL_PX.tag)] : body;
+  if (!marked?.broken) return body;
+  // On the left it takes the lower corner, because the neighbour's tag may stand at the upper one.
+  return [outline("dg-cell-ring", ring), ...body, tag("!", tagSide * (w / 2 + ring), tagSide * (ring - height / 2), CELL_PX.tag)];
 }
 
 /** @param {Mark} mark */

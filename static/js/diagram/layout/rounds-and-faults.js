@@ -98,7 +98,7 @@ function wallLabel(marks, texts, x, y, taken) {
 function partitions(marks, story) {
   const { lanes, nodes } = marks;
   const title = (/** @type {string} */ id) => nodes.find((node) => node.id === id)?.title ?? id;
-  const taken = twinSides(marks, story).flatMap(({ words }) => words ?? []);
+  const taken = [...twinSides(marks, story), ...healings(marks, story)].flatMap(({ words }) => words ?? []);
   return story.partitions.flatMap((one) => {
     const [walls, links] = [wallsOf(lanes, one), linkEnds(lanes, one)];
     const band = { seq: one.fromSeq, xs: [], text: "", y0: placeOf(marks, one.fromSeq), y1: placeOf(marks, one.toSeq) };
