@@ -168,7 +168,7 @@ def test_warnings_and_free_play_follow_the_file(site, stage):
     expect(warnings).to_contain_text(f"Raft.py, line {line}: Parley cannot offer the button")
     page.locator("#scenario-open").click()
     page.locator("#free-play").click()
-    expect(page.locator("#request-reason")).to_contain_text("has an error")
+    expect(page.locator("#usual-request")).to_have_attribute("title", re.compile("has an error"))
     site.save(WRONG_BUTTON.replace('["B"]', '["b"]'))
     expect(page.locator("#usual-request")).to_have_attribute("title", "Greet at B (R)")
     expect(warnings).not_to_contain_text("the button")

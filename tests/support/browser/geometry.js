@@ -84,8 +84,11 @@ export async function judge(runs, widths, styles) {
         ...drawn(width, HEIGHTS.window, stops)];
       const arrows = [...layout(trace, story, { width, description }).byKey.values()]
         .filter(({ type, weight }) => type === "arrow" && weight !== "quiet");
-      const shown = arrows.filter(({ label, inBand }) => inBand || (label && (!label.tight || label.shared))).length;
-      found.push({ name, width, arrows: arrows.length, shown, wrong });
+      const unnamed = arrows.filter(({ label, inBand }) => !(inBand || (label && (!label.tight || label.shared))));
+      // The equal messages of a broadcast or of an all-to-all exchange would share one label.
+      const missing = new Set(unnamed.map(({ inExchange, message, label }) =>
+        `${inExchange || message.from} ${message.sentAt} ${label?.text}`)).size;
+      found.push({ name, width, arrows: arrows.length, shown: arrows.length - unnamed.length, missing, wrong });
     }
   }
   return found;

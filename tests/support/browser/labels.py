@@ -78,7 +78,7 @@ def judged(page: Page, slug: str, published: Path) -> list[str]:
     for found in page.evaluate(JUDGE, [json.dumps(runs), widths, styles]):
         where = f"{found['name']} at {found['width']} px"
         complaints += [f"{where}: {one}" for one in found["wrong"]]
-        few = found["shown"] < LEAST_SHOWN * found["arrows"]
-        if few and found["arrows"] < THICKET:
-            complaints.append(f"{where}: {found['shown']} of {found['arrows']} labels show")
+        labels = found["shown"] + found["missing"]
+        if found["shown"] < LEAST_SHOWN * labels and found["arrows"] < THICKET:
+            complaints.append(f"{where}: {found['shown']} of {labels} labels show")
     return complaints
