@@ -29,7 +29,8 @@ STYLES = (
     "diagram-playhead",
 )
 STEP_TICKS = 16  # between two actions in free play
-LEAST_SHOWN = 0.5  # of the labels of a run that is no thicket
+# Of the labels of a run that is no thicket. Seven lifelines on a phone leave no room for half.
+LEAST_SHOWN = {LAPTOP_PX: 0.5, PHONE_PX: 0.4}
 THICKET = 60  # arrows
 # The ratio of `to_be_in_viewport` for all of an element. Chromium computes it in single precision,
 # so a box around a text may give 0.99999994, depending on the font.
@@ -79,6 +80,6 @@ def judged(page: Page, slug: str, published: Path) -> list[str]:
         where = f"{found['name']} at {found['width']} px"
         complaints += [f"{where}: {one}" for one in found["wrong"]]
         labels = found["shown"] + found["missing"]
-        if found["shown"] < LEAST_SHOWN * labels and found["arrows"] < THICKET:
+        if found["shown"] < LEAST_SHOWN[found["width"]] * labels and found["arrows"] < THICKET:
             complaints.append(f"{where}: {found['shown']} of {labels} labels show")
     return complaints
