@@ -38,7 +38,6 @@ def test_the_link_of_a_round_opens_with_its_continuations(page: Page) -> None:
     visit_both_continuations(page)
 
 
-@pytest.mark.soak
 def test_a_step_of_the_tour_offers_the_continuations(page: Page) -> None:
     page.goto("/learn/flp/5")
     visit_both_continuations(page)
