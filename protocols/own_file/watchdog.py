@@ -10,7 +10,7 @@ import ctypes
 import gc
 import sys
 from functools import cache
-from threading import Thread
+from threading import Thread, get_ident
 from time import sleep
 from types import FrameType
 from typing import Final
@@ -60,8 +60,11 @@ def _own_calls() -> dict[FrameType, int]:
     if was_collecting:  # a search that has turned it off turns it on again
         gc.disable()
     try:
-        stacks = sys._current_frames().items()
-        return {call: thread for thread, frame in stacks if (call := _outermost_own_call(frame))}
+        tops = sys._current_frames()
+        # This frame would close a cycle that holds all stacks. Python 3.11 crashes when it collects
+        # one with a buffer in use, such as that of a write to a pipe on Windows (gh-77894).
+        del tops[get_ident()]
+        return {call: thread for thread, top in tops.items() if (call := _outermost_own_call(top))}
     finally:
         if was_collecting:
             gc.enable()
