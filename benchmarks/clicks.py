@@ -1,7 +1,7 @@
 """From a click to its painted effect, early and late in free play, against another checkout.
 
 BASELINE=../parley-93925c3b python -m benchmarks.clicks [--protocols SLUG …] [--ticks TICK …]
-The two checkouts take turns. All protocols at both ticks take about fifteen minutes.
+The two checkouts take turns. All protocols at both ticks take about twenty minutes.
 """
 
 from __future__ import annotations
