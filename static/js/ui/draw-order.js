@@ -6,24 +6,29 @@ const PAINT_MAX_MS = 250;
 
 /** While it is held, calls wait for the release, and each one replaces the earlier call of its function. */
 function createQueue() {
-  /** @type {Map<Function, unknown[]> | null} */
-  let waiting = null;
+  /** @type {Map<Function, unknown[]>} */
+  const waiting = new Map();
+  /** @type {Function | null} */
+  let holder = null;
   return {
     /** @returns {() => void} releases it, unless it was held already */
     hold() {
-      const own = new Map();
-      waiting ??= own;
-      return () => {
-        if (waiting !== own) return;
-        waiting = null;
-        for (const [act, given] of own) act(...given);
-      };
+      function release() {
+        if (holder !== release) return;
+        holder = null;
+        for (const [act, given] of waiting) {
+          waiting.delete(act);
+          act(...given);
+        }
+      }
+      holder ??= release;
+      return release;
     },
     /** @template {unknown[]} Given @param {(...given: Given) => unknown} act @returns {(...given: Given) => void} */
     wrap(act) {
       return (...given) => {
-        waiting?.delete(act);
-        if (waiting) waiting.set(act, given);
+        waiting.delete(act);
+        if (holder) waiting.set(act, given);
         else act(...given);
       };
     },

@@ -16,6 +16,17 @@ test("changes that come together are drawn once, also if one of them fails", () 
   assert.deepEqual(drawn, [2, 3]);
 });
 
+test("a call that waits is dropped if an earlier one calls its function anew", () => {
+  const rates = [];
+  const animate = drawnOnce((rate) => rates.push(rate));
+  const pause = drawnOnce(() => animate(0));
+  drawTogether(() => {
+    pause();
+    animate(1);
+  });
+  assert.deepEqual(rates, [0]);
+});
+
 for (const isPainted of [true, false]) {
   test(`unseen work is done once, ${isPainted ? "after the paint" : "also if no paint comes"}`, (context) => {
     const [frames, done] = [[], []];
