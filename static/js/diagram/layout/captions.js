@@ -16,7 +16,7 @@ import { wrap } from "../../text/format.js";
 /** Between a mark and its caption. */
 const AWAY_PX = 8;
 /** The widths at which a caption is wrapped, as shares of its whole width. */
-const WRAPS = [1, 0.7, 0.45];
+const WRAPS = [1, 0.7, 0.58, 0.45];
 /** A caption has two lines at most, or one for so many characters. */
 const CHARS_PER_LINE = 10;
 /** A shared caption is tried beside so many marks from each end. */

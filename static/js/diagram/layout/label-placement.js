@@ -42,9 +42,9 @@ const ON_LINE = [0.3, 0.2, 0.4, 0.12, 0.5, 0.65, 0.8];
 /** So much of each end of an interrupted arrow stays visible. */
 const END_PX = 12;
 /** Among very many lines a label looks at so many, no more. */
-const MOST_LINES = 120;
+export const MOST_LINES = 120;
 /** A line can cross a label whose middle is so far above or below the line's ends. */
-const REACH_PX = 24;
+export const REACH_PX = 24;
 /** A pale or dotted line counts as this share of an arrow. */
 const FAINT_SHARE = 0.3;
 /** The letters fill so much less than the box of their text. */

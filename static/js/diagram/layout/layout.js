@@ -22,7 +22,7 @@ import { box } from "./boxes.js";
 import { laneEnd, reserveBandTexts } from "./rounds-and-faults.js";
 import { bandOver, firstDifference, NO_FOLDS, partsOf } from "./folds.js";
 import { createHeightIndex } from "./height-index.js";
-import { addLine, occupy } from "./label-placement.js";
+import { addLine, MOST_LINES, occupy, REACH_PX } from "./label-placement.js";
 import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { placePhaseNames } from "./phases.js";
@@ -86,7 +86,8 @@ export function layout(trace, story, view, previous) {
   settle(marks, story, ended);
   addArrowsFromBands(marks, story, start, ended);
   addArrows(marks, story, last, ended);
-  if (stopped && marks.marked > start) addLinesAtCurtain(marks);
+  if (stopped && marks.marked > start) addLineAtCurtain(marks);
+  marks.ground = withOpenArrows(marks);
   placePhaseNames(marks);
   placeCellCaptions(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
@@ -276,22 +277,28 @@ const isOpen = ({ marked }, { end }, done) => !done && (end ?? Infinity) >= mark
 /** @param {Marks} marks @param {Arrow} arrow */
 function finish(marks, arrow) {
   add(marks, arrow);
-  addLines(marks, arrow);
+  for (const line of linesOf(arrow)) addLine(marks.ways, line);
   queueLabel(marks, arrow);
 }
 
-/** The picture rests here, so texts avoid the messages in flight and the now-line. @param {Marks} marks */
-function addLinesAtCurtain(marks) {
-  for (const arrow of marks.open) addLines(marks, arrow);
+/** The picture rests here, so texts avoid the now-line. @param {Marks} marks */
+function addLineAtCurtain(marks) {
   const y = (marks.scale.times.at(-1) ?? 0) + SETTLE;
   addLine(marks.ways, { x0: 0, y0: y, x1: marks.lanes.width, y1: y });
 }
 
-/** Lets later texts avoid an arrow. @param {Marks} marks @param {Arrow} arrow */
-function addLines(marks, arrow) {
+/** Texts also avoid the messages in flight. Their lines may still change, so the index does not keep them.
+ * @param {Marks} marks @returns {Marks["ground"]} */
+function withOpenArrows({ ground, ways, open }) {
+  const lines = [...open].slice(-MOST_LINES).flatMap(linesOf);
+  const top = Math.min(...lines.map(({ y0 }) => y0)) - REACH_PX;
+  return { ...ground, lines: (y) => (y < top || ways.at(y).length >= MOST_LINES ? ways.at(y) : ways.at(y).concat(lines)) };
+}
+
+/** What texts avoid of an arrow. @param {Arrow} arrow */
+function linesOf(arrow) {
   const { way, weight } = arrow;
-  const lines = weight === "quiet" ? [{ ...piecesOf(way)[0], faint: true }] : [readableWay(arrow), ...piecesOf(way).slice(1), ...restOf(way)];
-  for (const line of lines) addLine(marks.ways, line);
+  return weight === "quiet" ? [{ ...piecesOf(way)[0], faint: true }] : [readableWay(arrow), ...piecesOf(way).slice(1), ...restOf(way)];
 }
 
 /** Arrows that were open and have come to their end. @param {Marks} marks @param {Story} story

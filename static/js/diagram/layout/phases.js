@@ -1,6 +1,6 @@
 /**
  * Places the bands of the phases, and their names: in the margin left of the first lifeline, or else
- * on one line near the band's top edge.
+ * near the band's top edge.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./label-placement.js").Ground} Ground
@@ -25,6 +25,8 @@ const SCALE = { name: 1.12, detail: 0.88 };
 const BAND_PX = { apart: 6, beyond: 10, indent: 16, clear: 12, above: 7 };
 /** A name that meets another text moves down by so many pixels, the fewest first. */
 const SHIFTS_PX = [0, 8, 16, 24, 36, 52, 72];
+/** Without a margin, a name avoids arrows by standing at the right, or by taking a second line. */
+const COST = { right: 20, narrow: 40 };
 /** In a band with more arrows than these, nobody could tell whose label is whose. */
 const MOST_LABELLED = 30;
 
@@ -84,7 +86,13 @@ function nameBetween({ lanes, settings }, { phase: { name, detail } }, top, foot
     wrap(whole, right - left, (text) => widthOf(text, strong)).map((text) => ({ text, strong }));
   const title = linesOf(name, true);
   if (title.length === 0) return null;
-  const forms = lanes.margin && detail ? [[...title, ...linesOf(detail, false)], title] : [title];
+  const narrow = name
+    .replace(": ", ":\n")
+    .split("\n")
+    .flatMap((part) => linesOf(part, true));
+  const forms = lanes.margin ? [[...title, ...linesOf(detail ?? "", false)], title] : [title, narrow];
+  let found = null;
+  let lowest = Infinity;
   for (const lines of forms) {
     const [w, h] = [Math.max(...lines.map(({ text, strong }) => widthOf(text, strong))), lines.length * PHASE_LINE_PX];
     const above = lanes.margin ? Math.max(Math.min(BAND_PX.above, (foot - top - h) / 2), 0) : 0;
@@ -92,14 +100,15 @@ function nameBetween({ lanes, settings }, { phase: { name, detail } }, top, foot
       .flatMap((shift) =>
         (lanes.margin ? [left + w / 2] : [left + w / 2, right - w / 2]).map((x, side) => ({
           box: box(x, top + above + shift + h / 2, w, h),
-          cost: shift / 2 + side * 20,
+          cost: shift / 2 + side * COST.right + (lines === narrow ? COST.narrow : 0),
         })),
       )
       .sort((a, b) => a.cost - b.cost);
     const best = places.length > 0 ? cheapest(ground, places, null, Infinity) : null;
-    if (best && best.cost < Infinity) return { box: best.box, lines };
+    if (best && best.cost < lowest) [found, lowest] = [{ box: best.box, lines }, best.cost];
+    if (found && (lanes.margin || lowest <= COST.narrow)) break;
   }
-  return null;
+  return found;
 }
 
 /** The bands between two heights, as far as `count` events tell. A name that is scrolled away moves

@@ -226,6 +226,13 @@ test("the note of a crash keeps off a message in flight when a room holds back t
   assert.ok(!crosses(arrowsOf(marks)[0].way, captionsOf(marks)[0]));
 });
 
+test("the note of a crash keeps off a message in flight at the end of a live run", () => {
+  const trace = { ...traceOf([sent("3~1.Commit", 1), crashed("3", 1)], 4), done: true };
+  trace.header.live = true;
+  const marks = layout(trace, readStory(trace), { width: 600 });
+  assert.ok(!crosses(arrowsOf(marks)[0].way, captionsOf(marks)[0]));
+});
+
 test("the notes of two crashes in one tick do not read as one word", () => {
   const trace = { ...traceOf([crashed("1", 1), crashed("3", 1)], 3), done: true };
   for (let width = 200; width <= 430; width += 5) {

@@ -108,6 +108,16 @@ test("a name stands in the margin, follows the scrolling, and has no margin on a
   assert.deepEqual([phone.marks.lanes.width, nameAt(phone, 0).lines.length], [390, 1]);
 });
 
+test("on a phone, a name takes two lines only if fewer arrows cross it then", () => {
+  const linesAmong = (pairs) => {
+    const events = inOrder(pairs.flatMap((pair) => hop(`${pair}.A`, 0, 1, inPhase("Phase 1: Propose"))));
+    const [{ name }] = phasesIn(lay(events, { width: 390 }, 3).marks, 0, SIGHT.to, Infinity, 0);
+    return name.lines.map(({ text }) => text);
+  };
+  assert.deepEqual(linesAmong(["2~3"]), ["Phase 1: Propose"]);
+  assert.deepEqual(linesAmong(["1~2", "1~3", "2~1", "2~3", "3~1", "3~2"]), ["Phase 1:", "Propose"]);
+});
+
 const votes = (...senders) =>
   inOrder(senders.flatMap((from) => hop(`${from}~1.Vote`, 0, 1, look("yes", { weight: "reply" }))));
 
