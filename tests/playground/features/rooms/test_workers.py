@@ -24,6 +24,9 @@ async def test_after_kill_9_everybody_goes_on_at_another_worker(
     host, viewers, _ = await class_of([site.url for site in sites], 20 * scale)
     async with people(host, *viewers):
         before = await lesson(host, 0.7)
+        # A client whose first attempt timed out has joined at the other worker.
+        at_killed = [f":{one.wire.remote_address[1]}/" in sites[0].url for one in viewers]
+        assert set(at_killed) == {True, False}
         sites[0].kill()
         last = (await host.do(playhead={"count": 1, "playing": True}))["ack"]["revision"]
         await gathered(one.at(last) for one in viewers)
@@ -31,7 +34,7 @@ async def test_after_kill_9_everybody_goes_on_at_another_worker(
         after = await lesson(host, 0.5)
         await gathered(one.at(after[-1]) for one in [host, *viewers])
         assert [*before, last, *after] == list(range(1, after[-1] + 1)), "none lost, none doubled"
-        assert sum(len(one.closes) for one in viewers) == len(viewers) // 2
+        assert [one.closes for one in viewers] == [[1006] if hit else [] for hit in at_killed]
         all_equal([host, *viewers])
 
 
