@@ -26,7 +26,7 @@ from benchmarks.support.school import Measure, judge, memory, number, one_worker
 from playground.features.pages.protocol_list import first_scenario
 from protocols import catalogue
 from scripts import local_servers
-from tests.support.labworkers import children
+from tests.support.child_processes import children_of
 from tests.support.serving import Site, static_root
 from tests.support.socket_client import Page, page_on
 
@@ -113,7 +113,7 @@ async def behind_nginx(site: Site, folder: Path) -> list[Measure]:
     direct = await cost(load, ROUNDS * REQUESTS_PER_ROUND, site.port, [site.pid])
     with nginx(site, folder) as (port, pid):
         await cost(load, REQUESTS_PER_ROUND, port, [])
-        proxied = await cost(load, NGINX_REQUESTS, port, [site.pid, *children(pid)])
+        proxied = await cost(load, NGINX_REQUESTS, port, [site.pid, *children_of(pid)])
     by_cpu, by_clock = direct.cpu_seconds / proxied.cpu_seconds, direct.seconds / proxied.seconds
     return [
         Measure("behind nginx, per CPU-second", round(1 / proxied.cpu_seconds)),

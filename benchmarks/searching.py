@@ -26,7 +26,8 @@ from benchmarks.support.school import (
     several_workers,
 )
 from scripts.local_servers import wait_for
-from tests.support.labworkers import LabWorker, all_there, children
+from tests.support.child_processes import children_of
+from tests.support.labworkers import LabWorker, all_there
 from tests.support.serving import Site
 from tests.support.socket_client import SMALL, Page, page_on
 
@@ -44,7 +45,7 @@ async def main() -> list[Measure]:
     """Both forms of the server."""
     with one_worker() as school:
         (site,) = school.sites
-        measures = beside("one worker", site, lambda: sum(map(is_search, children(site.pid))))
+        measures = beside("one worker", site, lambda: sum(map(is_search, children_of(site.pid))))
     with several_workers(1, PARLEY_LAB="workers") as school, ExitStack() as stack:
         assert school.redis
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
