@@ -3,6 +3,7 @@
 import re
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
+from pkgutil import resolve_name
 
 import pytest
 
@@ -97,6 +98,15 @@ def test_no_module_imports_itself_through_others():
         tuple(TopologicalSorter(graph).static_order())
     except CycleError as cycle:
         pytest.fail(" imports ".join(reversed(cycle.args[1])))
+
+
+def test_the_names_that_benchmarks_import_from_test_helpers_exist():
+    """No test runs the benchmarks, so a renamed helper would break them unnoticed."""
+    sources = [text for name, text in tree() if re.fullmatch(r"benchmarks/.*\.py", name)]
+    used = {one for text in sources for one in imports(text) if within(one, "tests")}
+    assert "tests.support.labworkers.LabWorker" in used
+    for name in used:
+        resolve_name(name)
 
 
 def test_requirements_are_pinned_for_what_is_asked():
