@@ -1,7 +1,7 @@
 /**
  * Boxes in the diagram, upright or turned, and whether two of them overlap.
  *
- * @typedef {{x: number, y: number, w: number, h: number, angle: number}} Box centre, size, radians
+ * @typedef {{x: number, y: number, w: number, h: number, angle: number, isCaption?: boolean}} Box centre, size, radians
  * @typedef {{x0: number, y0: number, x1: number, y1: number}} Line
  */
 

@@ -88,7 +88,7 @@ function bestPlace(marks, beside, text, ground, mostCrossed = Infinity) {
       const best = cheapest(ground, placesAround(marks, mark, w, h, beside.length > 1), null, mostCrossed);
       if (least + best.cost >= lowest) continue;
       lowest = least + best.cost;
-      found = { mark, caption: { lines, box: best.box } };
+      found = { mark, caption: { lines, box: { ...best.box, isCaption: true } } };
     }
   }
   return found;

@@ -31,7 +31,7 @@ const OFF = 9;
 const FURTHER = 2.1;
 /** Steeper arrows carry their label upright, on the line. */
 const STEEP = 1;
-const COST = { line: 60, lane: 8, below: 1.2, away: 4, further: 12, upright: 20 };
+const COST = { line: 60, lane: 8, below: 1.2, away: 4, further: 12, upright: 20, touching: 120 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
 const MOST_CROSSED = 3;
@@ -49,6 +49,9 @@ export const REACH_PX = 24;
 const FAINT_SHARE = 0.3;
 /** The letters fill so much less than the box of their text. */
 const EMPTY_PX = { w: 2, h: 3 };
+
+/** Closer than this, two upright texts read as one. */
+const APART_PX = { x: 8, y: 4 };
 
 /** A reader still sees a text that stands so far away. */
 const NEARBY_PX = 240;
@@ -140,6 +143,16 @@ const top = (b) => b.y - height(b) / 2;
 /** @param {Box} b */
 const foot = (b) => b.y + height(b) / 2;
 
+/** @param {Ground} ground @param {Box} b */
+const meetsCaption = (ground, b) =>
+  ground.boxes.some(top(b), foot(b), (other) => Boolean(other.isCaption) && meet(b, other));
+
+/** A text never continues the line of a caption, and avoids being its next line. @param {Ground} ground @param {Box} b */
+function costOfTouching(ground, { x, y, w, h }) {
+  if (meetsCaption(ground, box(x, y, w + 2 * APART_PX.x, h - 2 * EMPTY_PX.h))) return Infinity;
+  return meetsCaption(ground, box(x, y, w, h + 2 * APART_PX.y)) ? COST.touching : 0;
+}
+
 /** What a text costs at a place; infinite where it cannot stand.
  * @param {Ground} ground @param {Place} place @param {Way|null} own the arrow that the text belongs to
  * @param {number} mostCrossed */
@@ -160,7 +173,8 @@ function costHere(ground, { box: b, isFurther }, own, mostCrossed) {
     if (own && !line.faint && runsAlong(line, b) && !ground.keepsLabels) return Infinity;
   }
   if (!isFree(ground, b)) return Infinity;
-  return COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
+  const touching = own ? 0 : costOfTouching(ground, b);
+  return touching + COST.line * crossed + COST.lane * lifelinesBetween(ground.lanes, b.x - half, b.x + half).length;
 }
 
 /** @param {Ground} ground @param {Place[]} all @param {Way|null} own @param {number} [mostCrossed]

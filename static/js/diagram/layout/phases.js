@@ -71,7 +71,7 @@ export function placePhaseNames(marks) {
     const foot = band.to === null ? Infinity : footOf(marks, bands, index);
     const name = nameBetween(marks, band, topOf(marks, band), foot, marks.ground);
     marks.phaseNames.set(band.from, name);
-    if (name) occupy(marks.ground, name.box);
+    if (name) occupy(marks.ground, { ...name.box, isCaption: true });
   }
 }
 

@@ -159,6 +159,22 @@ test("equal marks stand on their line, and their label counts those that have ha
   assert.deepEqual(lay(marked(""), {}, 3).captions(), ["all 3: executes a"]);
 });
 
+test("captions in one line keep a distance, so that they do not read as one", () => {
+  const events = marked("").map((event, seq) => ({
+    ...event,
+    marks: seq === 1 ? [] : [{ ...event.marks[0], label: `records 1${seq}0 coins` }],
+  }));
+  events.push(...inOrder(["1~2", "1~3", "3~1", "3~2"].flatMap((ends) => hop(`${ends}.A`, 0, 3, look("Marker")))));
+  for (let width = 320; width < 700; width += 2) {
+    const boxes = [...lay(events, { width }, 3).marks.byKey.values()].flatMap(({ caption }) => caption?.box ?? []);
+    assert.ok(boxes.length > 1);
+    for (const a of boxes) {
+      const touching = boxes.filter((b) => Math.abs(a.y - b.y) < 8 && Math.abs(a.x - b.x) < (a.w + b.w) / 2 + 7);
+      assert.deepEqual(touching, [a], `at ${width} px`);
+    }
+  }
+});
+
 test("the marks of a tick share their label even if a frame or the laid-out past ends among them", () => {
   const events = marked("execute a");
   const trace = traceOf(events.slice(0, 2), 3, { done: false });
