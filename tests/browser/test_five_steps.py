@@ -40,6 +40,11 @@ class Teacher:
     def watch(self, since: int) -> str:
         """Lets it play, and returns the word of the situation, which must be Python's."""
         let_ticks_pass(self.stage, since + self.progress.settles_in)
+        self.stage.until(self.has_whole_situation)
+        return self.word
+
+    def has_whole_situation(self) -> bool:
+        """Only its causes may be missing, which come later than the events."""
         count, text, tone = self.page.evaluate(
             """() => [Number(scrubber.value), situation.textContent,
                 document.querySelector(".narration").dataset.tone ?? ""]"""
@@ -47,10 +52,10 @@ class Teacher:
         run = promised(self.stage.text())
         last = count + (run.events[-1].kind == "run-ended" and count == len(run.events) - 1)
         situation = situation_of(self.stage.text(), last)
-        word = situation["word"]
-        assert text == large_sentence(situation)
-        assert tone == {"": "", "Broken": "bad"}.get(word, "warn")
-        return word
+        self.word, whole = situation["word"], large_sentence(situation)
+        assert text in (whole, large_sentence(situation | {"causes": {}}))
+        assert tone == {"": "", "Broken": "bad"}.get(self.word, "warn")
+        return text == whole
 
     def sees_it_work(self) -> None:
         """Makes a request if it can, and sees it served."""
