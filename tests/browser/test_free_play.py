@@ -157,6 +157,8 @@ def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_whil
     address = page.url
     reach_tick(page, tick(page) + 60)
     assert page.url == address
+    page.evaluate("dispatchEvent(new Event('blur'))")  # as at a click into the address bar
+    expect(page).not_to_have_url(address)
     pause(page)
     page.keyboard.press("k")
     reached = tick(page) + 30

@@ -164,6 +164,8 @@ export function createStage(options = {}) {
     session.back(state, next);
   });
   window.addEventListener("pagehide", session.writeAddress);
+  // The visitor may be about to copy the address, which does not follow a run that plays.
+  window.addEventListener("blur", () => store.get().playing && session.writeAddress());
   document.addEventListener("visibilitychange", session.visibilityChanged);
   return stage;
 
