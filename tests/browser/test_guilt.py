@@ -13,6 +13,7 @@ def test_the_two_messages_are_marked_until_the_playhead_goes_before_the_violatio
 ):
     page = person(viewport={"width": 1366, "height": 768})
     stage, panel = Stage(page).open(LINK), page.locator("#guilt")
+    panel.get_by_text("Who is guilty?").click()
     expect(panel).to_contain_text("Validator 0 signed two prevotes in round 0")
     first, second, innocent = (
         stage.arrow(f"{way}.Prevote").locator(".dg-hit") for way in ("0~1", "0_b~2", "1~2")

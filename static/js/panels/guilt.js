@@ -7,8 +7,6 @@ import { addEmptySheet } from "../ui/empty-sheet.js";
 
 /** @param {(name: string) => void} showMessage @returns {(guilt: Guilt | undefined, state: State) => void} */
 export function createGuiltPanel(showMessage) {
-  const section = el("section", { id: "guilt", "aria-labelledby": "guilt-title" });
-  byId("bug").after(section);
   // The diagram makes and removes arrows as it scrolls. A rule also marks those that it makes later.
   const setMarks = addEmptySheet();
 
@@ -23,11 +21,10 @@ export function createGuiltPanel(showMessage) {
   return (guilt, state) => {
     const names = guilt?.proofs.flatMap(({ messages }) => messages) ?? [];
     setMarks(names.map(markingRule).join("\n"));
-    show(section, guilt !== undefined);
+    show(byId("guilt"), guilt !== undefined);
     if (!guilt) return;
     fill(
-      section,
-      el("h2", { class: "over", id: "guilt-title" }, "Who is guilty?"),
+      byId("guilt-proofs"),
       el("p", {}, guilt.text),
       ...guilt.proofs.map(({ text, messages }) =>
         el("div", { class: "proof" }, el("p", {}, text), ...messages.map((name) => messageButton(name, state))),
