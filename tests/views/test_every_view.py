@@ -1,5 +1,6 @@
 """What holds for the state views of every protocol, in presets and in random runs."""
 
+import json
 import re
 from bisect import bisect_right
 from itertools import combinations
@@ -50,6 +51,13 @@ def changes_of(run):
 def stops_of(run):
     buttons = [one["button"] for one in annotations_of(run) if "button" in one]
     return [one["stopped"] for one in (*changes_of(run), *buttons) if "stopped" in one]
+
+
+def whole_floats_of(run):
+    """With these, the bytes of a published run would depend on which run has filled the caches."""
+    floats = set()
+    json.loads(json.dumps(changes_of(run)), parse_float=floats.add)
+    return [one for one in floats if one.endswith(".0")]
 
 
 def texts_of(layout):
@@ -173,6 +181,7 @@ def test_the_presets_have_readable_views(slug):
     assert protocols.get(slug).state_views
     for run in annotated_presets(slug):
         msgspec.convert(changes_of(run), list[ViewChange])
+        assert whole_floats_of(run) == []
         assert stops_of(run) == []
         assert_whole(run)
         assert_readable(run, end_of_tick(run, min(EVENTS_MAX, len(run.events))) - 1)

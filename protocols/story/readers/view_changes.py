@@ -125,11 +125,11 @@ class ViewChanges:
             was = before.get(key)
             if was is not group and was != group:
                 moved = was is not None and was[2:] == group[2:]
-                groups[key] = {"at": [group.x, group.y]} if moved else _group_json(group)
+                groups[key] = {"at": _canonical(group.x, group.y)} if moved else _group_json(group)
         change: Json = {"groups": groups} if groups else {}
         change |= _table_change(old.table, new.table)
         if (old.width, old.height) != (new.width, new.height):
-            change["size"] = [new.width, new.height]
+            change["size"] = _canonical(new.width, new.height)
         return change | {"question": self.tracker.question} if old is HIDDEN else change
 
     def _stop(self, before: ViewState | None, why: ProtocolMistake) -> Json:
@@ -182,9 +182,9 @@ def _cell_change(old: tuple[Entry, ...], new: tuple[Entry, ...]) -> list[int | l
 
 
 def _group_json(group: Group) -> Json:
-    shown = {"at": [group.x, group.y], "shapes": _shapes_json(group.shapes)}
+    shown = {"at": _canonical(group.x, group.y), "shapes": _shapes_json(group.shapes)}
     if group.name:
-        shown |= {"name": group.name, "size": list(group.size)}
+        shown |= {"name": group.name, "size": _canonical(*group.size)}
     if cell := group.cell:
         shown["cell"] = [f"{cell.text} {cell.state}", cell.wrote, cell.final]
     if group.related:
@@ -198,5 +198,10 @@ def _group_json(group: Group) -> Json:
 def _shapes_json(shapes: tuple[Shape, ...]) -> Any:
     lists: Json = {}
     for shape in shapes:
-        lists.setdefault(LISTS[type(shape)], []).append(list(shape))
+        lists.setdefault(LISTS[type(shape)], []).append(_canonical(*shape))
     return lists
+
+
+def _canonical(*values: object) -> list[object]:
+    """Caches take 2.0 for 2, so which of them a layout has depends on earlier runs."""
+    return [int(one) if type(one) is float and one.is_integer() else one for one in values]
