@@ -8,6 +8,7 @@ import pytest
 import protocols
 from protocols import Run, loader, pictures
 from protocols.frontends.cli.run_output import display_mistakes
+from protocols.frontends.stage import Held, RunDiff
 from tests.support.library.player import Player
 
 OWN = """
@@ -399,3 +400,35 @@ def test_a_run_without_annotations_never_asks_for_the_situation(play, capsys):
 def test_a_healed_partition_no_longer_counts(partition):
     player = Player(f"raft/?n=3&live=1&until=80&do={partition}:s1/s2/s3@1&do=heal@20")
     assert player.situation["text"].endswith("leads term 1.")
+
+
+@pytest.mark.parametrize(
+    ("slug", "preset"),
+    [
+        ("two-generals", "last-lost"),
+        ("ben-or", "one-liar"),
+        ("nakamoto", "twice-spent"),
+        ("two-phase-commit", "twins"),
+    ],
+)
+def test_the_step_that_violates_a_property_does_not_say_that_all_is_well(slug, preset):
+    run = Run(protocols.preset(slug, preset)).finish()
+    number = next(at for at, one in enumerate(run.events) if one.kind == "property-violated")
+    assert run.situation_at(number - 1)["text"] == dict(run.events[number].more)["reason"]
+
+
+def test_a_violation_that_ends_within_its_tick_is_neither_shown_nor_kept_from_another_run(play):
+    together = """
+    @safety("Together: both servers are up or both are down")
+    def together(self, view):
+        return "One is down." if len(view.down) == 1 else None
+"""
+    one, both = (
+        play(f"do=crash:s@1{more}", declared('"Fine."') + together).run
+        for more in ("", "&do=crash:t@1")
+    )
+    crash = [event.kind for event in one.events].index("node-crashed")
+    assert one.lines[crash] == both.lines[crash]
+    assert [run.situation_at(crash)["text"] for run in (one, both)] == ["One is down.", "Fine."]
+    for old, new in ((one, both), (both, one)):
+        assert RunDiff(Held(old, len(old.events)), new).common_start() == crash

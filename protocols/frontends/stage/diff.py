@@ -6,12 +6,14 @@ and later events that it already has are sent as references to their places in i
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from json.encoder import encode_basestring
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.common.values import json_writer
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.run import Run
+from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 
 FRAME_BYTES: Final = 196_608
@@ -79,6 +81,8 @@ class RunDiff:
             keep += 1
         if keep > certain and ends_step(old.events, keep - 1) != ends_step(new.events, keep - 1):
             keep -= not _same_asides(old, keep - 1, new, keep - 1)  # only one may have a situation
+        if keep > certain:
+            keep = _first_other_situation(old, new, certain, keep)
         later = range(max(keep, old.forgotten), self.base.length)
         self._places = {lines[place]: place for place in later}
         self.shared = keep
@@ -136,6 +140,17 @@ def _alike(one: Scenario, other: Scenario) -> bool:
     """
     first, second = ((s.slug, s.values, s.live, s.network.hi) for s in (one, other))
     return first == second
+
+
+def _first_other_situation(old: Run, new: Run, start: int, stop: int) -> int:
+    """Equal events have other situations if their tick ends with other violations. Else `stop`."""
+    ends = (violated_later_in_tick(r.machine.protocol, r.events, stop - 1) for r in (old, new))
+    if any(ends):
+        first = bisect_left(new.events, new.events[stop - 1].at, start, key=lambda one: one.at)
+        for seq in range(first, stop):
+            if old.beside(seq).get("situation") != new.beside(seq).get("situation"):
+                return seq
+    return stop
 
 
 def _same_text(old: Run, place: int, new: Run, seq: int) -> bool:

@@ -24,6 +24,7 @@ from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.periods import periods
+from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.network_views import Moments
@@ -172,6 +173,8 @@ class SituationReader:
         stated = self._with_violations(self._stated, broken)
         if isinstance(stated, str) and events[number].kind == "run-ended" and not self._is_live:
             stated = self._at_end(stated, view, events)
+        if isinstance(stated, str):
+            stated = self._unreported_violation(events, number) or stated
         self._ask(stated, broken, number, is_idle=view.idle)
         shown = self._json(self._with_state_warning(stated)) | stopped
         if isinstance(stated, str) and view.traitors and view.idle:
@@ -237,6 +240,16 @@ class SituationReader:
         is_same = self._was_repaired or not old.is_over
         began = (self._moments.now, reason) if old.is_over else (old.at, old.first_reason)
         return Violated(*began, reason, is_answered=old.is_answered and is_same)
+
+    def _unreported_violation(self, events: Sequence[Event], number: int) -> str:
+        """The sentence of a violation that exists now, and has its event at the end of the tick.
+
+        Until then, a protocol's own sentence assumes that its properties hold.
+        """
+        for one in violated_later_in_tick(self._protocol, events, number):
+            if reason := self._judged(one, Violated(0, "", "")).reason:
+                return fitted(reason)
+        return ""
 
     def _with_violations(self, stated: str | Problem, broken: dict[str, str]) -> str | Problem:
         if not (broken or self._never_reached):
