@@ -154,6 +154,9 @@ LOGGING = {
         },
         "json": {"()": "playground.infrastructure.monitoring.logs.JsonLines"},
     },
+    "filters": {
+        "cancellations": {"()": "playground.infrastructure.monitoring.logs.WithoutCancellations"}
+    },
     "handlers": {
         "stderr": {"class": "logging.StreamHandler", "formatter": "json" if LOG_JSON else "line"}
     },
@@ -169,6 +172,6 @@ LOGGING = {
         "parley.requests": {"level": "INFO" if LOG_JSON else "WARNING"},
         "django.channels.server": {"level": "WARNING"},
         "daphne": {"level": "WARNING"},
-        "asyncio": {"level": "WARNING"},
+        "asyncio": {"level": "WARNING", "filters": ["cancellations"]},
     },
 }

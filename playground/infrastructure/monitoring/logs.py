@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import logging
 import re
+from asyncio import CancelledError
 from collections.abc import Awaitable, Callable
 from inspect import iscoroutinefunction
 from time import perf_counter
@@ -60,6 +61,18 @@ class JsonLines(JsonFormatter):
 
 
 KEPT: Final = frozenset({"time", "level", "logger", "message", "exc_info", "stack_info"})
+
+
+class WithoutCancellations(logging.Filter):
+    """If a browser leaves during a request, asgiref may not read the CancelledError of its thread.
+
+    asyncio then reports that as an error.
+    """
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        """Whether the record is logged."""
+        is_unread = record.getMessage().startswith("Future exception was never retrieved")
+        return not (is_unread and record.exc_info and record.exc_info[0] is CancelledError)
 
 
 @sync_and_async_middleware

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import logging
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -107,3 +109,12 @@ def test_what_others_would_write_is_struck_out(line: str, left: str) -> None:
     told = json.loads(JsonLines().format(record))
     assert (told["message"], told["status"]) == (left, 500)
     assert not {"request", "client"} & set(told)
+
+
+def test_a_cancelled_request_is_no_error_but_any_other_unread_exception_is(caplog):
+    with closing(asyncio.new_event_loop()) as loop:
+        for error in (asyncio.CancelledError(), lost := OSError("disk full")):
+            loop.create_future().set_exception(error)
+    logged = [one.exc_info[1] for one in caplog.records if one.exc_info]
+    assert lost in logged
+    assert not any(isinstance(one, asyncio.CancelledError) for one in logged)
