@@ -99,6 +99,9 @@ class Person:
                 else:
                     await self.hear(wire, frame)
         finally:
+            if self.later:
+                self.later.cancel()
+            self.later = None
             self.closes.append(wire.close_code or 1006)
             async with self.moved:
                 self.moved.notify_all()
