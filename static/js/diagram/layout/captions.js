@@ -7,7 +7,7 @@
  * @typedef {import("./label-placement.js").Ground} Ground
  */
 
-import { box } from "./boxes.js";
+import { box, meet } from "./boxes.js";
 import { avoiding, cheapest, isRepeated, occupy, SMALLER, TEXT_LINE_PX, without } from "./label-placement.js";
 import { lifelinesBetween } from "./lifelines.js";
 import { groupBy, marksLabels } from "./shared-labels.js";
@@ -27,7 +27,7 @@ const SHIFTS_PX = [...[0, -9, 9, -15, 15, -22, 22].map((down) => [0, down]), [18
 const FOOT_PX = 12;
 /** Across more arrows, the dots of several nodes have their words only under the pointer. */
 const MOST_CROSSED_BY_DOTS = 2;
-/** `perPxPastNeighbour`: there the caption of one node seems to belong to the next lifeline. */
+/** `perPxPastNeighbour`, `atOtherMark`: there the caption of one node seems to belong to the next lifeline. */
 const COST = {
   otherSide: 1,
   onLifeline: 22,
@@ -36,6 +36,7 @@ const COST = {
   outOfSight: 200,
   inner: 3,
   perPxPastNeighbour: 0.8,
+  atOtherMark: 50,
 };
 
 /** @param {Marks["lanes"]} lanes @param {number} from the x of a lifeline @param {number} to */
@@ -48,9 +49,18 @@ function sidesFor(lanes, { twin, x }) {
   return lifelinesBetween(lanes, x, x + lanes.twinGap + 1).length > 0 ? [-1] : [1];
 }
 
+/** The marks that say something else about other nodes at the same tick. @param {Marks} marks @param {Mark} mark */
+const otherMarks = ({ shelves, events }, { cell, seq, x, y }) =>
+  (cell ? shelves.at(y) : [])
+    .filter((one) => one.type === "mark")
+    .filter(
+      (one) => one.cell && one.cell.label !== cell?.label && one.x !== x && events[one.seq].at === events[seq].at,
+    );
+
 /** Beside a mark, or right below or above it, where the arrows to both sides leave room. The cheapest come first.
  * @param {Marks} marks @param {Mark} mark @param {number} w @param {number} h @param {boolean} isShared */
-function placesAround({ lanes, settings }, mark, w, h, isShared) {
+function placesAround(marks, mark, w, h, isShared) {
+  const { lanes, settings } = marks;
   const away = (mark.y1 - mark.y0 + h) / 2 + 1;
   const onLifeline = mark.twin || mark.x + w / 2 > settings.width ? [] : [away, -away, away + AWAY_PX];
   const places = onLifeline.map((dy) => ({ box: box(mark.x, mark.y + dy, w, h), cost: COST.onLifeline }));
@@ -66,6 +76,10 @@ function placesAround({ lanes, settings }, mark, w, h, isShared) {
       places.push({ box: box(x + side * out, y + down, w, h), cost: cost + shifting });
     }
   }
+  const others = otherMarks(marks, mark).map((one) =>
+    box(one.x, one.y, one.w + 4 * AWAY_PX, one.y1 - one.y0 + 2 * AWAY_PX),
+  );
+  for (const place of places) if (others.some((one) => meet(one, place.box))) place.cost += COST.atOtherMark;
   return places.sort((a, b) => a.cost - b.cost);
 }
 

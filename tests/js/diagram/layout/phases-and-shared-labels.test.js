@@ -175,6 +175,22 @@ test("captions in one line keep a distance, so that they do not read as one", ()
   }
 });
 
+test("a caption is nearer to its own mark than to a mark that says something else", () => {
+  const labels = ["attacks at dawn", "holds back at dawn"];
+  const events = labels.map((label, seq) => {
+    const event = marked("")[seq];
+    return { ...event, marks: [{ ...event.marks[0], label, text: label.split(" ")[0] }] };
+  });
+  const gap = (text, mark) => Math.abs(text.x - mark.x) - (text.w + mark.w) / 2;
+  for (let width = 320; width <= 480; width += 5) {
+    const { byKey } = lay(events, { width }, 2).marks;
+    for (const seq of [0, 1]) {
+      const [own, other] = [byKey.get(`cell ${seq}`), byKey.get(`cell ${1 - seq}`)];
+      assert.ok(gap(own.caption.box, own) < gap(own.caption.box, other), `${labels[seq]} at ${width} px`);
+    }
+  }
+});
+
 test("the marks of a tick share their label even if a frame or the laid-out past ends among them", () => {
   const events = marked("execute a");
   const trace = traceOf(events.slice(0, 2), 3, { done: false });
