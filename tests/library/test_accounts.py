@@ -151,6 +151,13 @@ def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
 
 
 @pytest.mark.parametrize(
+    ("slug", "seed"), [("nakamoto", 19), ("multi-paxos", 25), ("ben-or", 40), ("casper-ffg", 6)]
+)
+def test_situations_with_long_names_fit(slug, seed):
+    check(disturbed(slug, seed).run)
+
+
+@pytest.mark.parametrize(
     "slug", [pytest.param(one, marks=() if one == "raft" else pytest.mark.soak) for one in SLUGS]
 )
 def test_three_faults_in_ten_minutes_stay_within_the_limit(slug):

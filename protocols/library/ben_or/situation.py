@@ -81,8 +81,10 @@ def _wrong_decisions(protocol: BenOr, view: NetworkView) -> str:
     sides = {one.decision or "": [x for x in done if x.decision == one.decision] for one in done}
     said = [f"{nodes_with_verb(x, 'decides', 'decide')} {named(v)}" for v, x in sides.items()]
     if len(said) == 1 and "validity" in view.broken:
-        said.append(f"no honest node began with {named(*sides)}")
-        said[-1] += ". A traitor's value does not count" if view.traitors else ""
+        return as_far_as_fits(
+            f"{said[0]}, but no honest node began with {named(*sides)}.",
+            "A traitor's value does not count." if view.traitors else "",
+        )
     return f"{', but '.join(said)}." if said[1:] else ""
 
 

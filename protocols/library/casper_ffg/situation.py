@@ -61,7 +61,7 @@ def _progress(protocol: CasperFfg, view: NetworkView) -> str:
     ahead = validators[0]
     highest = highest_justified(ahead)
     if (waited := ahead.epoch - 1 - height(highest)) > 1:
-        return f"{final} The votes of the last {waited} epochs have justified nothing."
+        return f"{final} The last {waited} epochs have justified nothing."
     if highest == GENESIS:
         return (
             "Only genesis is final. Votes with two thirds of the stake justify the next checkpoint."

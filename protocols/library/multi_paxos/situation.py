@@ -53,9 +53,7 @@ def _without_majority(
     ids, running = list(view.nodes), view.up(Replica)
     if leader and (slots := leader.open_slots()):
         commands = listed_or_counted([leader.asking_for[slot] for slot in slots], "command")
-        consequence = (
-            f"{leader.title} cannot collect the votes for {commands}, and nobody can take over"
-        )
+        consequence = f"{leader.title} lacks the votes for {commands}, and nobody can take over"
         return view.blocked(consequence, leader, ids, protocol.majority)
     if leader and not any(one.waiting or one.phase == ASKING for one in running):
         return f"{leader.title} leads. A new command would have to wait for a majority."

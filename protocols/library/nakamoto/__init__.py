@@ -278,7 +278,7 @@ class Nakamoto(Protocol, parts=(display, situation)):
         if not odd:
             return None
         old, new = odd.swap.split(" for ")
-        chains = f"the chain of block {old} by the chain of block {new}"
+        chains = f"the chain of block {old} by that of block {new}"
         said = f"{odd.title} has replaced {chains}, which does not contain more work."
         return Violation(said, cells={old: "", new: f"replaces {old} without more work"})
 
