@@ -151,7 +151,8 @@ def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
 
 
 @pytest.mark.parametrize(
-    ("slug", "seed"), [("nakamoto", 19), ("multi-paxos", 25), ("ben-or", 40), ("casper-ffg", 6)]
+    ("slug", "seed"),
+    [("nakamoto", 19), ("multi-paxos", 25), ("ben-or", 40), ("casper-ffg", 6), ("sentinel", 100)],
 )
 def test_situations_with_long_names_fit(slug, seed):
     check(disturbed(slug, seed).run)

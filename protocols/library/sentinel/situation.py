@@ -110,7 +110,8 @@ def _failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> str
     if elected := [one for one in able if one.phase in (SELECTING, PROMOTING)]:
         return f"{cause} {elected[0].title} leads the failover and promotes a replica."
     if candidates := [one for one in able if one.phase == CANDIDATE]:
-        return f"{cause} {nodes_with_verb(candidates)} asked for votes to lead the failover."
+        asked = f"{nodes_with_verb(candidates)} asked for votes"
+        return as_far_as_fits(cause, f"{asked} to lead the failover.", f"{asked}.")
     return f"{cause} A failover starts when enough Sentinels suspect {master.title}."
 
 
