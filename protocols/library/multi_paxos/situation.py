@@ -143,7 +143,7 @@ def leader_is_isolated(protocol: MultiPaxos, view: NetworkView) -> list[str] | s
     return [partition_around(view, leader.id)] if leader else "There is no leader."
 
 
-@try_this("A majority crashes during a command", "situation=Waiting", "situation~cannot collect")
+@try_this("A majority crashes during a command", "situation=Waiting", "situation~lacks the votes")
 def majority_crashes(protocol: MultiPaxos, view: NetworkView) -> list[str] | str:
     if not view.requested:
         return "Send a command first."
