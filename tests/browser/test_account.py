@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.support.browser.live import tick
@@ -52,6 +53,19 @@ def test_a_fault_is_visited_from_the_list_and_the_margin(page: Page, accessible)
 
     page.locator("#diagram .fault-number", has_text="3").first.click()
     expect(place).to_have_text("Tick 35, paused")
+
+
+@pytest.mark.parametrize(
+    ("width", "crash", "has_room"),
+    [(390, 221, True), (390, 1221, False), (1366, 1221, True), (1366, 12021, False)],
+)
+def test_a_fault_number_cuts_no_tick_number(person, width: int, crash: int, has_room: bool):
+    page = person(viewport={"width": width, "height": 768}, reduced_motion="reduce")
+    later = f"do=request:1:elect@{crash + 5}&until={crash + 6}"
+    Stage(page).open(f"/bully/?n=3&live=1&do=crash:3@{crash}&{later}#e=9999")
+    expect(page.locator(".dg-fault-numbers .fault-number")).to_be_visible()
+    expect(page.locator(f'[data-tick="{crash + 5}"] .dg-tick')).to_be_visible()
+    expect(page.locator(f'[data-tick="{crash}"] .dg-tick')).to_be_visible(visible=has_room)
 
 
 def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: Page):

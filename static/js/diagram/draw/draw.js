@@ -67,8 +67,8 @@ export function drawView(frame, marks, view, range, eyes) {
   const { nodes } = stateAt(view.trace, view.count);
   for (const mark of frame.veil.children[0].children) mark.toggleAttribute("hidden", nodes[mark.getAttribute("data-of") ?? ""]?.up === false);
   drawHighlights(frame, marks, view);
-  drawAxis(frame, marks, view, range.from, to, eyes.now + SETTLE);
-  drawFaultNumbers(frame, marks, view, range, eyes.sight.from);
+  const faults = drawFaultNumbers(frame, marks, view, range, eyes.sight.from);
+  drawAxis(frame, marks, view, { from: range.from, to }, eyes.now + SETTLE, faults);
   drawFolds(frame, marks, view, range.from, to);
 }
 

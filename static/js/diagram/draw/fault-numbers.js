@@ -1,6 +1,7 @@
 // Draws the numbers of the faults at the diagram's margin. The latest one that has scrolled
 // away stays in the corner above them.
 import { html, reconcile, setAttributes } from "../../ui/svg.js";
+import { AXIS_PX } from "../layout/lifelines.js";
 
 /** @typedef {import("../../run/account.js").Line} Line */
 
@@ -8,6 +9,7 @@ import { html, reconcile, setAttributes } from "../../ui/svg.js";
 const STEP_PX = 22;
 /** From the latest event to the middle of the playhead's tag. */
 const TAG_BELOW_PX = 5;
+const RIGHT_PX = { wide: 23, narrow: 16, narrowWithTwoDigits: 19 };
 
 /** Heights at which numbers cover neither each other nor the playhead's tag. They move up as far as the paper
  * allows, because what lies below the playhead may be out of sight.
@@ -30,8 +32,9 @@ const signOf = ({ number, text }) => `${number} ${text}`;
 
 /** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {{from: number, to: number}} range what is drawn
- * @param {number} top of what is in sight */
-export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view, range, top) {
+ * @param {number} top of what is in sight
+ * @returns {{y: number, right: number}[]} where the numbers in the margin stand */
+export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale, lanes }, view, range, top) {
   const placed = view.faultRows
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
     .map((row) => ({ row, y: scale.y[row.seq] }))
@@ -68,6 +71,13 @@ export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale }, view
     (number, { count }) => setAttributes(number, { "data-count": count }),
     signOf,
   );
+  return drawn.map(({ row, y }) => ({ y, right: rightEdge(row.number, lanes.axis) }));
+}
+
+/** As account.css places it. @param {number} number @param {number} axis its width */
+function rightEdge(number, axis) {
+  if (axis === AXIS_PX.wide) return RIGHT_PX.wide;
+  return number < 10 ? RIGHT_PX.narrow : RIGHT_PX.narrowWithTwoDigits;
 }
 
 /** @param {import("./layers.js").Frame} frame @param {(count: number) => void} seek @param {AbortSignal} signal */
