@@ -450,6 +450,16 @@ def test_an_empty_stock_is_named_and_a_restock_helps():
     assert player.word == ""
 
 
+def test_the_view_and_the_situation_follow_the_orders_beyond_the_ninth():
+    player = Player(SLUG).wait(20)
+    for _ in range(10):
+        player.request()
+        player.wait(20)
+    titles = [row.title for row in player.run.views_at(-1)["books"].rows.values()]
+    assert titles[-4:] == ["Order 9", "Order 10", "Order 11", "In stock"]
+    assert player.situation["text"].startswith("Order 11 is rejected")
+
+
 def test_the_breaker_stays_open_for_the_next_order_and_the_situation_names_it():
     player = Player(SLUG).wait(20).do("crash:user")
     player.request()

@@ -35,7 +35,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.saga import CONFIRMED, FAILED, PENDING
 from protocols.services.verb_agreement import quantity_or_no
 
-from .names import client_of, dollars, named, number_of
+from .names import by_number, client_of, dollars, named, number_of
 from .rules import (
     CENTS,
     CLIENTS,
@@ -280,10 +280,11 @@ def books(protocol: Orders, view: Scene) -> Grid:
     product = view.get("product", Product)
     columns = {sku: f"item {sku}" for sku in protocol.items}
     columns |= {"pay": "paid"} if protocol.payment else {}
+    statuses = sorted(view.get("order", Order).status.items(), key=lambda one: by_number(one[0]))
     rows = {
         order: dict.fromkeys(columns, Cell("none", state=MISSING))
         | {"status": Cell(status, named(order), FINAL if status == CONFIRMED else HELD)}
-        for order, status in list(view.get("order", Order).status.items())[-SHOWN_ORDERS_MAX:]
+        for order, status in statuses[-SHOWN_ORDERS_MAX:]
     }
     for order, step in view.get("order", Order).step.items():
         if order in rows and rows[order]["status"].text == PENDING and step not in protocol.path:

@@ -16,6 +16,11 @@ def number_of(order: str) -> str:
     return key_of(order).partition("-")[2] or "1"
 
 
+def by_number(order: str) -> tuple[int, str]:
+    """A sort key. In a node's dict, c1-10 comes before c1-2."""
+    return int(number_of(order)), order
+
+
 def named(order: str) -> str:
     """“order 2 of Client 1”, with “(copy 2)” for a repetition that counts as a new order."""
     copy = order.partition(".")[2]

@@ -11,7 +11,7 @@ from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING
 
 from .._shared.breaker_texts import open_breaker
 from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words
-from .names import key_of
+from .names import by_number, key_of
 from .narration import step_in_words
 from .rules import CENTS, GAVE_UP, Client, Order, Payment, Product, Reply
 
@@ -137,7 +137,7 @@ def _compensation(view: NetworkView, order: str) -> str:
 
 def _settled(protocol: Orders, view: NetworkView) -> str:
     statuses = view.get("order", Order).status
-    latest = next(reversed(statuses), "")
+    latest = max(statuses, key=by_number, default="")
     if latest and open_breaker(view.get("order", Order)):
         return f"{_end(protocol, view, latest)}."
     for client in view.each(Client):
