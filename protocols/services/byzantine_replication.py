@@ -169,7 +169,8 @@ class Client(Node[P]):
     def shown_as(self) -> Status:
         """The operation whose result the client waits for; a restarted client requests nothing."""
         if not self._current:
-            last = next(reversed(self.results.values()), None)
+            # Not the last item: a dict is sorted by its keys, and a2 comes after z.
+            last = self.results.get(_operation(len(self.results) - 1)) if self.results else None
             return Status("idle" if last is None else f"has result {last}")
         reason = f"waits for {quorums.one_honest(self.protocol.f)} equal replies"
         return Status("waiting", f"operation {self._current}", Lasting.WAITING, reason)

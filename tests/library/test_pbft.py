@@ -249,3 +249,10 @@ def test_an_executed_operation_lacks_only_its_result():
     assert player.situation["text"] == (
         "Replicas 0, 1, 2 and 3 have executed operation b, but the Client gets no result."
     )
+
+
+def test_the_client_shows_its_latest_result_after_operation_z():
+    requests = "".join(f"&do=request:client:submit@{10 * n}" for n in range(1, 27))
+    player = Player(f"pbft/?endless=1&live=1&until=280{requests}")
+    besides = (player.run.beside(n) for n, e in enumerate(player.run.events) if e.node == "client")
+    assert [one["status"]["name"] for one in besides if "status" in one][-1] == "has result 27"
