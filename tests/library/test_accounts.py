@@ -179,6 +179,19 @@ def test_nobody_is_said_to_wait_for_a_crash_that_is_repaired():
     assert "partition" in player.causes and "restarted" not in player.causes
 
 
+@pytest.mark.parametrize(
+    ("slug", "crash", "cut"),
+    [("kafka", "b3", "p/b1,b2,b3,c"), ("pbft", "3", "client/0,1,2,3")],
+)
+def test_survived_waits_for_the_trial_of_a_new_request(slug, crash, cut):
+    player = Player(slug).wait(40).do(f"crash:{crash}").wait(20).do(f"cut:{cut}")
+    first, run = player.now, player.wait(30).run
+    account = account_of(run, len(run.events))
+    verdicts = [account.at(tick).lines[-1].sentence for tick in range(first, first + 13)]
+    assert not any(one.startswith("Survived") for one in verdicts), verdicts
+    assert verdicts[-1].startswith("If a new request came")
+
+
 def test_signed_generals_blame_their_rounds_and_not_their_number():
     player = Player("signed-generals").try_this(0).wait(20)
     assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")

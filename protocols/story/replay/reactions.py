@@ -243,7 +243,10 @@ class Comparison:
             return False
         if not has_progress and any(one.until is None for one in causes):
             return False  # the nodes may only have given up
-        if not (has_progress or after + CALM_TICKS <= now or real.at(now).is_idle):
+        # A fault without an effect so far may block a new request, which is tried only when calm.
+        latest = max(after, self._history.faults[group.rows[-1].fault].onset.tick)
+        is_calm = latest + CALM_TICKS <= now or real.at(now).is_idle
+        if not (is_calm or any(one.at > latest for one in self._progress)):
             return False
         if real.at(ahead).problem or any(one.problem for one in real.between(now, ahead)):
             return False
