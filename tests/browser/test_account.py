@@ -7,10 +7,12 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
+from protocols import describe
 from tests.support.browser.live import tick
 from tests.support.browser.saved_pages import offline_page, page_of
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, account_of, is_last_frame, line_texts, promised
+from tests.support.library.random_faults import with_keys
 
 CRASH, RESTART, CUT = "crash:s5@17", "recover:s5@30", "cut:s1,s2/s3,s4,s5@33"
 REQUEST, NEWEST = "request:s3:submit:command=b@35", "crash:s4@35"
@@ -66,6 +68,21 @@ def test_a_fault_number_cuts_no_tick_number(person, width: int, crash: int, has_
     expect(page.locator(".dg-fault-numbers .fault-number")).to_be_visible()
     expect(page.locator(f'[data-tick="{crash + 5}"] .dg-tick')).to_be_visible()
     expect(page.locator(f'[data-tick="{crash}"] .dg-tick')).to_be_visible(visible=has_room)
+
+
+def test_a_long_verdict_and_its_button_stay_in_sight(person):
+    page = person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
+    faults = "do=request:client:pay@25&do=crash:gateway@28&do=recover:gateway@35"
+    Stage(page).open(
+        f"/{with_keys(describe('payments')['free_play'], {'until': '60'})}&{faults}#e=9999"
+    )
+    reactions = page.locator('.account-line[data-sort="outcome"]')
+    for line in ('.account-line[data-sort="violation"]', "#account .copy-picture"):
+        expect(page.locator(line)).to_be_in_viewport(ratio=1)
+    expect(reactions.first).to_be_hidden()
+    expect(reactions.last).to_be_visible()
+    page.locator("#account-more").click()
+    expect(reactions.first).to_be_visible()
 
 
 def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: Page):

@@ -1,5 +1,5 @@
-// Fits the account into the side panel. If it is too long, it leaves out the details of older faults, and then scrolls by
-// whole lines. “More” gives it the room of the state view.
+// Fits the account into the side panel. If it is too long, it leaves out the details of older faults, then the detail
+// and the first reactions of the newest one, and scrolls by whole lines. “More” gives it the room of the state view.
 import { frameAfter } from "../../player/playback.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 
@@ -25,7 +25,25 @@ export function scrollByWholeLines(list) {
     for (const line of all) set(line, { "data-outside": cut.includes(line) });
   }
 
+  /** A cause, a verdict or a button that is out of sight confuses more than a missing detail.
+   * @param {number} excess px by which the newest group is too long */
+  function leaveOut(excess) {
+    if (excess <= 0) return;
+    const parts = /** @type {HTMLElement[]} */ ([
+      ...list.querySelectorAll('[data-newest="row"] .account-detail'),
+      ...list.querySelectorAll('[data-newest][data-sort="outcome"]:has(+ [data-newest])'),
+    ]);
+    let saved = 0;
+    const needed = parts.filter(({ offsetHeight }) => {
+      const isNeeded = saved < excess;
+      saved += offsetHeight;
+      return isNeeded;
+    });
+    for (const part of needed) set(part, { "data-left-out": true });
+  }
+
   function showNewest() {
+    for (const part of list.querySelectorAll("[data-left-out]")) set(part, { "data-left-out": false });
     const count = list.children.length;
     if (count === 0) {
       overflow = { count: Infinity, height: 0 };
@@ -39,15 +57,8 @@ export function scrollByWholeLines(list) {
     show(more, isTooLong || isExpanded);
     const all = lines();
     const last = all.find((line) => line.matches(".account-actions"));
-    // A cause that is out of sight confuses more than a missing detail.
     const group = all.find((line) => line.dataset.newest);
-    if (
-      !isExpanded &&
-      last &&
-      group?.dataset.newest === "group" &&
-      bottomOf(last) - group.offsetTop > list.clientHeight
-    )
-      set(list, { "data-brief": "newest" });
+    if (!isExpanded && last && group) leaveOut(bottomOf(last) - group.offsetTop - list.clientHeight);
     // The list begins with a fault, so that no effect stands there without its cause.
     const first =
       last &&
