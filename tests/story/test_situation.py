@@ -9,6 +9,7 @@ import protocols
 from protocols import Run, loader, pictures
 from protocols.frontends.cli.run_output import display_mistakes
 from protocols.frontends.stage import Held, RunDiff
+from protocols.frontends.stage.rolling_run import RollingRun
 from tests.support.library.player import Player
 
 OWN = """
@@ -432,3 +433,7 @@ def test_a_violation_that_ends_within_its_tick_is_neither_shown_nor_kept_from_an
     assert [run.situation_at(crash)["text"] for run in (one, both)] == ["One is down.", "Fine."]
     for old, new in ((one, both), (both, one)):
         assert RunDiff(Held(old, len(old.events)), new).common_start() == crash
+        before = RollingRun(old.scenario).finish()
+        before.beside(-1)
+        branched, common = before.branch(old.scenario._replace(do=new.scenario.do))
+        assert common == crash and branched.finish().situation_at(crash) == new.situation_at(crash)

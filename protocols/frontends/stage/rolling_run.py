@@ -5,7 +5,7 @@ Of its past it keeps a few snapshots, so a change there simulates only from the 
 
 from __future__ import annotations
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator
 from functools import lru_cache
 from hashlib import sha256
@@ -23,6 +23,7 @@ from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
 from protocols.run import Run, changed_interventions, omit_layouts
+from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 from protocols.story.report.run_report import counts, end, report_basis
 
@@ -170,9 +171,16 @@ class RollingRun(Run):
             advance()
             old += islice(others, len(events) + 1 - start - len(old))
             common += sum(takewhile(bool, map(eq, old[common - start :], events[common:])))
-        if common > start and ends_step(old, common - start - 1) != ends_step(events, common - 1):
-            common -= 1  # the situation stands beside the last event of a step
-        return common
+        if common == start:
+            return common
+        tick, protocol = events[common - 1].at, self.machine.protocol
+        old += takewhile(lambda one: one.at == tick, others)
+        mine, theirs = (events, common - 1), (old, common - start - 1)
+        if violated_later_in_tick(protocol, *mine) != violated_later_in_tick(protocol, *theirs):
+            # The situations of a tick announce the violations at its end.
+            return bisect_left(events, tick, start, key=lambda one: one.at)
+        # The situation stands beside the last event of a step.
+        return common - (ends_step(*mine) != ends_step(*theirs))
 
     def _is_snapshot_due(self) -> bool:
         (before, old), live = self._snapshots[-1], self._simulation.live
