@@ -146,8 +146,9 @@ def test_the_fault_of_a_message_is_named_once(fault, word):
     assert said.count(word) == 1
 
 
-def test_the_titles_of_many_rows_do_not_overlap():
-    assert defects(storyboard_svg(run_of("gossip/?n=32&schedule=optimal&until=9"))) == []
+@pytest.mark.parametrize("query", ["n=32&schedule=optimal&until=9", "n=44&until=1"])
+def test_the_titles_of_many_rows_do_not_overlap(query):
+    assert defects(storyboard_svg(run_of(f"gossip/?{query}"))) == []
 
 
 def test_a_backoff_shows_an_error_and_a_wait():

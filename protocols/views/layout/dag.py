@@ -76,7 +76,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
             groups[f"fold row {place}"] = parts.fold_group(0, top)
             continue
         row, tall = state.rows[key], (count - 1) * pitch + height
-        if place % ceil(SMALL_PX / pitch) == 0:
+        if parts.has_title(place, pitch):
             groups |= parts.title_group(row, top + tall / 2, titles, pitch)
         if count > 1:
             bracket = Symbol(0, 0, f"M2 0h-2v{tall}h2", "muted", width=1)

@@ -112,7 +112,7 @@ def lay_out(state: ViewState, grid: Grid, whole: bool, room: int) -> Body:
             groups["rule"] = Group(0, y + 1, (Line(0, 0, right, 0, "muted", 1),))
             y += RULE_PX
         row, middle = rows[key], y + parts.cell_height(pitch) / 2
-        if place % ceil(SMALL_PX / pitch) == 0:
+        if parts.has_title(place, pitch):
             groups |= parts.title_group(row, middle, frame.left, pitch)
         if has_slots and not (fixed and key == grid.result and row.cells):
             own = key if key in state.nodes else FOLD

@@ -70,7 +70,7 @@ def lay_out(state: ViewState, whole: bool, room: int) -> Body:
     for place, key in enumerate(keys):
         if key is FOLD:
             groups[f"fold row {place}"] = parts.fold_group(0, TOP_PX + place * pitch)
-        elif place % ceil(SMALL_PX / pitch) == 0:
+        elif parts.has_title(place, pitch):
             groups |= parts.title_group(state.rows[key], tops[key] + height / 2, titles, pitch)
     visible: dict[Any, list[Any]] = {row.key: [] for row in rows}
     for row, column, cell, start, end in bars:

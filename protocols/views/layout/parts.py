@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from itertools import product
+from math import ceil
 from typing import Any, Final, NamedTuple
 
 from protocols.graphics import text_width
@@ -311,6 +312,11 @@ def _titles_width(rows: tuple[tuple[str, str], ...], is_tall: bool, least: int) 
     notes = widest(note for _, note in rows if is_tall and widest([note]) <= TITLES_MAX_PX)
     needed = max(widest(titles, bold=True), notes, least)
     return round(min(TITLES_MAX_PX, needed)) + 5
+
+
+def has_title(place: int, pitch: float) -> bool:
+    """Of rows that are lower than a line of text, only every second or third has its title."""
+    return place % ceil(LINE_PX / pitch) == 0
 
 
 def title_group(row: ShownRow, middle: float, width: int, pitch: float) -> Groups:
