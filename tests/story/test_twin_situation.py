@@ -49,6 +49,13 @@ def test_the_word_agrees_with_the_rest_of_a_random_run(slug, seed):
         assert recovers(player) == (word == "Waiting"), player
 
 
+def test_the_trial_has_the_timers_of_the_second_copy():
+    """Only its exit timer passes the token on to a node that receives it."""
+    player = Player("token-ring/?n=5&cs=3&live=1&until=30&do=request:0:want@14")
+    player.add("request:1:want@0", "request:3:want@0", "twin:0:3,resource/1,2,4@19")
+    assert not [one for one in player.situations() if one[1]] and not player.pending()
+
+
 def test_a_property_that_fails_on_one_copy_does_not_freeze_the_situation():
     writes = ("0:write:text=question@0", "1:write:text=answer@4", "2:write:text=thanks@16")
     player = Player("causal-broadcast/?n=3&live=1&until=30&do=twin:0:2/1@0")

@@ -12,7 +12,7 @@ from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.execution.twin_verdicts import TwinViews
-from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.event import Event, copied_node
 from protocols.story.facts.traffic import Traffic
 from protocols.story.facts.twin_activity import TwinActivity
 from protocols.story.readers.request_button import usual_request_of
@@ -174,10 +174,14 @@ class Moments:
 
 
 def ends_step(events: Sequence[Event], number: int) -> bool:
-    """A run has whole ticks. A crash right after a send is a part of the sender's step."""
+    """A run has whole ticks. A crash right after a send is a part of the sender's step.
+
+    A node becomes a twin in one step with the start of its second copy.
+    """
     event = events[number]
     if number + 1 == len(events):
         return True
     after = events[number + 1]
     crash_in_step = after.kind == "node-crashed" and after.at == event.at and event.kind in EFFECTS
-    return not (after.kind in EFFECTS or crash_in_step or event.kind == "coin-tossed")
+    goes_on = after.kind in EFFECTS or crash_in_step or copied_node(after)
+    return not (goes_on or event.kind == "coin-tossed")
