@@ -229,3 +229,8 @@ def test_the_replays_do_not_grow_with_the_ticks_before_or_after_a_fault(replayed
     short = len(replayed)
     record(protocols.parse(f"{RAFT}&until=2000&do=crash:s5@1000"))
     assert 0 < len(replayed) - short < 1.3 * short
+
+
+def test_a_row_names_all_nodes_but_one_together():
+    player = Player("raft").wait(20).do("cut:s1,s2,s3,s4~s5").wait(5)
+    assert "The links from all other nodes to S5 are down" in player.account[0]

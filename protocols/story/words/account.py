@@ -313,13 +313,13 @@ def _no_effect(protocol: Protocol, fault: RunFault, found: NoEffect) -> str:
         return f"{said} {why_no_effect(protocol, twin, found.channels)}"
     if found.has_changed_state:
         return said
-    return f"{said} {_no_hit(fault) or 'It changed no message.'}"
+    return f"{said} {_no_hit(fault) or 'This fault has changed no message.'}"
 
 
 def _no_hit(fault: RunFault) -> str:
     match fault.parts:
         case [do.Cut(), *_]:
-            return "It has dropped no message."
+            return "This fault has dropped no message."
         case [do.Crash() | do.PowerLoss(), *_]:
             return "It has missed no message."
         case [do.Traitor(), *_]:

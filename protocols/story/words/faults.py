@@ -18,6 +18,8 @@ from protocols.story.words.events import timer_title
 
 NODES_NAMED_MAX: Final = 6
 """nodes of one list; more are counted"""
+OTHERS_NAMED_MAX: Final = 3
+"""nodes of a list that has all but one"""
 MESSAGES_NAMED_MAX: Final = 2
 """messages with the same fate; more are counted"""
 COMMON_NOUNS: Final = ("Client", "Server", "Worker")
@@ -100,8 +102,13 @@ def timer_named(protocol: Protocol, timer: str) -> str:
 
 
 def way_named(protocol: Protocol, groups: Sequence[Sequence[str]], oneway: bool) -> str:
-    """“from S1 to S2”, or “between S1 and S2”."""
-    one, *others = (nodes_named(protocol, group) for group in groups)
+    """“from S1 to S2”, “from S1 to all other nodes”, or “between S1 and S2”."""
+    one, *others = (
+        "all other nodes"
+        if len(group) == len(protocol.places) - 1 > OTHERS_NAMED_MAX
+        else nodes_named(protocol, group)
+        for group in groups
+    )
     return f"from {one} to {others[0]}" if oneway else f"between {listed([one, *others])}"
 
 
