@@ -234,3 +234,10 @@ def test_the_replays_do_not_grow_with_the_ticks_before_or_after_a_fault(replayed
 def test_a_row_names_all_nodes_but_one_together():
     player = Player("raft").wait(20).do("cut:s1,s2,s3,s4~s5").wait(5)
     assert "The links from all other nodes to S5 are down" in player.account[0]
+
+
+def test_a_scenario_tries_a_new_request_as_free_play_does():
+    link = "lease/?do=request:c1:change:value=a@0&do=crash:lock@31&do=pause:c1@3-20"
+    scenario, live = Player(link), Player(f"{link}&live=1&until=60")
+    assert scenario.title == live.title == "Lease: a crash would hinder a new request"
+    assert scenario.account[-2:] == live.account[-2:]

@@ -218,16 +218,14 @@ class Finder:
         return steps_between(history.replay(history.everything, first), first, last)
 
     def _trial(self, now: int, start: int) -> Finding | None:
-        """In a live run, the main button is tried once the nodes are calm."""
+        """The main button is tried once the nodes are idle, or in a live run, calm."""
         history, last = self._history(now), self._last_watched(now)
-        if not history.scenario.live:
-            return None
         change = max([history.last_change, *(one.at for one in history.shown[-1:])])
         if change > last:
             return None
         with suppress(Unanswered):
             state = history.replay(history.everything, change).at(min(last, change + CALM_TICKS))
-            if state.is_idle or change + CALM_TICKS <= last:
+            if state.is_idle or (history.scenario.live and change + CALM_TICKS <= last):
                 return self._blockers(max(state.at, change), start)
         return None
 
