@@ -57,3 +57,9 @@ def test_ben_or_says_why_a_vote_is_missing():
 def test_hotstuff_names_the_quorum_that_needs_a_traitor():
     player = Player("hotstuff").do("crash:2", "traitor:5:equivocate").wait(20)
     assert "5 of 6 votes, so the next commit depends on Replica 5." in player.situation["text"]
+
+
+def test_zab_does_not_suggest_that_a_crashed_server_had_not_committed():
+    player = Player("zab/?start=empty&live=1&until=25&do=request:z3:submit:value=a@14")
+    assert "Both running servers have committed" in player.do("crash:z2").situation["text"]
+    assert "All 3 servers have committed" in player.do("recover:z2").situation["text"]

@@ -228,11 +228,15 @@ def _short(transactions: Sequence[str]) -> str:
     return ", ".join(transactions) if count <= 2 else f"{count} transactions"
 
 
-def _history_cells(server: Server) -> dict[int, Cell]:
+def _committed(server: Server) -> list[str]:
     """Reads `ever_committed` instead of `committed`, which a crash resets."""
     known = server.known()
+    return known[: common_prefix(known, server.ever_committed)]
+
+
+def _history_cells(server: Server) -> dict[int, Cell]:
+    known, committed = server.known(), len(_committed(server))
     on_disk = common_prefix(known, server.flushed("history"))
-    committed = common_prefix(known, server.ever_committed)
     return {
         at: _transaction_cell(one, on_disk=at <= on_disk, committed=at <= committed)
         for at, one in enumerate(known, 1)
@@ -258,13 +262,17 @@ def result_of(protocol: Zab, view: View) -> str:
     up = view.up(Server)
     leader = protocol.newest_leader(up)
     leads = f"{leader.title} leads epoch {leader.current_epoch}." if leader else "Nobody leads."
-    most = max((server.known()[: server.committed] for server in up), key=len, default=[])
+    committed = {server.id: _committed(server) for server in up}
+    most = max(committed.values(), key=len, default=[])
     if not (view.faulty or any(server.known() for server in up)):
         return as_far_as_fits(leads, "All logs are empty.")
     if not most:
         return as_far_as_fits(leads, "No live server has committed a transaction.")
-    servers = [server for server in up if server.committed == len(most)]
+    servers = [server for server in up if committed[server.id] == most]
     who = all_or_named(servers, protocol.n, "server")
+    if 1 < len(servers) == len(up) < protocol.n:
+        # Their titles would suggest that a crashed server has not.
+        who = all_or_named(servers, len(up), "running server")
     return as_far_as_fits(leads, f"{who} committed {transactions_in_words(most)}.")
 
 
