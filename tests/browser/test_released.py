@@ -50,3 +50,11 @@ def test_released_links_show_their_title_and_all_notes(page):
         expect(page).to_have_title(re.compile(released["title"]))
         notes = [one["note"] for one in released["moments"] if one["note"]]
         expect(page.locator(".senders-note")).to_contain_text(notes)
+
+
+def test_a_released_link_with_a_second_run_opens_compared(page):
+    for released in load("comparisons.json").values():
+        page.goto(released["link"])
+        expect(page.locator("#differences")).to_be_visible()
+        for name in released["original_arrows"]:
+            expect(page.locator(f'.dg-ghost[data-ghost="{name}"]')).to_have_count(1)

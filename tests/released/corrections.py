@@ -86,7 +86,7 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "hotstuff/free-play/27d0431c/some-faults",
         ],
     },
-    UNRELEASED: {
+    "f84c88df": {
         "With several writers, a client persists its sequence number, so it never reuses one.": [
             "abd-register/preset/forgets-name",
             "abd-register/preset/forgets-name/random-network",
@@ -94,4 +94,5 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "abd-register/preset/two-writers/random-network",
         ],
     },
+    UNRELEASED: {},
 }

@@ -103,7 +103,7 @@ async def lesson(url: str) -> dict[str, Any]:
             await group.vote(first, 2, SECOND_VOTE)
             await group.do(phase={"question": first, "to": "reveal"})
             await group.do(phase={"question": first, "to": "done"})
-            await group.do(unseat=group.students[3].welcome["seat"])
+            await group.do(unseat=group.students.pop().welcome["seat"])
             reason = "A node that receives an Election from a lower id starts its own."
             text = {"text": "Does Node 2 start an election?", "answer": 1, "because": reason}
             second = await group.do(ask={**about, **text, "options": ["no", "yes"]})
@@ -214,8 +214,18 @@ async def offered_question(url: str) -> dict[str, Any]:
         return await group.told(url)
 
 
+async def hold(url: str) -> dict[str, Any]:
+    """The host has crashed the leader, and the class sees the run only up to that crash."""
+    group = Group(url, await new_room(url, FREE_PLAY.format(60)), 2)
+    held = {"count": 122, "since": 121, "changes": ["crash:s4@20"]}
+    async with people(group.host, *group.students):
+        changed = f"{FREE_PLAY.format(60)}&do=crash:s4@20"
+        await group.do(show={"scenario": changed, "playhead": {"count": 122}, "held": held})
+        return await group.told(url)
+
+
 async def rooms(url: str) -> Entries:
-    kinds = (lesson, prepared_lesson, games, handed_over, free_play, offered_question)
+    kinds = (lesson, prepared_lesson, games, handed_over, free_play, offered_question, hold)
     return {make.__name__: await make(url) for make in kinds}
 
 

@@ -27,6 +27,7 @@ from tests.support.serving import Site, migrate
 RELEASES: Final = sorted(path.stem for path in (HERE / "rooms").glob("*.sql"))
 WITH_LESSONS: Final = [name for name in RELEASES if "prepared_lesson" in load(f"rooms/{name}.json")]
 WITH_FREE_PLAY: Final = [name for name in RELEASES if "free_play" in load(f"rooms/{name}.json")]
+WITH_HOLDS: Final = [name for name in RELEASES if "hold" in load(f"rooms/{name}.json")]
 NOW: Final = int(time.time())
 Servers = Callable[[Path, str], str]
 
@@ -117,8 +118,7 @@ async def test_everybody_returns_to_the_room_as_it_was(url: str, rooms: Entries)
         for one in room["people"]:
             now = await welcomed(url, room, token=one["token"])
             assert {key: now[key] for key in one} == one, name
-            assert not lost(room["state"], now["state"]), name
-            assert (now["state"]["held"], now["state"]["holds"]) == (None, True), name
+            assert not lost({"held": None, "holds": True} | room["state"], now["state"]), name
 
 
 def test_the_pages_of_each_room_open(url: str, rooms: Entries):
@@ -217,6 +217,18 @@ async def test_a_class_in_free_play_goes_on(changed_url: str, rooms: Entries):
         await student.until(lambda: student.run.events[-1]["at"] == 100)
         crashes = [one["at"] for one in student.run.events if one["kind"] == "node-crashed"]
         assert crashes == [50]
+
+
+@pytest.mark.parametrize("release", WITH_HOLDS, indirect=True)
+async def test_a_class_halts_at_the_fault_until_the_host_goes_on(changed_url: str, rooms: Entries):
+    room = rooms["hold"]
+    host, student, _ = (back(changed_url, room, one["seat"]) for one in room["people"])
+    async with people(host, student):
+        await run_of(student, room["state"]["held"]["count"])
+        assert student.run.events[-1]["kind"] == "node-crashed"
+        assert "situation" not in student.run.events[-1]
+        await host.do(show={"scenario": room["state"]["scenario"], "playhead": {"count": 200}})
+        await student.until(lambda: student.run.events[-1]["at"] > 50)
 
 
 async def test_a_game_goes_on(changed_url: str, rooms: Entries):
