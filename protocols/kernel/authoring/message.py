@@ -86,7 +86,8 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
     `label` is the text on the arrow, a template over the fields. `tint` names the field whose value
     decides the arrow's colour. `says` is what the sender tells the receiver, as a sentence in its
     own words, also a template: “Will you vote for me in term {term}?”. `reply` and `quiet` are
-    those of Arrow.
+    those of Arrow. `added` names fields that the message got after links were shared. Events leave
+    them out while they are 0, false or empty, so that those links keep their events.
     """
 
     kind: ClassVar[str] = "Message"
@@ -96,6 +97,7 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
     _says: ClassVar[str] = ""  # a field may be called `says`
     _reply: ClassVar[bool] = False
     _quiet: ClassVar[bool] = False
+    _added: ClassVar[tuple[str, ...]] = ()
 
     def __init_subclass__(
         cls,
@@ -105,12 +107,13 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
         *,
         reply: bool = False,
         quiet: bool = False,
+        added: tuple[str, ...] = (),
     ) -> None:
         """Reads the declared fields and gives each a position in the tuple."""
         cls.kind = cls.__name__
         cls.label = label or cls.kind
         cls.tint = tint
-        cls._says, cls._reply, cls._quiet = says, reply, quiet
+        cls._says, cls._reply, cls._quiet, cls._added = says, reply, quiet, added
         names = [name for name, hint in cls.__annotations__.items() if "ClassVar" not in str(hint)]
         cls.fields = tuple(Field(name, _domain(cls, name)) for name in names)
         for place, name in enumerate(names, start=1):
@@ -157,7 +160,9 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
     def body(self) -> dict[str, Any]:
         """The fields as JSON knows them, and each instance but the first."""
         body = {field.name: plain(self[place]) for place, field in enumerate(self.fields, 1)}
-        return body if len(self) == len(body) + 1 else body | {"instance": self[-1]}
+        if self._added:
+            body = {name: value for name, value in body.items() if value or name not in self._added}
+        return body if len(self) == len(self.fields) + 1 else body | {"instance": self[-1]}
 
     @cached_property
     def _body_json(self) -> str:

@@ -57,15 +57,30 @@ class Ghost(NamedTuple):
     """Marks a history variable."""
 
     default: Any
+    in_events: bool = True
 
 
-def ghost(default: T) -> T:
+class HiddenName(str):
+    """The name of a field that only Python reads: JSON and digests leave it out."""
+
+    __slots__ = ()
+
+
+def ghost(default: T, *, in_events: bool = True) -> T:
     """A history variable: a field that records the past for the properties.
 
     Handlers write it and never read it. A crash does not change it, although it is not persisted: a
     property such as “no two nodes were ever leader in the same term” needs it.
+
+    With `in_events=False`, the page, the JSON and the digest leave it out, so that links from
+    before this field keep their events.
     """
-    return cast(T, Ghost(default))
+    return cast(T, Ghost(default, in_events))
+
+
+def visible(state: Iterable[tuple[str, Hashable]]) -> list[tuple[str, Hashable]]:
+    """These pairs of a field and its value, without the history variables outside of events."""
+    return [pair for pair in state if type(pair[0]) is not HiddenName]
 
 
 class NodeField(NamedTuple):
@@ -454,4 +469,6 @@ def _field(role: type[Node[Any]], name: str) -> NodeField:
         default = freeze(declared.default if kept or past else declared)
     except TypeError as error:
         raise Misdeclared(f"The default of {role.__name__}.{name}: {error}.", role, name) from error
+    if past and not declared.in_events:
+        name = HiddenName(name)
     return NodeField(name, default, kept, past, isinstance(declared, Buffered))

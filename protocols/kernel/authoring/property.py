@@ -17,6 +17,7 @@ from protocols.kernel.common.errors import Misdeclared
 
 N = TypeVar("N", bound=Node[Any])
 Judge = Callable[[Any, "View"], str | None]
+Premise = Callable[[Any, "View"], object]
 Roles = tuple[type[Node[Any]], ...]
 
 
@@ -43,6 +44,7 @@ class Property(NamedTuple):
     ends: bool = False
     title: str = ""
     trusts: Roles = ()
+    premise: Premise | None = None
 
 
 class Violation(str):
@@ -111,7 +113,7 @@ TITLED = re.compile(r"([A-Z][\w-]*(?: [\w-]+){0,3}): (.)(.*)")
 
 
 def _property(
-    nature: Nature, sentence: str, title: str, *, ends: bool = False
+    nature: Nature, sentence: str, title: str, *, ends: bool = False, premise: Premise | None = None
 ) -> Callable[[Judge], Property]:
     given: object = sentence  # the method itself, where an author forgets the sentence
     if not isinstance(given, str):
@@ -121,9 +123,10 @@ def _property(
     def decorate(judge: Judge) -> Property:
         name = judge.__name__
         found = TITLED.fullmatch(sentence)
+        made = Property(name, nature, sentence, judge, ends, premise=premise)
         if not title and found:  # “Agreement: no two nodes decide differently”
-            return Property(name, nature, found[2].upper() + found[3], judge, ends, found[1])
-        return Property(name, nature, sentence, judge, ends, title or _plain_title(name))
+            return made._replace(sentence=found[2].upper() + found[3], title=found[1])
+        return made._replace(title=title or _plain_title(name))
 
     return decorate
 
@@ -133,13 +136,17 @@ def _plain_title(name: str) -> str:
     return name.upper() if re.fullmatch(r"[a-z]+\d+", name) else name.replace("_", " ").capitalize()
 
 
-def safety(sentence: str, *, title: str = "", trusts: Roles = ()) -> Callable[[Judge], Property]:
+def safety(
+    sentence: str, *, title: str = "", trusts: Roles = (), premise: Premise | None = None
+) -> Callable[[Judge], Property]:
     """Must hold at the end of every tick; once violated, it stays violated.
 
     `sentence` is the whole rule, `title` its textbook name, such as “Agreement”. `trusts` has the
     roles whose records the property needs: it is not judged while such a node is a traitor.
+    `premise(protocol, view)` says whether there is something to judge, such as a decision. Until it
+    has been true once, the page does not say that the property holds. It changes no verdict.
     """
-    declare = _property(Nature.SAFETY, sentence, title)
+    declare = _property(Nature.SAFETY, sentence, title, premise=premise)
     if not _are_roles(trusts):
         said = f"`trusts` of @safety is a tuple of roles, not {trusts!r}."
         raise Misdeclared(f"{said} Write `trusts=(Storage,)`.")
@@ -162,13 +169,17 @@ def _are_roles(given: object) -> bool:
     )
 
 
-def liveness(sentence: str, *, title: str = "", ends: bool = False) -> Callable[[Judge], Property]:
+def liveness(
+    sentence: str, *, title: str = "", ends: bool = False, premise: Premise | None = None
+) -> Callable[[Judge], Property]:
     """Must be reached; until then it is pending, and violated once nothing more can happen.
 
     `ends`: the run ends once the property is reached and the nodes have reacted to all
-    interventions, for protocols that would run for ever.
+    interventions, for protocols that would run for ever. `premise(protocol, view)` says whether
+    there is something to judge, such as a request of a running client. While it is false, the page
+    does not say that the property holds. It changes no verdict.
     """
-    return _property(Nature.LIVENESS, sentence, title, ends=ends)
+    return _property(Nature.LIVENESS, sentence, title, ends=ends, premise=premise)
 
 
 def witness(sentence: str, *, title: str = "") -> Callable[[Judge], Property]:

@@ -8,6 +8,7 @@ from json.encoder import encode_basestring as quoted
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.node import visible
 from protocols.kernel.common.twins import Sides, identity
 from protocols.kernel.common.values import canonical_json, encodable, plain
 
@@ -111,8 +112,8 @@ class Event(NamedTuple):
             shown["by"] = self.by
         if self.cause is not None:
             shown["cause"] = self.cause
-        if self.state:
-            shown["state"] = {name: plain(value) for name, value in self.state}
+        if state := visible(self.state):
+            shown["state"] = {name: plain(value) for name, value in state}
         if self.why:
             shown["why"] = self.why
         if self.rule:
@@ -170,7 +171,7 @@ def _frequent_event(event: Event) -> str:
     more = event.more
     if honest or by or not (node and cause):
         return ""
-    fields = f',"state":{_state_json(event)}' if state else ""
+    fields = _state_json(event) if state else ""
     if message and sender and receiver and body and not more:
         return (
             f'{{"at":{at},"body":{body._body_json},"cause":{quoted(cause)},'
@@ -188,7 +189,8 @@ def _frequent_event(event: Event) -> str:
 
 
 def _state_json(event: Event) -> str:
-    return canonical_json({name: encodable(value) for name, value in event.state})
+    state = {name: encodable(value) for name, value in visible(event.state)}
+    return f',"state":{canonical_json(state)}' if state else ""
 
 
 @lru_cache(4_096)

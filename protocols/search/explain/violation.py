@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.node import visible
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.authoring.state_warning import state_warning
@@ -174,7 +175,7 @@ def _reasoned(run: Run, seq: int) -> str:
     A step for which the author has written neither gets the fields that it changes.
     """
     event, text = run.events[seq], run.tell(seq)
-    changes = (f"{field} = {values.text(value)}" for field, value in event.state)
+    changes = (f"{field} = {values.text(value)}" for field, value in visible(event.state))
     why = event.why or ("" if event.text else ", ".join(changes))
     first, _, rest = why.partition(": ")
     why = rest if first in text else why

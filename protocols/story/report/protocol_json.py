@@ -13,7 +13,7 @@ from protocols.kernel.authoring.fault import Fault, in_order
 from protocols.kernel.authoring.handler import Request
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION
-from protocols.kernel.authoring.node import Node
+from protocols.kernel.authoring.node import HiddenName, Node
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.preset import Preset
 from protocols.kernel.authoring.protocol import Protocol
@@ -168,6 +168,7 @@ def _role(role: type[Node[Any]]) -> dict[str, Any]:
                 **({"flushed_of": f.flushed_of} if f.flushed_of else {}),
             }
             for f in role.fields
+            if not isinstance(f.name, HiddenName)
         ],
         "requests": [
             {

@@ -6,6 +6,7 @@ from collections import Counter
 from typing import Final
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes, for_faulty
+from protocols.kernel.authoring.node import visible
 from protocols.kernel.authoring.property import Nature, Roles
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.authoring.state_warning import state_warning
@@ -188,7 +189,9 @@ def nodes(live: LiveRun) -> dict[str, NodeReport]:
             "title": place.seat.title,
             "faulty": place.seat.id in world.traitors or node in world.crashed,
             "up": node not in world.down,
-            "state": {name: plain(v) for name, v in live.machine.fields(node, world.states[node])},
+            "state": {
+                name: plain(v) for name, v in visible(live.machine.fields(node, world.states[node]))
+            },
         }
         for node, place in with_second_copies(live.places, world.twins).items()
     }
