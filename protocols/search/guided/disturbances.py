@@ -6,13 +6,11 @@ at once rarely makes enough progress to violate anything.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Mapping
 from typing import Final
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
-from protocols.kernel.authoring.handler import Requested
 from protocols.kernel.authoring.strategy import person
-from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario import intervention as do
 from protocols.search.guided.requests import REQUESTS_MAX, Requests, random_requests
@@ -110,20 +108,9 @@ class Actions:
             tick = run.world.now + 1 + (self._stream.below(3) if number else 0)
             for drawn in random_requests(self._requests, run.spent.requests, self._stream):
                 one = do.Request(*drawn, tick)
-                if identity(one.node) in running and one not in run.done and self._has_effect(one):
+                if identity(one.node) in running and one not in run.done and run.has_effect(one):
                     run.plan(one)
                     break
-
-    def _has_effect(self, one: do.Request) -> bool:
-        run = self._run
-        if run.world.now < 0 or one.node not in run.world.states:  # it has not started
-            return True
-        state = run.world.states[one.node]
-        try:
-            step = run.live.machine.step(one.node, state, Requested(one.name, one.args), _first)
-        except ProtocolBug:  # the run reports it, with the link that shows it
-            return True
-        return step is not None and (step.state != state or bool(step.effects))
 
     def _fire(self) -> None:
         run, world = self._run, self._run.world
@@ -170,7 +157,3 @@ class Actions:
         sides = (tuple(group), tuple(rest))
         kind = do.Hold if run.allowance.delay is None and stream.happens(20) else do.Cut
         run.plan(kind(sides[:: stream.choice((1, -1))], stream.happens(20), tick))
-
-
-def _first(_node: str, _name: str, options: tuple[Hashable, ...]) -> Hashable:
-    return options[0]

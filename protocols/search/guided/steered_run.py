@@ -6,10 +6,12 @@ The scenario with all these interventions has the same run.
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Hashable
 from heapq import heappush
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault
+from protocols.kernel.authoring.handler import Requested
 from protocols.kernel.common.errors import ProtocolBug
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario import intervention as do
@@ -81,6 +83,24 @@ class SteeredRun:
             deque(simulate(self.as_scenario()), maxlen=0)  # raises it with the link that shows it
             raise
 
+    def advance_to(self, tick: int) -> None:
+        """Simulates all ticks up to this one."""
+        until, self.live.until = self.live.until, tick
+        while self.advance():
+            pass
+        self.live.until = until
+
+    def has_effect(self, one: do.Request) -> bool:
+        """Whether the node would act on this request now."""
+        if self.world.now < 0 or one.node not in self.world.states:  # it has not started
+            return True
+        state = self.world.states[one.node]
+        try:
+            step = self.live.machine.step(one.node, state, Requested(one.name, one.args), _first)
+        except ProtocolBug:  # the run reports it, with the link that shows it
+            return True
+        return step is not None and (step.state != state or bool(step.effects))
+
     def allows(self, fault: AnyFault, node: str | None = None) -> bool:
         """Whether one more such fault may happen, to this node or to any."""
         return self.spent.allows(fault, node)
@@ -136,3 +156,7 @@ class SteeredRun:
                 self.spent = self.spent.with_request()
             elif type(one) not in UNCOUNTED and (fault := MENU.get(do.kind_of(one))):
                 self.spent = self.spent.with_fault(fault, getattr(one, "node", None))
+
+
+def _first(_node: str, _name: str, options: tuple[Hashable, ...]) -> Hashable:
+    return options[0]

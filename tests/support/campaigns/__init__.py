@@ -1,0 +1,164 @@
+"""Campaigns that look for faults in the rules of any protocol.
+
+Each is a function of a slug and a seed that yields cases. `findings` checks them, and counts what
+took effect. `python -m tests.support.campaigns` runs them for a given time.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cache
+from itertools import count
+from random import Random
+from typing import NamedTuple
+
+import protocols
+from protocols import Fault, Refused, Run, Scenario
+from protocols.kernel.scenario import intervention as do
+from protocols.search.guided import partition_stories as stories
+from protocols.search.guided.allowance import allowance_of
+from protocols.search.random_walk.random_stream import RandomStream
+from tests.support.campaigns import random_faults as faults
+from tests.support.campaigns.checks import Checked, Finding, is_tolerated
+from tests.support.campaigns.settings import cluster_sizes, free_play, setting
+from tests.support.campaigns.stalls import reason_for
+
+CHANGED_SHARES = (0, 0, 0.2, 0.5)
+"""of the parameters"""
+PAGE_EVERY_RUNS = 13
+"""Reading the views and situations takes several times as long as the other checks."""
+CHANGES_OF_A_KIND = 16
+"""for each partition story"""
+LATE_TICKS = (3, 20, 60)
+
+
+class Case(NamedTuple):
+    """`original` is the run that the scenario changes in one place; its own stall is no finding."""
+
+    scenario: Scenario
+    original: Checked | None = None
+    is_rolling: bool = False
+
+
+def _drawn(slug, seed, disturb):
+    sizes = (*cluster_sizes(slug), {})
+    for number in count():
+        rng = Random(f"{slug} {seed} {number} {disturb.__name__}")
+        start = setting(slug, sizes[number % len(sizes)], rng.choice(CHANGED_SHARES), rng)
+        with suppress(protocols.errors.LinkFull):
+            yield disturb(start, number + number // len(sizes), rng)
+
+
+def random_runs(slug: str, seed: int) -> Iterator[Case]:
+    """Endless. The smallest cluster, a large one and one like free play's take turns."""
+    return map(Case, _drawn(slug, seed, faults.with_random_faults))
+
+
+def rolling_restarts(slug: str, seed: int) -> Iterator[Case]:
+    """Endless, or empty if the protocol tolerates no restart."""
+    if faults.restartable(setting(slug, {}, 0, Random(0)).protocol):
+        for one in _drawn(slug, seed, faults.with_rolling_restarts):
+            yield Case(one, is_rolling=True)
+
+
+def partition_stories(slug: str, seed: int) -> Iterator[Case]:
+    """Stories, each followed by some single changes. Empty if no partition is tolerated."""
+    small, large = cluster_sizes(slug)
+    rng, stream = Random(f"{slug} {seed}"), RandomStream(slug, seed)
+    for number in count():
+        start = setting(slug, (large, large, small)[number % 3], 0, rng)
+        allowance = allowance_of(start.protocol, None, is_beyond=False)
+        if not allowance.is_free(Fault.PARTITION):
+            return
+        story = stories.partition_story(start, faults.machine_of(start), allowance, stream)
+        scenario = story.scenario.doing(story.scenario.do)
+        yield Case(scenario)
+        original = Checked(Run(scenario))
+        for changes in (stories.leaks(story), stories.restarts(story, allowance)):
+            for change in stream.shuffled(changes)[:CHANGES_OF_A_KIND]:
+                yield Case(scenario.doing([*scenario.do, *change.added]), original)
+
+
+def short_partitions(slug: str, seed: int) -> Iterator[Case]:
+    """Free play in both cluster sizes. One node is cut off for the tick of one of its sends."""
+    rng, usual = Random(f"{slug} {seed}"), free_play(slug)
+    for size in cluster_sizes(slug):
+        scenario = setting(slug, size, 0, rng)
+        for request in usual.do:
+            with suppress(Refused):  # the cluster lacks that node
+                scenario = scenario.add(str(request))
+        yield from _each_changed([Run(scenario).finish()], _isolations, rng)
+
+
+def changed_presets(slug: str, seed: int) -> Iterator[Case]:
+    """Free play and each tolerated preset. One message is late, or comes twice."""
+    presets = (protocols.parse(one["query"]) for one in protocols.describe(slug)["presets"])
+    safe = (one for one in (free_play(slug), *presets) if not one.protocol.budget().nothing)
+    runs = filter(is_tolerated, (Run(one).finish() for one in safe))
+    return _each_changed(runs, _delays_and_duplicates, Random(seed))
+
+
+def _each_changed(runs, changes_of, rng):
+    """In a random order, so that the first ones are a sample."""
+    changes, checked = [], cache(lambda scenario: Checked(Run(scenario)))
+    for run in runs:
+        last = max([run.world.now, 1, *(getattr(one, "at", 0) for one in run.scenario.do)])
+        live = run.scenario._replace(live=True, until=last + 1)
+        allowance = allowance_of(live.protocol, None, is_beyond=False)
+        sends = [sent for sent, end in stories.distinct_messages(run.events) if not end.by]
+        changes += [(live, added) for added in changes_of(live, allowance, sends)]
+    rng.shuffle(changes)
+    for scenario, added in changes:
+        with suppress(Refused):  # the preset itself changes this message
+            yield Case(scenario.doing([*scenario.do, *added]), checked(scenario))
+
+
+def _isolations(scenario, allowance, sends):
+    if allowance.is_free(Fault.PARTITION):
+        for node, tick in dict.fromkeys((one.sender, one.at) for one in sends):
+            others = tuple(one for one in scenario.protocol.places if one != node)
+            yield [do.Cut(((node,), others), False, tick), do.Heal(tick + 1)]
+
+
+def _delays_and_duplicates(scenario, allowance, sends):
+    slack = max(LATE_TICKS) if allowance.delay is None else allowance.delay - scenario.network.hi
+    delays = sorted({min(ticks, slack) for ticks in LATE_TICKS if slack > 0})
+    for sent in sends:
+        yield from ([do.Delay(sent.message, ticks)] for ticks in delays)
+        if allowance.is_free(Fault.DUPLICATE):
+            yield [copy := do.Copy(sent.message, 1)]
+            yield from ([copy, do.Delay(f"{sent.message}*2", ticks)] for ticks in delays[:2])
+
+
+CAMPAIGNS = (random_runs, rolling_restarts, partition_stories, short_partitions, changed_presets)
+
+
+def unexplained(case: Case, counts: Counter, *, reads_page: bool = False) -> Finding | None:
+    """Checks one case, and adds to `counts` what took effect in it."""
+    original = case.original
+    run = original.run.branch(case.scenario)[0] if original else Run(case.scenario)
+    checked = Checked(run, reads_page=reads_page)
+    if not is_tolerated(checked.run, counts_nodes=not case.is_rolling):
+        counts["not tolerated"] += 1
+        return None
+    counts.update(_effects(case.scenario, checked.run), runs=1, served=int(checked.was_served))
+    found, known = checked.finding, original and original.finding
+    if found and (reason_for(found) or (known and known.kind == found.kind == "stall")):
+        counts["explained"] += 1
+        return None
+    return found
+
+
+def _effects(scenario, run):
+    for one in scenario.do:
+        yield f"{do.kind_of(one)} drawn"
+        if str(one) in run.world.effective:
+            yield do.kind_of(one)
+            if type(one) is do.Recover:
+                yield f"recover {scenario.protocol.places[one.node].seat.role.__name__}"
+
+
+def findings(cases: Iterable[Case], counts: Counter) -> Iterator[tuple[Case, Finding]]:
+    for number, case in enumerate(cases):
+        if found := unexplained(case, counts, reads_page=number % PAGE_EVERY_RUNS == 2):
+            yield case, found
