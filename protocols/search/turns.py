@@ -16,6 +16,7 @@ from protocols.kernel.scenario.validation import legal
 from protocols.search.guided.allowance import allowance_of
 from protocols.search.guided.campaign import Campaign, Suspect
 from protocols.search.guided.paced import PacedCampaign
+from protocols.search.guided.partition_campaign import PartitionCampaign
 from protocols.search.guided.requests import REQUESTS_MAX
 from protocols.search.guided.variants import Variants
 from protocols.search.random_walk.random_stream import RandomStream
@@ -40,6 +41,8 @@ PACED_UNTIMED_PERCENT: Final = 30
 BEYOND_PERCENT: Final = 15
 UNTIMED_BEYOND_PERCENT: Final = 4
 """with a deliberate bug: turns that also use faults that the protocol does not tolerate"""
+STORY_PERCENT: Final = 15
+"""of all events, those of partition stories, which begin after the timed turns"""
 DRAWS: Final = 4
 """random settings in each turn, whose counts are the shares of the turns"""
 
@@ -78,9 +81,15 @@ class Turns:
         self._may_be_untimed = self._can_be_untimed(main, is_beyond=False)
         self._is_paced = faults is None and is_paced(main.protocol)
         self._untimed_percent = PACED_UNTIMED_PERCENT if self._is_paced else UNTIMED_PERCENT
+        self._stories = PartitionCampaign(scenario, self._variants, faults, wanted)
 
     def take(self, stream: RandomStream) -> Iterator[Suspect]:
         """Some stretches of one campaign."""
+        is_late = self._turns.total() >= TIMED_TURNS
+        is_behind = 100 * self._stories.events < STORY_PERCENT * self.events
+        if is_late and is_behind and self._stories.is_possible:
+            yield from self._stretches(self._stories, TURN_EVENTS, stream)
+            return
         if sum(one.events for one in self._campaigns.values()) > KEPT_EVENTS:
             self._campaigns.clear()
         self._shares.update(self._draw(stream) for _ in range(DRAWS))
@@ -90,7 +99,15 @@ class Turns:
             self._campaigns[setting] = self._new_campaign(setting)
         campaign = self._campaigns[setting]
         features = len(campaign.archive)
-        end = self.events + (EXHAUSTED_EVENTS if setting in self._exhausted else TURN_EVENTS)
+        events = EXHAUSTED_EVENTS if setting in self._exhausted else TURN_EVENTS
+        yield from self._stretches(campaign, events, stream)
+        is_exhausted = len(campaign.archive) == features
+        (self._exhausted.add if is_exhausted else self._exhausted.discard)(setting)
+
+    def _stretches(
+        self, campaign: AnyCampaign | PartitionCampaign, events: int, stream: RandomStream
+    ) -> Iterator[Suspect]:
+        end = self.events + events
         while self.events < end:
             before = campaign.events
             suspect = campaign.stretch(stream)
@@ -98,8 +115,6 @@ class Turns:
             self.events += max(campaign.events - before, 1)
             if suspect:
                 yield suspect
-        is_exhausted = len(campaign.archive) == features
-        (self._exhausted.add if is_exhausted else self._exhausted.discard)(setting)
 
     def _draw(self, stream: RandomStream) -> Setting:
         if self._is_paced and stream.happens(PACED_PERCENT):
