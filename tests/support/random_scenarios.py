@@ -1,7 +1,8 @@
 """Random legal scenarios of any protocol, from its description alone.
 
 A first run shows which messages, timers and coins there are; the interventions then name what
-really occurs, and now and then something that does not.
+really occurs, and now and then something that does not. That tests the kernel and the pictures.
+For the rules of a protocol, use tests/support/campaigns/, whose faults come with their repairs.
 """
 
 from __future__ import annotations

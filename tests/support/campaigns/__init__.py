@@ -20,7 +20,7 @@ from protocols.search.guided.allowance import allowance_of
 from protocols.search.random_walk.random_stream import RandomStream
 from tests.support.campaigns import random_faults as faults
 from tests.support.campaigns.checks import Checked, Finding, is_tolerated
-from tests.support.campaigns.settings import cluster_sizes, free_play, setting
+from tests.support.campaigns.settings import cluster_sizes, free_play, setting, unusual_setting
 from tests.support.campaigns.stalls import reason_for
 
 CHANGED_SHARES = (0, 0, 0.2, 0.5)
@@ -29,6 +29,8 @@ PAGE_EVERY_RUNS = 13
 """Reading the views and situations takes several times as long as the other checks."""
 CHANGES_OF_A_KIND = 16
 """for each partition story"""
+ROLES_SHIFT_RUNS = 12
+"""after which the roles' turns to crash shift, so that each role meets each size of cluster"""
 LATE_TICKS = (3, 20, 60)
 
 
@@ -38,6 +40,7 @@ class Case(NamedTuple):
     scenario: Scenario
     original: Checked | None = None
     is_rolling: bool = False
+    needs_progress: bool = True
 
 
 def _drawn(slug, seed, disturb):
@@ -46,12 +49,21 @@ def _drawn(slug, seed, disturb):
         rng = Random(f"{slug} {seed} {number} {disturb.__name__}")
         start = setting(slug, sizes[number % len(sizes)], rng.choice(CHANGED_SHARES), rng)
         with suppress(protocols.errors.LinkFull):
-            yield disturb(start, number + number // len(sizes), rng)
+            yield disturb(start, number + number // ROLES_SHIFT_RUNS, rng)
 
 
 def random_runs(slug: str, seed: int) -> Iterator[Case]:
     """Endless. The smallest cluster, a large one and one like free play's take turns."""
     return map(Case, _drawn(slug, seed, faults.with_random_faults))
+
+
+def unusual_parameters(slug: str, seed: int) -> Iterator[Case]:
+    """Endless. Such parameters may prevent progress, but they must keep the protocol safe."""
+    for number in count():
+        rng = Random(f"{slug} {seed} {number}")
+        with suppress(protocols.errors.LinkFull):
+            scenario = faults.with_random_faults(unusual_setting(slug, rng), number, rng)
+            yield Case(scenario, needs_progress=False)
 
 
 def rolling_restarts(slug: str, seed: int) -> Iterator[Case]:
@@ -80,7 +92,7 @@ def partition_stories(slug: str, seed: int) -> Iterator[Case]:
 
 
 def short_partitions(slug: str, seed: int) -> Iterator[Case]:
-    """Free play in both cluster sizes. One node is cut off for the tick of one of its sends."""
+    """Free play in both cluster sizes. One node is cut off for a tick, at or after a send."""
     rng, usual = Random(f"{slug} {seed}"), free_play(slug)
     for size in cluster_sizes(slug):
         scenario = setting(slug, size, 0, rng)
@@ -115,7 +127,7 @@ def _each_changed(runs, changes_of, rng):
 
 def _isolations(scenario, allowance, sends):
     if allowance.is_free(Fault.PARTITION):
-        for node, tick in dict.fromkeys((one.sender, one.at) for one in sends):
+        for node, tick in dict.fromkeys((one.sender, one.at + d) for one in sends for d in (0, 1)):
             others = tuple(one for one in scenario.protocol.places if one != node)
             yield [do.Cut(((node,), others), False, tick), do.Heal(tick + 1)]
 
@@ -130,14 +142,21 @@ def _delays_and_duplicates(scenario, allowance, sends):
             yield from ([copy, do.Delay(f"{sent.message}*2", ticks)] for ticks in delays[:2])
 
 
-CAMPAIGNS = (random_runs, rolling_restarts, partition_stories, short_partitions, changed_presets)
+CAMPAIGNS = (
+    random_runs,
+    unusual_parameters,
+    rolling_restarts,
+    partition_stories,
+    short_partitions,
+    changed_presets,
+)
 
 
 def unexplained(case: Case, counts: Counter, *, reads_page: bool = False) -> Finding | None:
     """Checks one case, and adds to `counts` what took effect in it."""
     original = case.original
     run = original.run.branch(case.scenario)[0] if original else Run(case.scenario)
-    checked = Checked(run, reads_page=reads_page)
+    checked = Checked(run, needs_progress=case.needs_progress, reads_page=reads_page)
     if not is_tolerated(checked.run, counts_nodes=not case.is_rolling):
         counts["not tolerated"] += 1
         return None

@@ -12,6 +12,8 @@ from tests.support.library.progress import progress_of
 
 PATIENCE_TICKS, PATIENCE_EVENTS = 600, 12_000
 """how long a repaired run may take to finish its work, and then to serve a request"""
+AFTERMATH_TICKS = 30
+"""how long a run goes on if only its safety is checked"""
 STEP_TICKS = 6
 PRESSES = 3
 """of the main button: a request may go to a node that only believes that it leads"""
@@ -46,14 +48,17 @@ class Checked:
     `finding` is the first thing that went wrong, or None. `run` has all that was simulated.
     """
 
-    def __init__(self, run: Run, *, reads_page: bool = False) -> None:
+    def __init__(self, run: Run, *, needs_progress: bool = True, reads_page: bool = False) -> None:
         self.run, self.finding, self.was_served = run, None, False
         self._never_reached = set()
         try:
             self._simulate()
             self._repair()
-            self._settle()
-            self._ask_again()
+            if needs_progress:
+                self._settle()
+                self._ask_again()
+            else:
+                self._wait_until(lambda: False, AFTERMATH_TICKS)
             if reads_page:
                 self._read_page()
         except _Found as found:

@@ -13,7 +13,7 @@ from protocols.kernel.execution.state_machine import machine_for
 from protocols.kernel.scenario import intervention as do
 from protocols.search.guided.allowance import allowance_of
 from protocols.search.guided.disturbances import STOPS
-from protocols.search.guided.message_faults import MessageFaults
+from protocols.search.guided.message_faults import MessageFaults, Rule
 from protocols.search.guided.requests import declared_requests, random_requests
 from protocols.search.guided.steered_run import Checkpoint, SteeredRun
 from protocols.search.random_walk.random_stream import RandomStream
@@ -52,6 +52,15 @@ def restartable(protocol) -> list[str]:
     return [n for n in protocol.places if n in budget.exempt or not budget.broken(used, [n])]
 
 
+class _WithFragileSender(MessageFaults):
+    """Besides, one node often crashes right after a send, which cuts its broadcasts short."""
+
+    def __init__(self, run, stream, node):
+        super().__init__(run, stream)
+        if node:
+            self._rules.insert(0, Rule(Fault.CRASH, stream.choice((4, 12)), (f" {node}~",)))
+
+
 class _Faults:
     def __init__(self, start, number, rng, *, is_rolling):
         protocol = start.protocol
@@ -71,6 +80,7 @@ class _Faults:
         self.restart_at = rng.randrange(self.length // (4 if is_rolling else 1) or 1)
         if not is_rolling and rng.random() < 0.25:
             self.due_to_restart = []
+        self.fragile = rng.choice([None, *([] if is_rolling else self.due_to_restart)])
         for node in self.due_to_restart:  # keeps its place in the budget
             self.run.spent = self.run.spent.with_fault(Fault.CRASH, node)
         faults = (self._stop, self._partition, self._pause, self._fire, self._clock, self._lie)
@@ -88,7 +98,7 @@ class _Faults:
         while tick < self.length or self.due_to_restart:
             is_full = len(run.done) > INTERVENTIONS_MAX or run.events > EVENTS_MAX
             if tick == 0 or self.rng.random() < 0.1:
-                run.live.delays = MessageFaults(run, self.stream)
+                run.live.delays = _WithFragileSender(run, self.stream, self.fragile)
             if is_full:
                 run.live.delays.end()
                 self.length, self.restart_at = (

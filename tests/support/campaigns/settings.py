@@ -1,8 +1,9 @@
-"""Parameters near those of free play with which a protocol guarantees something."""
+"""Random parameters with which a protocol guarantees something."""
 
 from collections import Counter
 from functools import cache
 from itertools import islice
+from math import inf
 from random import Random
 
 import protocols
@@ -11,6 +12,7 @@ from protocols import Fault, Refused, Scenario
 LARGE_NODES = 5
 """of one role: then the minority of a partition has a leader and a follower"""
 NODES_MAX = 11
+UNEVEN_NETWORK_SHARE = 0.4
 DRAWS_MAX = 300
 
 
@@ -36,7 +38,7 @@ def _roles(protocol):
     return Counter(place.seat.role for place in protocol.places.values())
 
 
-def _random_value(parameter, usual, rng):
+def _near_value(parameter, usual, rng):
     if parameter.type == "int":
         lowest = max(parameter.lo, usual * 2 // 3 if usual > 5 else 0)
         highest = min(parameter.hi, max(usual + 2, usual * rng.choice((1, 2, 3))))
@@ -44,13 +46,20 @@ def _random_value(parameter, usual, rng):
     return not usual if parameter.type == "switch" else rng.choice(parameter.choices or (usual,))
 
 
-def _with_guarantees(slug, fixed, share, rng):
+def _any_value(parameter, usual, rng):
+    if parameter.type != "int":
+        return _near_value(parameter, usual, rng)
+    highest = min(parameter.hi, parameter.lo + rng.choice((2, 8, 60)))
+    return rng.randint(parameter.lo, highest)
+
+
+def _with_guarantees(slug, fixed, share, rng, value_of=_near_value):
     """Each parameter changes with the chance `share`, which grows while nothing is guaranteed."""
     usual = free_play(slug)
     free = [one for one in usual.protocol.parameters if one.name != "mutation"]
     for draw in range(DRAWS_MAX):
         chosen = [one for one in free if rng.random() < share + draw / DRAWS_MAX]
-        values = {one.name: _random_value(one, usual.values[one.name], rng) for one in chosen}
+        values = {one.name: value_of(one, usual.values[one.name], rng) for one in chosen}
         made = _changed(usual, values | fixed)
         if made and len(made.places) <= NODES_MAX:
             budget = made.budget()
@@ -91,7 +100,17 @@ def setting(slug: str, size: dict, share: float, rng: Random) -> Scenario:
     protocol = _with_guarantees(slug, size, share, rng) or _with_guarantees(
         slug, size, 0, Random(0)
     )
-    network, longest = usual.network, protocol.budget().delay
-    if rng.random() < share and (longest is None or longest > network.hi):
-        network = network._replace(hi=network.hi + 1)
-    return usual._replace(protocol=protocol, network=network, seed=rng.randrange(1_000), do=())
+    return _on_random_network(usual._replace(protocol=protocol), 1, rng)
+
+
+def unusual_setting(slug: str, rng: Random) -> Scenario:
+    """With any values and a slow network, so timeouts may be shorter than a round trip."""
+    protocol = _with_guarantees(slug, {}, 0.5, rng, _any_value) or free_play(slug).protocol
+    return _on_random_network(free_play(slug)._replace(protocol=protocol), rng.randint(1, 5), rng)
+
+
+def _on_random_network(scenario, extra_ticks, rng):
+    network, longest = scenario.network, scenario.protocol.budget().delay
+    if rng.random() < UNEVEN_NETWORK_SHARE:
+        network = network._replace(hi=min(network.hi + extra_ticks, longest or inf))
+    return scenario._replace(network=network, seed=rng.randrange(1_000), do=())

@@ -8,11 +8,10 @@ from typing import NamedTuple
 
 from protocols import Run
 from tests.support.campaigns.checks import Finding, is_tolerated
-from tests.support.campaigns.settings import free_play
 
 
 class Stall(NamedTuple):
-    """In the protocols `slugs`, these findings are right if `applies(run)`. Empty means all."""
+    """In the protocols `slugs`, the findings `names`, or else all, are right if `applies(run)`."""
 
     slugs: tuple[str, ...]
     names: tuple[str, ...]
@@ -20,14 +19,15 @@ class Stall(NamedTuple):
     applies: Callable[[Run], object]
 
 
-def has_lost_something(run):
-    return run.world.dropped or run.world.crashed or run.world.traitors
+def loss_without(parameter):
+    """The parameter is off, and a message or a node's memory was lost."""
 
+    def applies(run):
+        world = run.world
+        is_lost = world.dropped or world.crashed or world.traitors
+        return is_lost and not run.scenario.values[parameter]
 
-def lacks_a_rule_of_free_play(run):
-    usual, scenario = free_play(run.scenario.slug).values, run.scenario
-    turned_on = [p.name for p in scenario.protocol.parameters if usual[p.name] and not p.default]
-    return any(not scenario.values[name] for name in turned_on)
+    return applies
 
 
 def was_asked(run, *names):
@@ -36,10 +36,46 @@ def was_asked(run, *names):
 
 STALLS = [
     Stall(
+        ("multi-paxos",),
         (),
+        "Without heartbeats, nobody notices a missing leader or a missed command.",
+        loss_without("t"),
+    ),
+    Stall(
+        ("pbft", "hotstuff", "tendermint", "casper-ffg", "mysticeti", "streamlet", "gossip"),
         (),
-        "Free play turns on retries, rejoining or catch-up. Without them, a loss is final.",
-        lambda run: lacks_a_rule_of_free_play(run) and has_lost_something(run),
+        "The bounded version has a last round, and no catch-up.",
+        loss_without("endless"),
+    ),
+    Stall(
+        ("nakamoto",),
+        (),
+        "A node that has missed a block never asks for it.",
+        loss_without("fetch"),
+    ),
+    Stall(("bully",), (), "Nobody notices that the leader is gone.", loss_without("checks")),
+    Stall(
+        ("lease", "quorum-store"), (), "The client sends each request once.", loss_without("retry")
+    ),
+    Stall(("kafka", "sentinel"), (), "The client sends each write once.", loss_without("retries")),
+    Stall(
+        ("three-phase-commit",),
+        (),
+        "A restarted node asks for the outcome once.",
+        loss_without("keep_asking"),
+    ),
+    Stall(
+        ("primary-backup", "chain-replication", "swim"),
+        (),
+        "A node that was declared dead stays out.",
+        loss_without("rejoin"),
+    ),
+    Stall(("choreography",), (), "The broker sends each event once.", loss_without("redelivery")),
+    Stall(
+        ("coffee-shop", "durable-execution"),
+        (),
+        "The customer never asks for a result that it has missed.",
+        loss_without("poll"),
     ),
 ]
 
@@ -55,6 +91,6 @@ def reason_for(finding: Finding) -> str | None:
         return None
     for slugs, names, reason, applies in known:
         is_named = not names or finding.name in names
-        if (not slugs or run.scenario.slug in slugs) and is_named and applies(run):
+        if run.scenario.slug in slugs and is_named and applies(run):
             return reason
     return None
