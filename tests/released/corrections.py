@@ -1,4 +1,8 @@
-"""The entries of runs.json and histories.json that were corrected on purpose, with the reasons."""
+"""The recorded runs and histories that were corrected on purpose, with the reasons.
+
+A run has its name in runs.json. A link with edited code is named `RELEASE:ENTRY`, after
+edited_code/RELEASE/links.json, and a preset in shared_protocols.json is named `FILE:PRESET`.
+"""
 
 UNRELEASED = "unreleased"
 

@@ -7,8 +7,8 @@ stored rooms rely on it: where the code no longer keeps one, nothing is written.
 
 Before you run it:
 
-- Replace the key `unreleased` with the commit in runs.json and in `CORRECTED`, and start an empty
-  `UNRELEASED` there. Give the first section of CHANGELOG.md the commit as its title.
+- Replace the key `unreleased` with the commit in the JSON files and in `CORRECTED`, and start an
+  empty `UNRELEASED` there. Give the first section of CHANGELOG.md the commit as its title.
 - Run `./dev bundle`, so that the browser's bytecode is that of the release.
 - Add each new form of link to `TYPED` in test_runs.py, and for each new or changed format a sample
   that the release wrote.
@@ -29,6 +29,7 @@ django.setup()  # the tests of routes import models
 
 from tests.released import (  # noqa: E402
     test_command_line,
+    test_edited_code,
     test_names,
     test_routes,
     test_runs,
@@ -44,7 +45,6 @@ def main() -> int:
         "commands.json": test_command_line.commands(),
         "addresses.json": test_routes.addresses(),
         "variables.json": test_routes.variables(),
-        "shared_protocols.json": test_shared_protocols.outcomes(),
     }
     python = test_names.python_names()
     gone = [line for name, entries in found.items() for line in lost(load(name), entries)]
@@ -53,6 +53,8 @@ def main() -> int:
         print("\n".join(gone), file=sys.stderr)
         return 1
     found["runs.json"] = test_runs.with_new_runs(load("runs.json"))
+    found["shared_protocols.json"] = test_shared_protocols.with_new_runs()
+    found |= test_edited_code.with_corrections()
     for name, entries in (found | {"python.json": python}).items():
         save(name, entries)
     return 0

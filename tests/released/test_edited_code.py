@@ -17,8 +17,9 @@ import pytest
 
 import protocols
 from protocols.own_file.loading import use_file
-from tests.released.keeping import HERE, load
-from tests.released.test_runs import outcome
+from tests.released.corrections import UNRELEASED
+from tests.released.keeping import HERE, Entries, load
+from tests.released.test_runs import corrected_in, outcome, outcomes, with_correction
 from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.reference_client import whole, wire_events
 
@@ -39,7 +40,23 @@ def only_the_library_afterwards() -> Iterator[None]:
 
 
 def recorded_outcome(name: str) -> dict[str, str]:
-    return {key: LINKS[name][key] for key in ("ends", "events")}
+    return outcomes(LINKS[name])[-1]
+
+
+def with_corrections() -> dict[str, Entries]:
+    """Each links.json by its path, with the outcomes of unreleased corrections.
+
+    A link gets the corrections of all code that it does not carry.
+    """
+    files: dict[str, Entries] = {}
+    for name in corrected_in(UNRELEASED) & LINKS.keys():
+        (release, _, key), link = name.partition(":"), LINKS[name]["link"]
+        path = f"edited_code/{release}/links.json"
+        protocols.use_source(**source_in(link))
+        now = outcome(scenario_in(link))
+        protocols.forget_source()
+        files.setdefault(path, load(path))[key] = with_correction(LINKS[name], now)
+    return files
 
 
 def all_texts(scenario: str) -> str:
