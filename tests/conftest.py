@@ -9,9 +9,11 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
+from protocols import catalogue
 from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.published import publish_for_tests
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
+from tests.support.variants import SAMPLE
 
 pytest_plugins = [
     "tests.support.file_times",
@@ -107,9 +109,17 @@ def installed(
 
 
 @pytest.fixture(scope="session")
-def published(builds: Path) -> Path:
+def published(builds: Path, pytestconfig: pytest.Config) -> Path:
     """A folder from `parley publish`, which was renamed afterwards. Do not change it."""
-    return once(builds / "published", lambda folder: publish_for_tests(folder, builds))
+    whole = pytestconfig.option.markexpr.startswith("soak")
+    name = "published" if whole else "published-sample"
+    return once(builds / name, lambda folder: publish_for_tests(folder, builds, whole=whole))
+
+
+@pytest.fixture
+def unpublished(scale: int) -> frozenset[str]:
+    """The protocols that have no stage in `published`: none in ./dev soak."""
+    return frozenset(catalogue()).difference(SAMPLE) if scale == 1 else frozenset()
 
 
 @pytest.fixture(scope="session")

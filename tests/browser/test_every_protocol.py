@@ -16,7 +16,7 @@ from tests.browser.conftest import Watch, new_profile
 from tests.support.browser.labels import can_judge, judged
 from tests.support.browser.stage import Stage, promised
 from tests.support.serving import Site
-from tests.support.variants import in_soak
+from tests.support.variants import in_soak, sampled
 
 # By type and final status: the word on a property's card at the end of the run.
 WORDS = {
@@ -49,7 +49,7 @@ def stage(only_stage: Stage, site: Site, watch: Watch) -> Iterator[Stage]:
     only_stage.page.evaluate("localStorage.clear(); sessionStorage.clear()")
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_the_stage_fits_and_shows_the_verdicts_of_the_kernel(slug: str, stage: Stage) -> None:
     """Each protocol shows its first and its longest preset in one of the windows, in turn.
 

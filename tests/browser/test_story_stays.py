@@ -9,7 +9,7 @@ from tests.support.browser.stage import account_of, line_texts
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 from tests.support.serving import Site
-from tests.support.variants import in_soak
+from tests.support.variants import in_soak, sampled
 
 LAPTOP = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
 LATER_TICKS = 200
@@ -23,7 +23,7 @@ def laptop(browser: Browser, shared_site: Site, ears: Watch) -> Page:
 
 @pytest.mark.usefixtures("site", "watch")
 @pytest.mark.parametrize("which", ["first", *in_soak("others")])
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_the_fault_and_its_outcome_stay_on_the_screen(slug: str, which: str, laptop: Page) -> None:
     settling = progress_of(slug).settles_in
     player = Player(slug).wait(settling)

@@ -6,13 +6,14 @@ import protocols
 from tests.support.library.exception_campaign import disturbed_scenario, search, show, variants
 
 VARIANTS = [(slug, bug) for slug in protocols.catalogue() for bug in variants(slug)]
-RUNS_WITH_BUG = 5
+RUNS_WITH_BUG, SOAK_RUNS_WITH_BUG = 1, 50
 RUNS_WITHOUT_BUG = 12
 
 
 @pytest.mark.parametrize(("slug", "bug"), VARIANTS)
 def test_random_runs_raise_nothing(slug, bug, scale):
-    for number in range((RUNS_WITH_BUG if bug else RUNS_WITHOUT_BUG) * scale):
+    with_bug = RUNS_WITH_BUG if scale == 1 else SOAK_RUNS_WITH_BUG
+    for number in range(with_bug if bug else RUNS_WITHOUT_BUG * scale):
         scenario = disturbed_scenario(slug, bug, number)
         assert show(scenario) == [], scenario.text
 

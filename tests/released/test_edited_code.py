@@ -112,7 +112,7 @@ def test_a_downloaded_package_keeps_its_run():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", SERVICES)
-def test_every_protocol_runs_with_the_released_text_of_its_service(name: str):
+def test_every_protocol_runs_with_the_released_text_of_its_service(name: str, scale: int):
     """A link that edits only a service joins that old text with the current library."""
     service, text = name.partition(":")[2], released_text(name)
     if text == (PACKAGE / service).read_text("utf-8"):
@@ -122,7 +122,8 @@ def test_every_protocol_runs_with_the_released_text_of_its_service(name: str):
     assert users
     for user in users:
         slug = protocols.use_source(f"library/{user}.py", {service: text})
-        for preset in protocols.describe(slug)["presets"]:
+        presets = protocols.describe(slug)["presets"]
+        for preset in presets[:1] if scale == 1 else presets:
             events = wire_events(whole(preset["query"]))
             views = (view for one in events for view in one.get("views", {}).values())
             assert not [view["stopped"] for view in views if view.get("stopped")], preset["query"]

@@ -15,6 +15,7 @@ import pytest
 
 from playground.features.static_site.folder import write_folder
 from tests.released.keeping import HERE
+from tests.support.published import stage_pages
 
 LIST_FILE = ".parley-files.json"
 PAGE = re.compile(r"\.(html|md)$")
@@ -38,9 +39,10 @@ def test_an_update_replaces_the_releases_files_and_keeps_the_teachers(
 
 
 @each_release
-def test_every_page_keeps_its_address(archive: Path, published: Path):
+def test_every_page_keeps_its_address(archive: Path, published: Path, unpublished: frozenset[str]):
     with ZipFile(archive) as released:
         paths = json.loads(released.read(LIST_FILE))["files"]
     pages = [path for path in paths if PAGE.search(path) and not OF_THE_TEACHER.search(path)]
     assert pages
-    assert [path for path in pages if not (published / path).is_file()] == []
+    missing = {path for path in pages if not (published / path).is_file()}
+    assert missing - stage_pages(unpublished) == set()

@@ -103,10 +103,14 @@ class InstalledParley:
         self.packages = Path(get_path("purelib", "venv", places))
 
     def parley(self, *words: str | Path) -> str:
-        """What the command `parley` prints. It finds no Node, nor any other program."""
+        """What the command `parley` prints."""
+        return self.program("parley", *words)
+
+    def program(self, name: str, *words: str | Path) -> str:
+        """What a program of the environment prints. It finds no Node, nor any other program."""
         programs = self.folder / "bin"
         places = {"HOME": str(self.home), "PATH": str(programs)}
-        return run(programs / "parley", *words, cwd=self.home, **places)
+        return run(programs / name, *words, cwd=self.home, **places)
 
     def reuse_compressed_files(self, statics: Path) -> None:
         """Spares the first start most of its time. These files are named after their content, and

@@ -14,8 +14,10 @@ from threading import Thread
 
 from playground.features.web_page.recorded_runs import recording_key
 from protocols import parse
+from protocols.tools.diagram import OwnDiagram
 from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.serving import ROOT
+from tests.support.variants import SAMPLE
 
 SUB_PATH = "/course/parley/"
 OWN_FILES = Path(__file__).parent / "published_files"
@@ -35,13 +37,26 @@ def copy_of_parley(root: Path) -> Path:
     return root
 
 
-def publish_for_tests(folder: Path, builds: Path) -> None:
-    """By an installed Parley: from a wheel, outside the checkout and without Node."""
+def publish_for_tests(folder: Path, builds: Path, *, whole: bool) -> None:
+    """By an installed Parley: from a wheel, outside the checkout and without Node.
+
+    Unless `whole`, only the protocols of SAMPLE and the drawn diagram get a stage.
+    """
     with TemporaryDirectory() as home:
         installed = InstalledParley(wheel_environment(builds), Path(home))
         own = (*sorted(OWN_FILES.glob("*.md")), *OWN_FILES.glob("*.py"))
-        installed.parley("publish", folder, *own)
+        if whole:
+            installed.parley("publish", folder, *own)
+        else:
+            script = Path(__file__).with_name("publish_some.py")
+            slugs = ",".join((*SAMPLE, OwnDiagram.slug()))
+            installed.program("python", "-P", script, slugs, "publish", folder, *own)
         assert not any(installed.home.iterdir()), "publish wrote outside its folder"
+
+
+def stage_pages(slugs: Iterable[str]) -> set[str]:
+    """The paths of the stages, embeds and editors of these protocols."""
+    return {f"{page}/index.html" for one in slugs for page in (one, f"embed/{one}", f"{one}/edit")}
 
 
 def page_data(page: bytes) -> dict:

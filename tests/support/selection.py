@@ -64,6 +64,9 @@ def add_markers(items: list[pytest.Function]) -> None:
         is_sweep = item.function in sweeping and slug_of(item) in SLUGS
         if is_sweep or fixtures & SLOW_FIXTURES or uses_random_input(item):
             item.add_marker(pytest.mark.slow)
+        is_asked_for = item.config.option.protocol or item.config.option.golden
+        if item.get_closest_marker("soak_or_protocol") and not is_asked_for:
+            item.add_marker(pytest.mark.soak)
         grows_in_soak = "scale" in fixtures or hasattr(item.obj, "hypothesis")
         if grows_in_soak and item.config.option.markexpr.startswith("soak"):
             item.add_marker(pytest.mark.soak)

@@ -1,8 +1,21 @@
 """Cases of a parametrized test that only `./dev soak` runs."""
 
+from collections.abc import Iterable
+
 import pytest
+
+SAMPLE = (
+    *("raft", "paxos", "pbft", "nakamoto", "two-phase-commit"),
+    *("byzantine-generals", "two-generals", "dynamo", "lease", "payments"),
+)
+"""Protocols of different families. They include all that tests open in the published folder."""
 
 
 def in_soak(*values: object) -> list[object]:
     """`["light", *in_soak("dark")]`, for a test with one parameter."""
     return [pytest.param(value, marks=pytest.mark.soak) for value in values]
+
+
+def sampled(slugs: Iterable[str]) -> list[object]:
+    """For the parameter `slug`: only the soak runs the protocols outside SAMPLE."""
+    return [*SAMPLE, *in_soak(*(one for one in slugs if one not in SAMPLE))]

@@ -11,7 +11,7 @@ from urllib.parse import urljoin, urlsplit
 import pytest
 
 from protocols import Run, catalogue, describe, parse
-from tests.support.published import OWN_FILES, copy_of_parley, page_data, run_publish
+from tests.support.published import OWN_FILES, copy_of_parley, page_data, run_publish, stage_pages
 from tests.support.serving import ROOT
 
 BASE = "http://host.test/any/path/"
@@ -44,7 +44,9 @@ def files(published: Path) -> dict[str, bytes]:
     return files_of(published)
 
 
-def test_every_address_in_every_page_and_script_is_a_file_of_the_folder(files: dict[str, bytes]):
+def test_every_address_in_every_page_and_script_is_a_file_of_the_folder(
+    files: dict[str, bytes], unpublished: frozenset[str]
+):
     missing, used = {}, set()
     for path, content in files.items():
         if path.endswith(".html"):
@@ -62,13 +64,15 @@ def test_every_address_in_every_page_and_script_is_a_file_of_the_folder(files: d
                 file = re.sub("/$", "/index.html", address.path).removeprefix("/any/path/")
                 used.add(file)
                 missing |= {} if file in files else {file: path}
-    assert not missing
+    assert not {file: missing[file] for file in missing.keys() - stage_pages(unpublished)}
     assert not {one for one in files if "/bundles/" in one or "/vendor/" in one} - used
 
 
 @pytest.mark.slow
-def test_a_stage_has_the_runs_that_it_offers_with_the_servers_digests(files: dict[str, bytes]):
-    for about in map(describe, catalogue()):
+def test_a_stage_has_the_runs_that_it_offers_with_the_servers_digests(
+    files: dict[str, bytes], unpublished: frozenset[str]
+):
+    for about in (describe(slug) for slug in catalogue() if slug not in unpublished):
         paths = page_data(files[f"{about['slug']}/index.html"])["recordings"]
         assert paths == page_data(files[f"embed/{about['slug']}/index.html"])["recordings"]
         texts = [
@@ -86,6 +90,7 @@ def test_a_stage_has_the_runs_that_it_offers_with_the_servers_digests(files: dic
         assert ends[-1]["until"] >= 240 or ends[-1]["report"]["end"]["reason"] != "horizon"
 
 
+@pytest.mark.usefixtures("scale")  # the soak has the whole folder
 def test_it_is_small_and_has_nothing_of_the_server_or_of_this_machine(files: dict[str, bytes]):
     assert sum(map(len, files.values())) < SIZE_MAX_BYTES
     assert ".nojekyll" in files
