@@ -136,6 +136,8 @@ class Run:
             return self._narrator.tell(event, scenario.do)
         if is_only_pending(scenario.protocol, event, is_live=scenario.live):
             event = event._replace(kind="property-pending")
+        if reason := why_unjudged(self, number):
+            return self._narrator.not_judged(_of(event), reason)
         if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
             violated = (_of(one) for one in self.events if one.kind == "property-violated")
             if name := next(violated, ""):
@@ -152,8 +154,8 @@ class Run:
         for, `situation`, `survived` and `tries`, if they have changed, `instance`, one that begins,
         `arrow`, the look and the phase of its message, `note` and `marks`, what stands at the
         lifelines, `views`, what it changes in the state views, `recalls`, the event that its reason
-        refers to, and `between`, the events that contradict each other in a violation. None of it
-        depends on later events.
+        refers to, `between`, the events that contradict each other in a violation, and `unjudged`,
+        the properties that have nothing to judge. None of it depends on later events.
 
         Raises ProtocolBug where the protocol fails to say what a node is or waits for, or how
         to label a message or a step.
@@ -192,7 +194,17 @@ class Run:
 
     def report(self) -> dict[str, Any]:
         """Counts, properties, nodes, fault budget, interventions without effect, and the end."""
-        return dict(report(self._simulation.live))
+        return dict(report(self._simulation.live, self._unjudged_after(len(self.events))))
+
+    def _unjudged_after(self, count: int) -> dict[str, str]:
+        world, properties = self.world, self.scenario.protocol.properties
+        all_failed = len(world.crashed) >= len(self.machine.places)
+        if not (world.traitors or all_failed or any(one.premise for one in properties)):
+            return {}
+        try:
+            return self._annotations.unjudged_after(count)
+        except (Exception, SystemExit) as error:
+            self._simulation.live.raise_bug("in what a node is or waits for", error)
 
     def branch(self, other: Scenario) -> tuple[Run, int]:
         """The run of another scenario, resumed from a snapshot of this one if possible.
@@ -303,6 +315,14 @@ def account_of(run: Run, count: int) -> RunAccount:
             count += 1
         run.beside(count - 1)
     return run._account
+
+
+def why_unjudged(run: Run, number: int) -> str:
+    """The reason, if the event satisfies a property that has nothing to judge; else empty."""
+    event = run.events[number]
+    if event.kind != "property-satisfied":
+        return ""
+    return run._unjudged_after(number % len(run.events) + 1).get(_of(event), "")
 
 
 def count_after_tick(run: Run, tick: int) -> int:

@@ -38,7 +38,7 @@ from protocols.pictures.text_canvas import (
 from protocols.pictures.timeline import ARRIVALS
 from protocols.pictures.twins import TWIN_STATUS, lifelines_until, partner_changes, side_text
 from protocols.pictures.walls import Cross, find_crosses, wall_gaps
-from protocols.run import Run
+from protocols.run import Run, why_unjudged
 from protocols.story.facts.faults import stops_lying
 from protocols.story.facts.folds import Fold
 
@@ -281,6 +281,8 @@ class Drawing:
             sign, stroke, tone = "✗", "━", "bad"
         elif event.kind != "property-satisfied":
             sign, tone = "…", "warn"
+        elif why_unjudged(self.run, number):
+            sign, tone = "…", "faint"
         return self.canvas.across(str(event.at), stroke, f"{sign} {self.run.tell(number)}", tone)
 
     def _end(self, number: int, event: Event) -> list[Row]:

@@ -12,7 +12,16 @@ from protocols import Run, parse
 from protocols.run import account_of
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason", "withheld"}
-BESIDE |= {"arrow", "views", "marks", "button", "further_buttons", "ignored", "countdown"}
+BESIDE |= {
+    "arrow",
+    "views",
+    "marks",
+    "button",
+    "further_buttons",
+    "ignored",
+    "countdown",
+    "unjudged",
+}
 BESIDE |= {"situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 

@@ -117,6 +117,7 @@ WireEvent = TypedDict(
         "situation": NotRequired[Situation],
         "moment": NotRequired[EventMoment],
         "survived": NotRequired[str],
+        "unjudged": NotRequired[dict[str, str]],
         "guilt": NotRequired[Guilt],
         "tries": NotRequired[list[TryThis]],
         "instance": NotRequired[str],
@@ -127,6 +128,9 @@ WireEvent = TypedDict(
     },
 )
 WireEvent.__doc__ = """One event. Its seq is its place in the list, from 0.
+
+`unjudged` has the reason for each property that has nothing to judge from here on. An event that
+satisfies a property repeats it.
 
 `fault`: what a crash or restart does to the disk; `speed`: of the node's clock from now on, in
 percent; `dues`: the new ticks of the timers that this speed moves.

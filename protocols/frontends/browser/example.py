@@ -8,7 +8,7 @@ from protocols import Run, parse, pictures
 
 
 class Verdict(TypedDict):
-    """A property at the end of the run, as in the run's report."""
+    """A property at the end of the run, as in the run's report, or with the status “unjudged”."""
 
     title: str
     type: str
@@ -33,7 +33,12 @@ def run_example(scenario: str) -> ExampleRun:
         "light": pictures.svg(run, pictures.PictureOptions(theme="light")),
         "dark": pictures.svg(run, pictures.PictureOptions(theme="dark")),
         "properties": [
-            Verdict(title=p["title"], type=p["type"], status=p["status"], reason=p["reason"])
+            Verdict(
+                title=p["title"],
+                type=p["type"],
+                status=p["status"] if p.get("judged", True) else "unjudged",
+                reason=p["reason"],
+            )
             for p in report["properties"]
         ],
         "ineffective": [one["text"] for one in report["ineffective"]],

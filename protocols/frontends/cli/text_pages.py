@@ -215,8 +215,9 @@ def _sent_by_each(run: Run) -> Iterator[str]:
 
 
 def _verdict(one: dict[str, Any], width: int) -> Rows:
-    where = "" if one["at"] is None else f" (tick {one['at']}, event {one['seq']})"
-    status, word = ("pending", "not judged") if "unjudged_with" in one else (one["status"],) * 2
+    judged = one.get("judged", True)
+    where = f" (tick {one['at']}, event {one['seq']})" if judged and one["at"] is not None else ""
+    status, word = (one["status"],) * 2 if judged else ("pending", "not judged")
     line = f"{SIGNS[status]} {word}: {one['title']}. {one['sentence']}{where}"
     yield from paragraph(line, width, 0, TONES[status])
     if one["reason"]:

@@ -78,7 +78,8 @@ class RollingRun(Run):
     def report(self) -> dict[str, Any]:
         """Shares its unchanged parts with the report before, so the caller must not change them."""
         live = self._simulation.live
-        if (basis := report_basis(live)) != self._last_report[0]:
+        basis = report_basis(live), self._unjudged_after(len(self.events))
+        if basis != self._last_report[0]:
             self._last_report = (basis, super().report())
         return self._last_report[1] | {"counts": counts(live), "end": end(live)}
 

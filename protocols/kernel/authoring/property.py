@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from enum import StrEnum
 from functools import wraps
+from inspect import signature
 from typing import Any, NamedTuple, Self, TypeVar
 
 from protocols.kernel.authoring.node import Node
@@ -119,6 +120,9 @@ def _property(
     if not isinstance(given, str):
         said = f"@{nature} needs the property as a sentence."
         raise Misdeclared(f'{said} Write `@{nature}("At most one node leads")`.')
+    if premise is not None and not _takes_two_arguments(premise):
+        said = f"`premise` of @{nature} must be a function of the protocol and the view."
+        raise Misdeclared(f"{said} Write `premise=lambda protocol, view: view.up(Server)`.")
 
     def decorate(judge: Judge) -> Property:
         name = judge.__name__
@@ -129,6 +133,14 @@ def _property(
         return made._replace(title=title or _plain_title(name))
 
     return decorate
+
+
+def _takes_two_arguments(given: Any) -> bool:
+    try:
+        signature(given).bind(None, None)
+    except (TypeError, ValueError):
+        return False
+    return True
 
 
 def _plain_title(name: str) -> str:

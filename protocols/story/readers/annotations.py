@@ -4,8 +4,8 @@ That is the node's status and what it waits for, if they have changed, the look 
 words at the lifeline, a key moment, the situation, the faults, “Try this”, the buttons, the
 requests that a node would ignore, the changes of the state views, the earlier event that a reason
 refers to, where quiet ticks begin and end, and for a violation the events and the cells that
-contradict each other, and who is guilty, and the messages that a twin withholds.
-It is computed on demand and is no part of the event.
+contradict each other, and who is guilty, the messages that a twin withholds, and the properties
+that are not judged. It is computed on demand and is no part of the event.
 """
 
 from __future__ import annotations
@@ -38,6 +38,7 @@ from protocols.story.readers import journal
 from protocols.story.readers.guilt import GuiltReader
 from protocols.story.readers.moments import EventMoments, is_by_user, present_faults
 from protocols.story.readers.network_views import Moments
+from protocols.story.readers.premises import Premises, PremisesAhead, Unjudged
 from protocols.story.readers.quiet import QuietTicks
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
@@ -91,6 +92,8 @@ class Annotations:
         self._events = events
         self._news: list[Shown] = []
         self._reader: _Reader | None = None
+        self._machine = machine
+        self._ahead: PremisesAhead | None = None
         self._checkpoints: dict[int, _Reader] = {}  # by the number of events that they have read
 
     def beside(self, number: int) -> Shown:
@@ -109,6 +112,22 @@ class Annotations:
             if reader.entries:
                 self.journal += reader.entries
         return news[number]
+
+    def unjudged_after(self, count: int) -> Unjudged:
+        """After all events, or after one that satisfies a property. It annotates no event."""
+        known = len(self._news)
+        if count < known:
+            return dict(self._news[count - 1].get("unjudged", {}))
+        if count == known and self._reader:
+            return self._reader.premises.unjudged
+        ahead, self._ahead = self._ahead, None  # if reading raises, the next call starts anew
+        if ahead is None or not known <= ahead.count <= count:
+            start = max((at for at in self._checkpoints if at <= count), default=0)
+            first = self._checkpoints[start].premises if start else None
+            ahead = PremisesAhead(first or Premises(Moments(Past(self._machine))), start)
+        found = ahead.unjudged_after(self._events, count)
+        self._ahead = ahead
+        return found
 
     def views_at(self, number: int) -> dict[str, ViewState]:
         """The views that are shown after the event with that number, by their ids."""
@@ -168,6 +187,7 @@ class _Reader:
         self._is_live = is_live
         self._moments = Moments(self._past)
         self.situation = SituationReader(self._moments, is_live=is_live)
+        self.premises = Premises(self._moments)
         self._event_moments = EventMoments(protocol, is_live=is_live)
         self.entries: tuple[journal.Entry, ...] = ()  # of the last event
         self._shown: tuple[object, ...] = (None, None)  # the journal's question and button
@@ -212,6 +232,7 @@ class _Reader:
         made._past, made._now, made._arrows = self._past.copy(), dict(self._now), {}
         made._moments = self._moments.copy(made._past)
         made.situation = self.situation.copy(made._moments)
+        made.premises = self.premises.copy(made._moments)
         made._event_moments, made._quiet = shallow_copy(self._event_moments), self._quiet.copy()
         made._in_flight, made._from_twins = dict(self._in_flight), dict(self._from_twins)
         made._tries = self._tries and self._tries.copy(made._moments)
@@ -290,6 +311,8 @@ class _Reader:
             news.update(quiet)
         if self._noun or not self._moments.skip(event):
             self._add_situation(news, events, number)
+        if self.premises.read(events, number):
+            news["unjudged"] = self.premises.unjudged
         guilt = self._guilt and self._guilt.read(events, number)
         return news | {"guilt": guilt} if guilt else news
 
@@ -365,6 +388,7 @@ class _Reader:
             moments.outdate()
         if not moments.read(events, number) and number:
             return
+        self.premises.note_moment()
         if situation := self.situation.read(events, number):
             news["situation"] = situation
             self._note_situation(situation, number, event.at)

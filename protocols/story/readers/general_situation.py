@@ -68,7 +68,8 @@ def _all_is_well(moments: Moments, view: NetworkView, waits: str) -> str:
     count = sum(one.nature is not Nature.WITNESS for one in protocol.properties)
     if waits or not count:
         return waits or ("The nodes are idle." if view.idle else "The nodes are running.")
-    if view.traitors and any(one.trusts for one in protocol.properties):
+    conditional = (one.premise or (one.trusts and view.traitors) for one in protocol.properties)
+    if any(conditional) or not view.nodes.keys() - view.down - view.traitors:
         return "No property is violated."  # some may not be judged
     if count == 1:
         title = next(one.title for one in protocol.properties if one.nature is not Nature.WITNESS)

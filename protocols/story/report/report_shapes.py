@@ -22,6 +22,7 @@ class Counts(TypedDict):
 class PropertyLine(TypedDict):
     """The result of a property at the end; `at` and `seq` say where it was decided.
 
+    `judged` is there, and false, if the status is “holds” but the property has nothing to judge.
     `unjudged_with` has the traitors whose records a safety property needs. It held until then.
     """
 
@@ -33,6 +34,7 @@ class PropertyLine(TypedDict):
     at: int | None
     seq: int | None
     reason: str | None
+    judged: NotRequired[bool]
     unjudged_with: NotRequired[list[str]]
 
 

@@ -7,7 +7,7 @@ from typing import Final
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes, for_faulty
 from protocols.kernel.authoring.node import visible
-from protocols.kernel.authoring.property import Nature, Roles
+from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.values import plain
@@ -15,6 +15,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.kernel.simulation.property_check import global_state, is_idle, twin_views
 from protocols.story.facts.periods import periods
+from protocols.story.readers.premises import Unjudged, trusted_traitors
 from protocols.story.report.report_shapes import (
     Budget,
     Counts,
@@ -28,7 +29,6 @@ from protocols.story.report.report_shapes import (
     Result,
 )
 from protocols.story.words.events import intervention_sentence
-from protocols.story.words.faults import nodes_named
 from protocols.story.words.tolerance import traitor_warning
 
 TIMING: Final = (Fault.DELAY, Fault.PAUSE, Fault.TIMER)
@@ -39,11 +39,11 @@ TYPES: Final[dict[Nature, PropertyType]] = {
 }
 
 
-def report(live: LiveRun) -> Report:
+def report(live: LiveRun, unjudged: Unjudged) -> Report:
     """The report as JSON; complete once the run has ended."""
     return {
         "counts": counts(live),
-        "properties": properties(live),
+        "properties": properties(live, unjudged),
         "nodes": nodes(live),
         "budget": budget(live),
         "ineffective": ineffective(live),
@@ -81,7 +81,7 @@ def result(live: LiveRun) -> Result:
 
 
 def _result(live: LiveRun) -> Result:
-    rows = properties(live)
+    rows = properties(live, {})
 
     def first(nature: Nature, status: str) -> PropertyLine | None:
         return next((row for row in rows if (row["type"], row["status"]) == (nature, status)), None)
@@ -137,7 +137,7 @@ def counts(live: LiveRun) -> Counts:
     }
 
 
-def properties(live: LiveRun) -> list[PropertyLine]:
+def properties(live: LiveRun, unjudged: Unjudged) -> list[PropertyLine]:
     """Each property with its verdict, the event at which it changed, and the reason."""
     verdicts = live.world.verdicts or ("",) * len(live.scenario.protocol.properties)
     shown = []
@@ -158,16 +158,11 @@ def properties(live: LiveRun) -> list[PropertyLine]:
                 reason=str(reason),
             )
         )
-        if one.trusts and status == "holds":
-            _note_unjudged(shown[-1], live, one.trusts)
+        if status == "holds" and one.name in unjudged:
+            shown[-1].update({"judged": False, "reason": unjudged[one.name]})
+            if ids := trusted_traitors(live.scenario.protocol, one, [*live.world.traitors]):
+                shown[-1]["unjudged_with"] = ids
     return shown
-
-
-def _note_unjudged(line: PropertyLine, live: LiveRun, trusts: Roles) -> None:
-    places = live.places
-    if ids := [one for one in live.world.traitors if issubclass(places[one].seat.role, trusts)]:
-        traitor = nodes_named(live.scenario.protocol, ids[:1])
-        line.update({"unjudged_with": ids, "reason": f"Not judged while {traitor} is a traitor."})
 
 
 def _status(nature: Nature, turned: bool, verdict: str | None) -> PropertyStatus:

@@ -102,6 +102,10 @@ class EventNarrator:
         """For a run that ends at its goal: to say so would suggest that all went well."""
         return f"The run ends. It has violated “{self._properties[name].title}”."
 
+    def not_judged(self, name: str, reason: str) -> str:
+        """For a property that is satisfied only because it has nothing to judge."""
+        return f"Not judged: {self._properties[name].title}. {reason}"
+
     def _authors(self, event: Event) -> str:
         """An author writes one sentence for all restarts, so it does not mention an empty disk."""
         if event.kind == "node-recovered" and event.more:
