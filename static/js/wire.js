@@ -494,6 +494,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * One event. Its seq is its place in the list, from 0.
  *
+ * `unjudged` has the reason for each property that has nothing to judge from here on. An event that
+ * satisfies a property repeats it.
+ *
  * `fault`: what a crash or restart does to the disk; `speed`: of the node's clock from now on, in
  * percent; `dues`: the new ticks of the timers that this speed moves.
  *
@@ -564,6 +567,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Situation} [situation]
  * @property {EventMoment} [moment]
  * @property {string} [survived]
+ * @property {Record<string, string>} [unjudged]
  * @property {Guilt} [guilt]
  * @property {TryThis[]} [tries]
  * @property {string} [instance]
@@ -654,6 +658,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The result of a property at the end; `at` and `seq` say where it was decided.
  *
+ * `judged` is there, and false, if the status is “holds” but the property has nothing to judge.
  * `unjudged_with` has the traitors whose records a safety property needs. It held until then.
  *
  * @typedef {object} PropertyLine
@@ -665,6 +670,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number|null} at
  * @property {number|null} seq
  * @property {string|null} reason
+ * @property {boolean} [judged]
  * @property {string[]} [unjudged_with]
  */
 

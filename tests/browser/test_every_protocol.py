@@ -188,6 +188,10 @@ def loses_a_message(stage: Stage) -> None:
     assert stage.digest() == promised(stage.text()).digest()
 
 
+def word_of(line: dict[str, Any]) -> str:
+    return WORDS[line["type"], line["status"]] if line.get("judged", True) else "not judged"
+
+
 def promise(preset: dict[str, Any]) -> dict[str, Any]:
     """What the stage must show at the end of the preset's run."""
     run = promised(preset["query"])
@@ -197,9 +201,7 @@ def promise(preset: dict[str, Any]) -> dict[str, Any]:
         "address": preset["query"],
         "chosen": [preset["name"]],
         "place": f"Tick {run.events[-1].at} of {run.events[-1].at}",
-        "verdicts": sorted(
-            f"{line['title']}: {WORDS[line['type'], line['status']]}" for line in lines
-        ),
+        "verdicts": sorted(f"{line['title']}: {word_of(line)}" for line in lines),
         "changes": len(run.scenario.do),
         "told": str(count),
     }

@@ -5,7 +5,8 @@ import { shownChips } from "../node-state/chips.js";
 import { persistedFields } from "../node-state/fields.js";
 import { nodesAt } from "../run/twins.js";
 import { statusText } from "../text/titles.js";
-import { unjudged, verdictOf } from "../text/verdict.js";
+import { whyUnjudged } from "../run/latest-annotation.js";
+import { unlessUnjudged, verdictOf } from "../text/verdict.js";
 import { formatValue, plural } from "../text/format.js";
 import { byId, el, fill, icon } from "../ui/dom.js";
 
@@ -71,8 +72,8 @@ function cellOf({ scenario, now, trace, count }, property) {
   const seen = now.properties[property.name];
   const over = hasAllEvents({ scenario, trace }) && count >= trace.events.length;
   const end = trace.report?.properties.find(({ name }) => name === property.name);
-  const verdict = unjudged(end, now.nodes) ?? verdictOf(property, seen, over, trace.header?.live);
-  const later = !over && end?.seq !== null && end?.seq !== undefined && end.seq >= count;
+  const verdict = unlessUnjudged(verdictOf(property, seen, over, trace.header?.live), whyUnjudged(trace.events, count, property.name));
+  const later = !over && end?.judged !== false && end?.seq !== null && end?.seq !== undefined && end.seq >= count;
   return { ...verdict, reason: seen?.reason ?? "", comes: later ? end.at : null };
 }
 

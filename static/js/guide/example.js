@@ -4,7 +4,7 @@ import { encodeSource } from "../editor/source-link.js";
 import { button, el, fill, recallInTab, rememberInTab, set, show } from "../ui/dom.js";
 
 /** @type {Record<string, string>} */
-const VERDICTS = { holds: "holds", violated: "is broken", pending: "is not reached", witnessed: "occurred" };
+const VERDICTS = { holds: "holds", unjudged: "is not judged", violated: "is broken", pending: "is not reached", witnessed: "occurred" };
 
 /** @typedef {{root: HTMLElement, path: string, query: string, text: string}} ExampleFile */
 

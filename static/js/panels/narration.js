@@ -38,6 +38,7 @@ const TONES = new Map([
 export function toneOf(event) {
   if (!event) return null;
   if (event.kind === "message-sent" && event.honest) return ["traitor", "Lie"];
+  if (event.kind === "property-satisfied" && event.unjudged?.[event.property ?? ""]) return ["plain", "Not judged"];
   return TONES.get(exactKind(event)) ?? null;
 }
 
@@ -75,7 +76,7 @@ function followStepping(store) {
 
 /** What happened, without the word that its tag already says. @param {WireEvent} event */
 export const withoutTag = ({ text, kind }) =>
-  (text ?? kind).replace(/^(Violated|Satisfied|Not satisfied yet): /, "");
+  (text ?? kind).replace(/^(Violated|Satisfied|Not satisfied yet|Not judged): /, "");
 
 /** In the narration a violation is its reason: the property's own sentence stands in the panel.
  * @param {WireEvent} event */

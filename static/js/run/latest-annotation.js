@@ -7,7 +7,7 @@ import { originOf } from "./trace.js";
 /** @typedef {(typeof KEYS)[number]} Key */
 /** @typedef {{read: number} & Record<Key, number[]>} Index the events that have each annotation */
 
-const KEYS = /** @type {const} */ (["situation", "tries", "moment", "guilt", "button", "further_buttons"]);
+const KEYS = /** @type {const} */ (["situation", "tries", "moment", "guilt", "button", "further_buttons", "unjudged"]);
 
 /** @type {WeakMap<WireEvent[], Index>} */
 const indexes = new WeakMap();
@@ -55,6 +55,11 @@ export const lastToldTick = (events, count) => events[withClosing(events, count)
 
 /** How things stand after `count` events. @param {WireEvent[]} events @param {number} count */
 export const situationAt = (events, count) => latestAnnotation(events, "situation", withClosing(events, count));
+
+/** Why a property has nothing to judge after `count` events, if so. The first event also stands for the time before it.
+ * @param {WireEvent[]} events @param {number} count @param {string} name */
+export const whyUnjudged = (events, count, name) =>
+  latestAnnotation(events, "unjudged", withClosing(events, Math.max(count, 1)))?.[name];
 
 /** The situation with the sentence about its causes and their way out, once these have come.
  * @param {Pick<import("../types.js").Trace, "events" | "accounts">} trace @param {number} count */

@@ -1,15 +1,14 @@
 // Whether a property holds at the playhead, in one word.
 
-/** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null}} Verdict */
+/** @typedef {{sort: "holds" | "broken" | "waiting" | "occurred", word: string, at: number | null, reason?: string}} Verdict */
 
 export const NOT_JUDGED = "not judged";
 const NOT_REACHED = "not reached";
 
-/** The verdict while a node whose records the property needs is a traitor; otherwise null.
- * @param {{unjudged_with?: string[]} | undefined} reported
- * @param {{[id: string]: {traitor: string | null}}} nodes @returns {Verdict | null} */
-export const unjudged = (reported, nodes) =>
-  (reported?.unjudged_with?.some((id) => nodes[id]?.traitor) ? { sort: "waiting", word: NOT_JUDGED, at: null } : null);
+/** Replaces “holds” if the property has nothing to judge.
+ * @param {Verdict} verdict @param {string | null | undefined} reason why it has nothing @returns {Verdict} */
+export const unlessUnjudged = (verdict, reason) =>
+  (reason && verdict.sort === "holds" ? { sort: "waiting", word: NOT_JUDGED, at: null, reason } : verdict);
 
 /**
  * What is seen so far, and from the report what is still to come.

@@ -2,13 +2,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { verdictAt } from "../../../static/js/panels/explanation/selected-texts.js";
-import { unjudged, verdictOf } from "../../../static/js/text/verdict.js";
+import { sentenceOf } from "../../../static/js/panels/narration.js";
+import { verdictOf } from "../../../static/js/text/verdict.js";
 
-test("a property is not judged from the moment at which a node that it trusts is a traitor", () => {
-  const reported = { unjudged_with: ["storage"] };
-  assert.equal(unjudged(reported, { storage: { traitor: null } }), null);
-  assert.equal(unjudged(reported, { storage: { traitor: "twins" } })?.word, "not judged");
-  assert.equal(unjudged({}, { storage: { traitor: "twins" } }), null);
+test("“not judged” replaces only “holds”, and only while the events say so", () => {
+  const trace = { events: [{ unjudged: { p: "Why." } }, {}, { unjudged: {} }] };
+  const word = (type, status, count) =>
+    verdictAt({ type, name: "p" }, { trace, count, now: { properties: { p: { status } } } }, false).word;
+  assert.deepEqual([0, 2, 3].map((count) => word("safety", "holds", count)), ["not judged", "not judged", "holds so far"]);
+  assert.deepEqual(["holds", "pending", "violated"].map((status) => word("liveness", status, 2)), ["not judged", "not yet", "broken"]);
+});
+
+test("an event that satisfies a property with nothing to judge is not good news", () => {
+  const event = { kind: "property-satisfied", property: "p", text: "Not judged: P. Why.", unjudged: { p: "Why." } };
+  assert.deepEqual(sentenceOf(event), { tone: "plain", word: "Not judged", text: "P. Why." });
+  assert.equal(sentenceOf({ ...event, property: "q" }).word, "Satisfied");
 });
 
 test("a property is judged at the playhead", () => {

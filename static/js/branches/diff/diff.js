@@ -35,7 +35,7 @@ import { realNodes } from "../../run/twins.js";
 import { formatValue } from "../../text/format.js";
 import { statusText } from "../../text/titles.js";
 import { shownProperties } from "../../run/unreached-liveness.js";
-import { verdictOf } from "../../text/verdict.js";
+import { NOT_JUDGED, verdictOf } from "../../text/verdict.js";
 
 /** @param {Past} now @param {Past} before @param {Description | null} description
  * @returns {WhatIf} */
@@ -99,15 +99,16 @@ const change = (field, value, was) => ({ field, value: formatValue(value), was: 
 /** @param {Past} now @param {Past} before @returns {PropertyChange[]} */
 function propertiesOf(now, before) {
   const old = new Map(shownProperties(before.trace).map((one) => [one.name, one]));
-  return shownProperties(now.trace).flatMap(({ name, title, sentence, status, type }) => {
-    const was = old.get(name)?.status;
-    return was && was !== status ? [{ title, sentence, value: wordOf(type, status, now), was: wordOf(type, was, before) }] : [];
+  return shownProperties(now.trace).flatMap((line) => {
+    const earlier = old.get(line.name);
+    if (!earlier || (earlier.status === line.status && earlier.judged === line.judged)) return [];
+    return [{ title: line.title, sentence: line.sentence, value: wordOf(line, now), was: wordOf(earlier, before) }];
   });
 }
 
-/** @param {string} type @param {string} status @param {Past} run */
-const wordOf = (type, status, { trace }) =>
-  verdictOf({ type }, { status, seq: null }, true, trace.header?.live).word;
+/** @param {{type: string, status: string, judged?: boolean}} line @param {Past} run */
+const wordOf = ({ type, status, judged }, { trace }) =>
+  judged === false ? NOT_JUDGED : verdictOf({ type }, { status, seq: null }, true, trace.header?.live).word;
 
 /** @param {Past} now @param {Past} before */
 function countsOf(now, before) {

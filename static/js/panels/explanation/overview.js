@@ -1,7 +1,6 @@
 // The side panel below the state view while nothing is selected: the event that the user has stepped to, and
 // folded below the account the scenario's text, the properties and the fault budget.
 import { afterPaint } from "../../ui/draw-order.js";
-import { NOT_JUDGED } from "../../text/verdict.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";
 import { narratedEvent, sentenceOf } from "../narration.js";
@@ -133,7 +132,7 @@ function drawVerdicts(judged, { select }) {
         () => select({ type: "property", name: property.name }),
         icon(verdict.sort), el("span", { class: "property-name" }, property.title),
         el("span", { class: "verdict" }, verdict.word), 
-        el("small", {}, `${property.sentence}.`, verdict.word === NOT_JUDGED && " A check needs the records of a traitor, which may be false."))))));
+        el("small", {}, `${property.sentence}.`), verdict.reason && el("small", {}, el("em", {}, verdict.reason)))))));
   fill(byId("properties"), list("Properties", required), list("Possible situations", situations));
 }
 

@@ -1,13 +1,13 @@
 // What the side panel explains: the selected thing.
 import { partitionSpan, partitionTitle } from "../../interventions/partition-names.js";
 import { isAtEnd } from "../../player/session.js";
-import { situationAt } from "../../run/latest-annotation.js";
+import { situationAt, whyUnjudged } from "../../run/latest-annotation.js";
 import { stateAt } from "../../run/state.js";
 import { isSecondCopy } from "../../run/twins.js";
 import { nodeTitle } from "../../text/format.js";
 import { statusText } from "../../text/titles.js";
 import { sideText } from "../../text/twins.js";
-import { unjudged, verdictOf } from "../../text/verdict.js";
+import { unlessUnjudged, verdictOf } from "../../text/verdict.js";
 import { withoutTag } from "../narration.js";
 
 /** @typedef {import("../../store.js").State} State */
@@ -62,10 +62,10 @@ function statusSentence({ now, trace }, id) {
 function propertySubject(state, name) {
   const property = state.description.properties.find((one) => one.name === name);
   if (!property) return null;
-  const { word, at } = verdictAt(property, state, isAtEnd(state));
+  const { word, at, reason } = verdictAt(property, state, isAtEnd(state));
   return {
     kind: `${property.type === "witness" ? "Situation" : "Property"}: ${word}`,
-    title: property.title, text: `${property.sentence}.`, seq: at ?? -1, node: null,
+    title: property.title, text: `${property.sentence}.${reason ? ` ${reason}` : ""}`, seq: at ?? -1, node: null,
   };
 }
 
@@ -104,6 +104,6 @@ export function stateOfSubject(state, { seq }) {
  * @param {Pick<State, "trace" | "count" | "now" | "hidesSituation">} state @param {boolean} over */
 export function verdictAt(property, { trace, count, now, hidesSituation }, over) {
   const isStuck = !hidesSituation && property.type === "liveness" && situationAt(trace.events, count)?.word === "Stuck";
-  return unjudged(trace.report?.properties.find(({ name }) => name === property.name), now.nodes)
-    ?? verdictOf(property, now.properties[property.name], over || isStuck, !isStuck && trace.header?.live);
+  const verdict = verdictOf(property, now.properties[property.name], over || isStuck, !isStuck && trace.header?.live);
+  return unlessUnjudged(verdict, whyUnjudged(trace.events, count, property.name));
 }
