@@ -317,6 +317,11 @@ def account_of(run: Run, count: int) -> RunAccount:
     return run._account
 
 
+def report_without_premises(run: Run) -> dict[str, Any]:
+    """For searches, which need only the statuses. No property has `judged`."""
+    return dict(report(run._simulation.live, {}))
+
+
 def why_unjudged(run: Run, number: int) -> str:
     """The reason, if the event satisfies a property that has nothing to judge; else empty."""
     event = run.events[number]

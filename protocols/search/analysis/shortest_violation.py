@@ -7,6 +7,7 @@ from typing import Any
 
 import protocols
 from protocols.kernel.common.errors import NotEnabled
+from protocols.run import report_without_premises
 from protocols.search.counterexample.counterexample import replayed
 from protocols.search.counterexample.shrink import violates
 from protocols.search.explain.violation import narrate
@@ -43,7 +44,7 @@ def _fair(scenario: protocols.Scenario, faults: Mapping[protocols.AnyFault, int]
     asked = scenario.protocol.budget().broken(dict(faults), faulty)
     if asked or scenario.network != type(scenario.protocol).network:
         return True
-    return bool(protocols.Run(scenario).finish().report()["budget"]["inside"])
+    return bool(report_without_premises(protocols.Run(scenario).finish())["budget"]["inside"])
 
 
 def explanation(scenario: protocols.Scenario, name: str) -> dict[str, Any]:

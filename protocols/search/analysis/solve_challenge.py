@@ -9,6 +9,7 @@ from typing import Any
 import protocols
 from protocols.kernel.common.twins import is_second_copy
 from protocols.kernel.scenario.intervention import Request
+from protocols.run import report_without_premises
 from protocols.search.analysis.goals import is_property, reaches
 from protocols.search.analysis.shortest_violation import explanation
 from protocols.search.counterexample.shrink import Does, Shorten, minimised, violates
@@ -69,7 +70,7 @@ def spent(scenario: protocols.Scenario) -> Counter[str]:
 
 
 def _report(scenario: protocols.Scenario) -> dict[str, Any]:
-    return protocols.Run(scenario).finish().report()
+    return report_without_premises(protocols.Run(scenario).finish())
 
 
 def counted_faults(report: Mapping[str, Any]) -> Counter[str]:

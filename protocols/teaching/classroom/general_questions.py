@@ -10,6 +10,7 @@ from typing import Final
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.common.values import order, text
 from protocols.kernel.common.wording import capitalised
+from protocols.run import why_unjudged
 from protocols.story.facts.guesses import in_plural
 from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
 from protocols.teaching.classroom.outlook import BLANK, REQUEST_TICKS, Outlook, Step
@@ -141,6 +142,8 @@ def verdict_on(ahead: Outlook, claim: Property) -> Drafts:
     is_met = verdict.kind == "property-satisfied" if verdict else is_safety
     is_known = seq is not None and seq < ahead.count and (is_safety or is_met)
     if claim.nature is Nature.WITNESS or is_known or not (is_safety or verdict):
+        return
+    if seq is not None and why_unjudged(ahead.run, seq):
         return
     no = NO if is_safety or ahead.is_settled or not ahead.run.scenario.live else "Not yet"
     if is_met:
