@@ -310,3 +310,24 @@ def test_the_coordinator_has_its_article():
     assert (
         player.situation["text"] == "Sites 1, 2 and 3 have decided. The Coordinator cannot decide."
     )
+
+
+@pytest.mark.parametrize(
+    ("faults", "expected"),
+    [
+        ("do=crash:p1@0&do=crash:c@2&do=crash:p2@2&do=recover:p1@5&do=recover:p2@6", "xAA"),
+        ("do=crash:p1@2&do=crash:c@2&do=crash:p2@2&do=recover:p1@5&do=recover:c@9", "AAx"),
+    ],
+)
+def test_a_node_that_restarts_with_an_empty_log_aborts_and_unblocks_the_others(faults, expected):
+    assert states(run(f"n=2&{faults}")) == expected
+
+
+@pytest.mark.parametrize("more", ["", "&do=crash:c@c~p1.Abort&do=recover:c@3"])
+def test_a_site_answers_a_question_before_it_leaves_an_undecided_transaction(more):
+    one = run(
+        "live=1&until=200&do=request:p2:refuse@0&do=crash:c@c~p2.CanCommit&do=recover:c@1"
+        f"&do=crash:p1@2&do=crash:p2@3&do=recover:p1@3{more}&do=request:c:begin@3&do=crash:c@4"
+        "&do=recover:c@10&do=recover:p2@10"
+    )
+    assert fine(one)

@@ -32,8 +32,11 @@ the other participants for their states and applies the first of these rules tha
 - If no participant has received PreCommit, all participants abort.
 
 If the new coordinator crashes too, the participant with the next number takes over after a longer
-timeout. A node that restarts after a crash asks the other nodes for the outcome, because the other
-nodes may have decided in the meantime.
+timeout.
+
+A participant that crashed before voting yes aborts when it restarts, and so does a coordinator that
+crashed before phase 2. Any other node that restarts undecided asks the other nodes for the outcome,
+because they may have decided in the meantime.
 
 ## Why the decision is safe
 
@@ -71,7 +74,7 @@ This model follows Skeen (1981), with the termination protocol of Bernstein, Had
 (1987). Skeen's new coordinator decides from its own state alone; here it first collects the states
 of the others. Timeouts of different lengths replace an election.
 
-If all nodes crash before any of them has decided, no node can tell a restarted node the outcome.
+If all nodes crash in phase 2, before any has decided, no restarted node can decide from its log.
 With “Restarted nodes keep asking”, a restarted node aborts once every other node has asked it for
 the outcome, because no node can have committed then. This rule is a simplification in two ways. It
 waits until all nodes have restarted, and it ignores their logs: the nodes abort even if every log

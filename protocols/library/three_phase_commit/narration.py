@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message
-from protocols.services.atomic_commitment import PREPARED, VERB, WORKING
+from protocols.services.atomic_commitment import COORDINATOR, PREPARED, VERB, WORKING
 from protocols.services.verb_agreement import with_verb
 
 from .states import PRE, SITUATION
@@ -22,6 +22,10 @@ OBEYING = f"{SKEEN}: every participant follows the decision of the coordinator"
 TERMINATION = (
     "Bernstein, Hadzilacos, Goodman 1987, termination protocol: a new coordinator asks the "
     "participants and decides"
+)
+RECOVERY = (
+    "Bernstein, Hadzilacos, Goodman 1987, recovery: a node that crashed before it agreed to commit "
+    "may abort alone"
 )
 RETURNED = "Skeen, Stonebraker 1983: a restarted node asks the other nodes for the outcome"
 
@@ -66,6 +70,12 @@ def why_keep_logged_decision(me: Leader) -> Explanation:
     decision = f"the decision to {VERB[me.state]}"
     narration = f"{me.title} restarts and finds {decision} in its log."
     return Explanation(f"the log of {me.title} contains {decision}", narration=narration)
+
+
+def why_abort_with_empty_log(me: Leader) -> Explanation:
+    step = "sent PreCommit" if me.id == COORDINATOR else "voted yes"
+    why = f"{me.title} has not {step}, so no node can have committed"
+    return Explanation(why, RECOVERY, f"{me.title} restarts, finds its log empty, and aborts.")
 
 
 def why_decide_from_log(me: Leader) -> Explanation:

@@ -146,7 +146,11 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.state = next((record for record in self.log if record in DONE), LOST)
         if self.decided:
             self.because(narration.why_keep_logged_decision(self))
-        elif self.mutated("returns-and-decides") and self.log:
+        elif not self.log:
+            # A commit needs “prepared” in every participant's log, and “pre” in the coordinator's.
+            self.followers = list(self.others) if self.id == COORDINATOR else []
+            self.decide_and_announce(ABORTED, narration.why_abort_with_empty_log(self))
+        elif self.mutated("returns-and-decides"):
             outcome = COMMITTED if PRE in self.log else ABORTED
             self.decide_and_announce(outcome, narration.why_decide_from_log(self))
         else:
@@ -176,6 +180,7 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
         self.asked = [*(one for one in self.asked if one != sender), sender]
         all_have_restarted = self.state == LOST and len(self.asked) == len(self.others)
         if all_have_restarted and self.protocol.keep_asking:
+            # Each asker has restarted undecided, and such a node is never the first to commit.
             self.decide_and_announce(ABORTED, narration.why_abort_after_total_failure(self))
         else:
             self.because(narration.why_answer_later(self, sender))
@@ -183,6 +188,8 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
     # Several transactions
 
     def on_other_transaction(self, sender: str, message: Message) -> None:
+        # A node never votes yes in a transaction that it has skipped or left undecided, so by
+        # Commit validity no node commits that transaction.
         outcome = self.outcome_of(message.instance)
         if isinstance(message, Inquiry):
             self.tell_outcome(sender, message, DoCommit() if outcome == COMMITTED else Abort())
@@ -383,6 +390,9 @@ class Participant(Leader):
     def begin_instance(self, number: int) -> None:
         """A refusal that came after the yes vote applies to the next transaction."""
         self.willing = self.willing or PREPARED not in self.log
+        if self.asked:
+            # The askers may not ask again. A participant that leaves undecided has not voted.
+            self.decide(ABORTED)
         super().begin_instance(number)
 
     def on_later_instance(self, sender: str, message: Message) -> None:
