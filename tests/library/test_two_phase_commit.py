@@ -363,3 +363,8 @@ def test_the_table_of_a_twin_coordinator_shows_one_transaction():
 def test_the_no_vote_of_a_site_in_doubt_is_explained():
     player = Player("two-phase-commit").add("drop:c~p2.Decision").wait(6).do("request:c:begin")
     assert "Site 2 voted no while in doubt about transaction 1" in player.wait(9).situation["text"]
+
+
+def test_an_ack_before_the_announcement_does_not_end_the_transaction():
+    one = run("do=fire:p1.decision@3&do=fire:c.written@12&do=crash:c@8&do=recover:c@9&until=14")
+    assert states(one) == "CCCC"

@@ -17,10 +17,11 @@ ASKING = f"{GRAY}, phase 1: the coordinator asks every participant whether it ca
 VOTING = f"{GRAY}, phase 1: a participant votes yes only after logging that it is prepared"
 REFUSING = f"{GRAY}, phase 1: a participant that cannot commit votes no and aborts"
 DECIDING = f"{GRAY}, phase 2: commit if all participants vote yes, otherwise abort"
-TELLING = f"{GRAY}, phase 2: the coordinator logs its decision before sending it"
-LOGGING = f"{GRAY}, phase 2: a participant logs the decision before confirming it"
+TELLING = f"{GRAY}, phase 2: the coordinator logs a commit before sending it"
 CONFIRMING = f"{GRAY}, phase 2: the coordinator keeps its decision until all have confirmed it"
 BOOK = "Bernstein, Hadzilacos, Goodman 1987, chapter 7"
+ABORTING = f"{BOOK}: the coordinator logs an abort before or after sending it"
+LOGGING = f"{BOOK}: a participant logs the decision that it receives"
 ALONE = f"{BOOK}: a participant that has not voted yes may abort alone"
 BOUND = f"{BOOK}: a participant that has voted yes must not decide alone"
 HELPING = f"{BOOK}, cooperative termination: participants ask each other for the decision"
@@ -83,7 +84,8 @@ def why_finish_log_write(me: Coordinator) -> Explanation:
 
 def why_announce(me: Coordinator, receivers: Sequence[str]) -> Explanation:
     is_unlogged = me.abort_is_presumed() or me.mutated("tells-first")
-    verb, rule = ("made", DECIDING) if is_unlogged else ("logged", TELLING)
+    logging_rule = ABORTING if me.state == ABORTED else TELLING
+    verb, rule = ("made", DECIDING) if is_unlogged else ("logged", logging_rule)
     why = f"{me.title} has {verb} the decision to {VERB[me.state]}"
     if refused := [me.name_of(one) for one in me.others if one not in receivers]:
         why += f"; {with_verb(refused)} voted no and needs no message"

@@ -57,6 +57,8 @@ class Member(TransactionSite["TwoPhaseCommit"]):
     """The coordinator or a participant: both remember the decisions of earlier transactions."""
 
     def on_other_transaction(self, sender: str, message: Message) -> None:
+        # A node never votes yes in a transaction that it has skipped or left undecided, so by
+        # Commit validity no node commits that transaction.
         if isinstance(message, DecisionReq):
             self.tell_outcome(sender, message, Decision(VERB[self.outcome_of(message.instance)]))
 
@@ -162,8 +164,10 @@ class Coordinator(Member):
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
         """{self} receives the confirmation of {sender}."""
+        # A participant that has asked for the decision can confirm it before the announcement.
+        is_last = self.unconfirmed == [sender]
         self.unconfirmed = [one for one in self.unconfirmed if one != sender]
-        if not self.unconfirmed and END not in self.log:
+        if is_last and END not in self.log:
             self.log.append(END)
             self.because(narration.why_forget(self, sender))
         else:
