@@ -43,3 +43,15 @@ def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
         f"sentinel/?clients=1&retries=1&do=request:c1:write:value=a@1&live=1&until=60&{faults}"
     )
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+@pytest.mark.parametrize(
+    "query", ["do=delay:r1~c1.Ok:7", "do=delay:r1~c1.Ok:10", "net=5&down_after=30"]
+)
+def test_a_late_confirmation_cancels_the_retry(query):
+    assert situation(f"retries=1&{query}") == "Redis 1 is master and has write a."
+
+
+def test_a_late_confirmation_leaves_the_retry_of_another_write():
+    faults = "do=request:c1:write:value=b@1&do=drop:c1~r1.Write.2&do=delay:r1~c1.Ok:7"
+    assert situation(f"retries=1&{faults}").endswith("has writes a and b.")

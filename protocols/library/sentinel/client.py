@@ -72,7 +72,10 @@ class Client(Node["RedisSentinel"]):
     def on_ok(self, sender: str, ok: Ok) -> None:
         """{self} receives a confirmation from {sender}."""
         self.confirmed[ok.write] = ok.offset
-        self.note_answer(value_of(ok.write))
+        value = value_of(ok.write)
+        if value not in self.unanswered:
+            self.cancel_retry(value)
+        self.note_answer(value)
 
     @upon(Refused)
     def on_refused(self, sender: str, refused: Refused) -> None:
@@ -99,9 +102,18 @@ class Client(Node["RedisSentinel"]):
         self.master, self.unanswered = None, []
 
     def plan_retry(self, values: list[str]) -> None:
+        # A retry may store a value twice. Each stored write has its own name, so a replica's last
+        # write still identifies all its data.
         if self.protocol.retries:
             self.unsent += values
             self.set_timer("retry", RETRY_TICKS, why="a failover may be in progress")
+
+    def cancel_retry(self, value: str) -> None:
+        """For a write that is confirmed after the reply timeout."""
+        if self.protocol.retries and value in self.unsent:
+            self.unsent.remove(value)
+            if not self.unsent:
+                self.cancel_timer("lookup", "retry", why="no write is left to repeat")
 
     @timeout("retry", title="retry timer")
     def on_retry_timeout(self) -> None:
