@@ -6,6 +6,7 @@ elected at 17, selects R2 at 19 and announces it at 21.
 
 import pytest
 
+from tests.support.library.player import Player
 from tests.support.library.reading import sends, state
 from tests.support.library.schedules import changes, played
 
@@ -188,3 +189,16 @@ def test_a_sentinel_demotes_no_server_while_the_master_may_be_replaced(schedule,
 def test_a_sentinel_does_not_correct_a_server_that_follows_the_master_again():
     one = run("crash:r1@3 recover:r1@25 cut:s3/r1@25 heal@31", 60)
     assert "s3" not in {e.sender for e in sends(one, "Follow") if e.receiver == "r1"}
+
+
+@pytest.mark.parametrize("query", ["net=4", "net=4&quorum=1&down_after=30"])
+def test_the_situation_names_a_failover_timeout_that_is_too_short(query):
+    player = Player(f"sentinel/?retries=1&{query}&live=1&until=200&do=crash:r1@5")
+    assert player.word == "Waiting"
+    assert "failover timeout of 20 ticks" in player.situation["text"]
+    assert (player.way_out().word, player.pending()) == ("", [])
+
+
+def test_a_sentinel_selects_again_if_the_replicas_answer_late_and_one_is_down():
+    one = run("crash:r1@5 crash:r5@5", 100, "n=5 net=3 failover_timeout=30")
+    assert state(one, "s1")["master"] == "r2"

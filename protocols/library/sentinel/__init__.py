@@ -57,6 +57,9 @@ This model follows the documentation of Redis Sentinel.
   first attempt immediately, and adds a random delay only to later attempts.
 - A real Sentinel closes the client connections of a server whose role it changes, so clients ask
   for the master again. Here a client learns of the change only when its next write is refused.
+- Here the elected Sentinel waits 4 ticks for the offsets, and longer only while no replica that it
+  may promote has answered. The votes, the offsets and the promotion take three round trips. If the
+  failover timeout is shorter, no failover succeeds.
 - A real Sentinel does not promote a replica that has been disconnected for long.
 - After a refusal or a timeout, a client asks a Sentinel for the master again. With “Repeat failed
   writes”, as in free play, it then repeats the write, which may thus be stored twice. Otherwise it
@@ -144,7 +147,7 @@ from .messages import (
 )
 from .narration import lost_in_words, writes_in_words
 from .presets import PRESETS
-from .rules import Sentinel
+from .rules import FAILOVER_MAX_TICKS, Sentinel
 from .server import Server
 
 USUAL_PRIORITY: Final = 100
@@ -205,6 +208,11 @@ class RedisSentinel(Protocol, parts=(display, situation)):
     retries: bool = switch(
         False, label="Repeat failed writes", added=True,
         help="After a refusal or a timeout, a client asks for the master and writes again.",
+    )  # fmt: skip
+    failover_timeout: int = param(
+        20, lo=10, hi=FAILOVER_MAX_TICKS, label="Failover timeout (failover-timeout)", added=True,
+        help="A Sentinel gives up a failover this many ticks after it has asked for votes. A "
+        "failover needs at least three round trips.",
     )  # fmt: skip
 
     mutations = {
@@ -289,7 +297,8 @@ class RedisSentinel(Protocol, parts=(display, situation)):
         return None
 
     @safety(
-        "Of the reachable replicas with equal priority, one with the most writes is promoted",
+        "Of the replicas with equal priority that answer in time, one with the most writes is "
+        "promoted",
         title="Best replica",
     )
     def best_replica(self, view: View) -> str | None:

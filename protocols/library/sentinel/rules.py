@@ -37,7 +37,7 @@ HELLO_TICKS: Final = 10
 CORRECTION_TICKS: Final = HELLO_TICKS + 2  # an outdated Sentinel hears a Hello first
 ELECTION_WAIT_MAX_TICKS: Final = 6
 SELECTION_TICKS: Final = 4
-FAILOVER_TICKS: Final = 20
+FAILOVER_MAX_TICKS: Final = 320
 
 # The phases of a Sentinel
 WATCHING, WAITING, CANDIDATE, VOTED = "watching", "waiting", "candidate", "voted"
@@ -60,6 +60,8 @@ class Sentinel(Node["RedisSentinel"]):
     won: list[int] = ghost([])
     selections: list[tuple[str, dict[str, int]]] = ghost([])
     adopted: list[tuple[int, str]] = ghost([])
+    timed_out: int = ghost(0, in_events=False)  # the epoch of its latest failover timeout
+    too_slow: int = ghost(0, in_events=False)  # its failovers with an answer after that timeout
 
     @property
     def peers(self) -> list[str]:
@@ -103,6 +105,7 @@ class Sentinel(Node["RedisSentinel"]):
             for replica in pong.replicas:
                 self.note_master_of(replica, sender)
             self.set_down_timer()
+            self.timed_out = self.too_slow = 0
             if self.phase == WAITING:
                 self.end_failover("the master has answered again")
 
@@ -149,7 +152,7 @@ class Sentinel(Node["RedisSentinel"]):
         self.epoch += 1
         self.phase, self.votes = CANDIDATE, {self.id}
         self.send(self.peers, AskVote(self.epoch, self.master), narration.why_ask_for_votes(self))
-        self.set_timer("failover", FAILOVER_TICKS, why="the failover may not succeed")
+        self.set_failover_timer("the failover may not succeed")
         self.count_votes()
 
     @upon(AskVote)
@@ -164,7 +167,7 @@ class Sentinel(Node["RedisSentinel"]):
             why = narration.why_grant_vote(self, sender, ask)
             self.cancel_timer("election", "selection", why="another Sentinel is a candidate")
             granted, self.epoch, self.phase = True, ask.epoch, VOTED
-            self.set_timer("failover", FAILOVER_TICKS, why="a voter postpones its own attempt")
+            self.set_failover_timer("a voter postpones its own attempt")
         self.because(why)
         self.send(sender, Vote(ask.epoch, granted), why)
 
@@ -172,6 +175,7 @@ class Sentinel(Node["RedisSentinel"]):
     def on_vote(self, sender: str, vote: Vote) -> None:
         """{self} counts the vote of {sender}, and leads the failover with enough votes."""
         self.because(narration.why_note_vote(self, sender, vote))
+        self.note_if_late(vote.epoch)
         if vote.granted and (self.phase, self.epoch) == (CANDIDATE, vote.epoch):
             self.votes.add(sender)
             self.count_votes()
@@ -191,6 +195,7 @@ class Sentinel(Node["RedisSentinel"]):
     def on_info_reply(self, sender: str, reply: InfoReply) -> None:
         """{self} learns that {sender} has offset {offset}."""
         if (self.phase, self.epoch) != (SELECTING, reply.epoch):
+            self.note_if_late(reply.epoch)
             return
         self.offsets[sender] = reply.offset
         if len(self.offsets) == len(self.replicas):
@@ -203,6 +208,8 @@ class Sentinel(Node["RedisSentinel"]):
         eligible = [one for one in self.offsets if self.protocol.priority_of(one) > 0]
         if not eligible:
             self.because(narration.why_promote_none(self))
+            if len(self.offsets) < len(self.replicas):
+                self.set_timer("selection", SELECTION_TICKS, why="a replica may still answer")
             return
         best = min(eligible, key=self.rank_of)
         self.phase = PROMOTING
@@ -222,6 +229,7 @@ class Sentinel(Node["RedisSentinel"]):
         """{self} announces {sender} as the master of epoch {epoch}."""
         if (self.phase, self.epoch) != (PROMOTING, promoted.epoch):
             self.because(narration.why_ignore_promotion(self, sender, promoted))
+            self.note_if_late(promoted.epoch)
             return
         others = [one for one in self.replicas if one != sender]
         self.adopt(sender, self.epoch)
@@ -229,10 +237,19 @@ class Sentinel(Node["RedisSentinel"]):
         self.send(self.peers, Hello(self.master, self.master_epoch), narration.why_announce(self))
         self.send(others, Follow(self.master), narration.why_announce(self))
 
+    def set_failover_timer(self, why: str) -> None:
+        self.set_timer("failover", self.protocol.failover_timeout, why=why)
+
     @timeout("failover", title="failover timeout")
     def on_failover_timeout(self) -> None:
         """{self} stops waiting for the failover of epoch {epoch}, and may try a new one."""
+        self.timed_out = self.epoch
         self.end_failover("the failover has taken too long")
+
+    def note_if_late(self, epoch: int) -> None:
+        """Lets the situation tell a timeout that is too short from lost messages."""
+        if epoch == self.timed_out:
+            self.timed_out, self.too_slow = 0, self.too_slow + 1
 
     def end_failover(self, why: str) -> None:
         self.phase, self.votes, self.offsets = WATCHING, set(), {}
@@ -269,6 +286,7 @@ class Sentinel(Node["RedisSentinel"]):
         why = f"{self.title} has a new configuration"
         self.master, self.master_epoch, self.epoch = master, epoch, max(self.epoch, epoch)
         self.adopted.append((epoch, master))
+        self.timed_out = self.too_slow = 0
         self.cancel_timer(*(f"correct_{one}" for one in sorted(self.disagreeing)), why=why)
         self.suspecting, self.disagreeing, self.unlisted = set(), set(), set(self.replicas)
         self.end_failover(why)

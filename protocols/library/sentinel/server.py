@@ -98,6 +98,7 @@ class Server(Node["RedisSentinel"]):
             self.because(f"{self.title} is not a master and ignores the report")
             return
         self.note_report(sender)
+        # Servers that have the same write have the same writes before it. `on_copy` needs this too.
         is_prefix = report.offset == 0 or report.last in self.data
         if not is_prefix:
             self.send(

@@ -15,7 +15,7 @@ from .display import result_of
 from .masters import current_master, lost_writes, running_masters
 from .messages import Copy, Offset, master_of, value_of
 from .narration import writes_in_words
-from .rules import CANDIDATE, PROMOTING, SELECTING, Sentinel
+from .rules import CANDIDATE, FAILOVER_MAX_TICKS, PROMOTING, SELECTING, Sentinel
 from .server import Server
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ def how_things_stand(protocol: RedisSentinel, view: NetworkView) -> str | Proble
     master = current_master(view)
     is_running = master in running_masters(view) and master.id not in view.paused
     if failover := _failover(protocol, view, master):
-        return _lost(protocol, view, master) or failover
+        return _short_timeout(protocol, view) or _lost(protocol, view, master) or failover
     if not is_running:
         return _no_failover(protocol, view, master)
     return (
@@ -113,6 +113,18 @@ def _failover(protocol: RedisSentinel, view: NetworkView, master: Server) -> str
         asked = f"{nodes_with_verb(candidates)} asked for votes"
         return as_far_as_fits(cause, f"{asked} to lead the failover.", f"{asked}.")
     return f"{cause} A failover starts when enough Sentinels suspect {master.title}."
+
+
+def _short_timeout(protocol: RedisSentinel, view: NetworkView) -> Problem | None:
+    """A single late answer does not show that the network is too slow."""
+    if sum(one.too_slow for one in view.up(Sentinel)) < 2:
+        return None
+    ticks = protocol.failover_timeout
+    said = (
+        f"Failovers keep failing: the answers arrive after the failover timeout of {ticks} ticks."
+    )
+    longer = WayOut("Double the timeout", parameters=f"failover_timeout={2 * ticks}")
+    return Problem("Waiting", said, longer if 2 * ticks <= FAILOVER_MAX_TICKS else None, "timeout")
 
 
 def _promotable(protocol: RedisSentinel, master: Server) -> list[str]:
