@@ -132,8 +132,18 @@ def _outcome_cell(site: Site[Any]) -> Cell:
     return Cell("unknown", state=MISSING)
 
 
+def _has_decision(_: object, view: View) -> bool:
+    return any(map(_outcome, view.honest(Site)))
+
+
+def _has_live_site(_: object, view: View) -> bool:
+    return bool(view.up(Site))
+
+
 @safety(
-    "No two nodes make different decisions, and no node changes its decision", title="Agreement"
+    "No two nodes make different decisions, and no node changes its decision",
+    title="Agreement",
+    premise=_has_decision,
 )
 def agreement(_: Any, view: View) -> str | None:
     """Reads the logs too, so the decision of a crashed node counts."""
@@ -147,7 +157,11 @@ def agreement(_: Any, view: View) -> str | None:
     return Violation(_with_articles(said), one.id, two.id, cells=cells)
 
 
-@safety("A node commits only if all participants have voted yes", title="Commit validity")
+@safety(
+    "A node commits only if all participants have voted yes",
+    title="Commit validity",
+    premise=_has_decision,
+)
 def all_yes(_: Any, view: View) -> str | None:
     """A participant that votes yes has `prepared` in its log."""
     committed = next((one for one in view.each(Site) if COMMITTED in (*one.log, one.state)), None)
@@ -160,7 +174,9 @@ def all_yes(_: Any, view: View) -> str | None:
     return Violation(_with_articles(said), committed.id, odd.id, cells=cells)
 
 
-@liveness("Every live node eventually commits or aborts", title="Termination")
+@liveness(
+    "Every live node eventually commits or aborts", title="Termination", premise=_has_live_site
+)
 def everybody_learns(_: Any, view: View) -> str | None:
     """Violated once the run is idle: the undecided nodes are then blocked."""
     undecided = [one for one in view.up(Site) if not one.decided]

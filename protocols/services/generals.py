@@ -69,7 +69,19 @@ def _decision_cells(one: Any) -> dict[tuple[str, str], str]:
     return dict.fromkeys([(DECISION, one.id), (one.id, DECISION)], "")
 
 
-@safety("All loyal lieutenants obey the same order", title="Agreement (IC1)")
+def _has_decision(_: object, view: View) -> bool:
+    return bool(_decided_lieutenants(view))
+
+
+def _has_decision_under_loyal_commander(_: object, view: View) -> bool:
+    return COMMANDER not in view.faulty and bool(_decided_lieutenants(view))
+
+
+def _has_loyal_general(_: object, view: View) -> bool:
+    return bool(_loyal(view))
+
+
+@safety("All loyal lieutenants obey the same order", title="Agreement (IC1)", premise=_has_decision)
 def ic1(_: Any, view: View) -> str | None:
     """Condition 1 of interactive consistency."""
     decided = _decided_lieutenants(view)
@@ -87,6 +99,7 @@ def ic1(_: Any, view: View) -> str | None:
 @safety(
     "If the commander is loyal, every loyal lieutenant obeys the commander's order",
     title="Validity (IC2)",
+    premise=_has_decision_under_loyal_commander,
 )
 def ic2(protocol: GeneralsProtocol, view: View) -> str | None:
     """Condition 2 of interactive consistency."""
@@ -103,7 +116,7 @@ def ic2(protocol: GeneralsProtocol, view: View) -> str | None:
     return Violation(said, COMMANDER, *(one.id for one in odd), cells=cells)
 
 
-@liveness("Every loyal general makes a decision", title="Termination")
+@liveness("Every loyal general makes a decision", title="Termination", premise=_has_loyal_general)
 def decided(_: Any, view: View) -> str | None:
     """Reached at the end of round m + 1."""
     decisions = [one.decision for one in _loyal(view)]

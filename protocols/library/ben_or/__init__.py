@@ -122,6 +122,10 @@ def always_minority(lie: Lie) -> Message | None:
     return lie.message.but(value=min((ZERO, ONE), key=count.__getitem__))
 
 
+def _has_correct_node(_: object, view: View) -> bool:
+    return bool(view.correct(Peer))
+
+
 class BenOr(Protocol, parts=(display, situation)):
     """The paper's protocols A, which tolerates crashes, and B, which tolerates lies."""
 
@@ -224,7 +228,7 @@ class BenOr(Protocol, parts=(display, situation)):
         """The nodes that have decided, without traitors; a node that crashed later is included."""
         return [one for one in view.honest(Peer) if one.decision is not None]
 
-    @safety("No two honest nodes decide different values")
+    @safety("No two honest nodes decide different values", premise=decided_nodes)
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
         decided = self.decided_nodes(view)
@@ -237,7 +241,10 @@ class BenOr(Protocol, parts=(display, situation)):
                 )
         return None
 
-    @safety("If an honest node decides a value, at least one honest node started with this value")
+    @safety(
+        "If an honest node decides a value, at least one honest node started with this value",
+        premise=decided_nodes,
+    )
     def validity(self, view: View) -> str | None:
         """If all honest nodes begin with the same value, no other decision is possible."""
         begun = {s.fields["estimate"] for s in self.seats() if s.id not in view.traitors}
@@ -251,6 +258,7 @@ class BenOr(Protocol, parts=(display, situation)):
     @safety(
         "No honest node decides more than one phase after the first decision",
         title="Bounded decision lag",
+        premise=decided_nodes,
     )
     def close(self, view: View) -> str | None:
         """All nodes that do not decide in the first phase of a decision adopt the decided value."""
@@ -262,7 +270,11 @@ class BenOr(Protocol, parts=(display, situation)):
         cells = _decision_cells(phases[first], phases[last])
         return Violation(f"{', but '.join(said)}.", cells=cells)
 
-    @liveness("Every honest node that does not crash decides a value", title="Termination")
+    @liveness(
+        "Every honest node that does not crash decides a value",
+        title="Termination",
+        premise=_has_correct_node,
+    )
     def decided(self, view: View) -> str | None:
         """Reached with probability 1, but after an unknown number of phases."""
         waiting = [one for one in view.correct(Peer) if one.decision is None]

@@ -121,6 +121,18 @@ from .presets import PRESETS
 from .rules import BUTTON_WORDS, Note, Peer, Post
 
 
+def _has_delivery(_: object, view: View) -> bool:
+    return any(one.delivered for one in view.honest(Peer))
+
+
+def _has_broadcast(_: object, view: View) -> bool:
+    return any(one.vector[one.index] for one in view.correct(Peer))
+
+
+def _is_quiet_after_broadcast(protocol: object, view: View) -> bool:
+    return view.quiet and _has_broadcast(protocol, view)
+
+
 class CausalBroadcast(Protocol, parts=(display, situation)):
     """The protocol of Birman, Schiper and Stephenson, for a group with fixed members."""
 
@@ -163,6 +175,7 @@ class CausalBroadcast(Protocol, parts=(display, situation)):
         "If a node delivers broadcast a and then sends broadcast b, no other node delivers b "
         "before a, unless one of the two nodes crashes",
         title="Causal order",
+        premise=_has_broadcast,
     )
     def causal_order(self, view: View) -> str | None:
         """Compares the order of deliveries at the nodes, not the vector timestamps."""
@@ -181,7 +194,7 @@ class CausalBroadcast(Protocol, parts=(display, situation)):
                 )
         return None
 
-    @safety("No node delivers a broadcast twice", title="No duplication")
+    @safety("No node delivers a broadcast twice", title="No duplication", premise=_has_delivery)
     def once(self, view: View) -> str | None:
         """Holds even if the network duplicates messages."""
         for one in view.honest(Peer):
@@ -195,6 +208,7 @@ class CausalBroadcast(Protocol, parts=(display, situation)):
         "Once the system is idle, the nodes that never crashed have delivered all of each other's "
         "broadcasts",
         title="Eventual delivery",
+        premise=_is_quiet_after_broadcast,
     )
     def nothing_missed(self, view: View) -> str | None:
         """Judged only when the run is quiet, because a missing broadcast may still arrive."""

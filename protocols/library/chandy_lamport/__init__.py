@@ -124,6 +124,18 @@ from .rules import ALL, RING, Bank, Marker, Transfer
 from .snapshot import best_informed, complete_snapshot
 
 
+def _has_complete_snapshot(_: object, view: View) -> bool:
+    return complete_snapshot(view) is not None
+
+
+def _has_two_records(_: object, view: View) -> bool:
+    return sum(one.recorded is not None for one in view.honest(Bank)) > 1
+
+
+def _has_begun_snapshot(_: object, view: View) -> bool:
+    return any(one.recorded is not None for one in best_informed(view.up(Bank)))
+
+
 class ChandyLamport(Protocol, parts=(display, situation)):
     """Snapshots of banks that send money to each other."""
 
@@ -203,6 +215,7 @@ class ChandyLamport(Protocol, parts=(display, situation)):
         "A complete snapshot shows exactly as much money as the banks have",
         title="Conservation",
         trusts=(Bank,),
+        premise=_has_complete_snapshot,
     )
     def adds_up(self, view: View) -> str | None:
         """Judged once every bank has completed its part of the snapshot."""
@@ -220,6 +233,7 @@ class ChandyLamport(Protocol, parts=(display, situation)):
     @safety(
         "Every payment that is recorded as received is also recorded as sent",
         title="Consistent cut",
+        premise=_has_two_records,
     )
     def consistent_cut(self, view: View) -> str | None:
         """Compares the numbers of the transfers that each bank knew when it recorded."""
@@ -241,6 +255,7 @@ class ChandyLamport(Protocol, parts=(display, situation)):
         "If a live bank has recorded its state, every live bank eventually holds its complete part "
         "of the snapshot",
         title="Termination",
+        premise=_has_begun_snapshot,
     )
     def completed(self, view: View) -> str | None:
         """Judged for the banks that are up."""

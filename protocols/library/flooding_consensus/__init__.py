@@ -131,6 +131,10 @@ from .proposals import read_proposals
 from .rules import Peer, Proposal, Relay, RoundPeer, TimeoutPeer, Values
 
 
+def _has_correct_node(_: object, view: View) -> bool:
+    return bool(view.correct(Peer))
+
+
 class FloodingConsensus(Protocol, parts=(display, situation)):
     """Consensus in a synchronous system with crashes: in rounds, or with a timeout."""
 
@@ -252,12 +256,12 @@ class FloodingConsensus(Protocol, parts=(display, situation)):
         subjects = (f"{some[0].id}.decision" for some in two)
         return Violation(f"{', but '.join(said)}.", *subjects, cells=cells)
 
-    @safety("No two nodes decide different values")
+    @safety("No two nodes decide different values", premise=decided_nodes)
     def agreement(self, view: View) -> str | None:
         """Holds also for a node that crashes after its decision."""
         return self.disagreement(view)
 
-    @safety("A node decides only a value that some node has proposed")
+    @safety("A node decides only a value that some node has proposed", premise=decided_nodes)
     def validity(self, view: View) -> str | None:
         """The node that proposed the value may have crashed."""
         for one in self.decided_nodes(view):
@@ -266,7 +270,11 @@ class FloodingConsensus(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.decision")
         return None
 
-    @liveness("Every node that does not crash decides a value", title="Termination")
+    @liveness(
+        "Every node that does not crash decides a value",
+        title="Termination",
+        premise=_has_correct_node,
+    )
     def decided(self, view: View) -> str | None:
         """No node waits for another one, so no fault can delay a decision."""
         return still_missing([one for one in view.correct(Peer) if one.decision is None], "decided")

@@ -114,6 +114,22 @@ def never_ready(lie: Lie) -> Message | None:
     return None if isinstance(lie.message, Ready) else lie.message
 
 
+def _has_delivery(_: object, view: View) -> bool:
+    return any(one.delivered for one in view.honest(Peer))
+
+
+def _has_delivery_at_correct_node(_: object, view: View) -> bool:
+    return any(one.delivered for one in view.correct(Peer))
+
+
+def _has_correct_sender(_: object, view: View) -> bool:
+    return SENDER not in view.faulty
+
+
+def _has_delivery_from_correct_sender(protocol: object, view: View) -> bool:
+    return _has_correct_sender(protocol, view) and _has_delivery(protocol, view)
+
+
 class ReliableBroadcast(Protocol, parts=(display, situation)):
     """Bracha's protocol for n > 3f nodes: its parameters, properties, bugs and presets."""
 
@@ -183,7 +199,7 @@ class ReliableBroadcast(Protocol, parts=(display, situation)):
         """One Init to every other node; then each node sends an Echo and a Ready to every other."""
         return (self.n - 1) * (2 * self.n + 1)
 
-    @safety("No two honest nodes deliver different values")
+    @safety("No two honest nodes deliver different values", premise=_has_delivery)
     def consistency(self, view: View) -> str | None:
         """Holds even if the sender sent different values."""
         delivered = [one for one in view.honest(Peer) if one.delivered]
@@ -197,6 +213,7 @@ class ReliableBroadcast(Protocol, parts=(display, situation)):
     @safety(
         "If the sender is honest and does not crash, no honest node delivers a value that the "
         "sender did not send",
+        premise=_has_delivery_from_correct_sender,
     )
     def integrity(self, view: View) -> str | None:
         """Traitors cannot replace the value of an honest sender."""
@@ -209,7 +226,10 @@ class ReliableBroadcast(Protocol, parts=(display, situation)):
         said = f"The honest sender sent {self.value}, but {one.title} delivers {one.delivered}."
         return Violation(said, cells={one.id: f"delivered {one.delivered}, not {self.value}"})
 
-    @liveness("Of the honest nodes that do not crash, all deliver a value if one of them does")
+    @liveness(
+        "Of the honest nodes that do not crash, all deliver a value if one of them does",
+        premise=_has_delivery_at_correct_node,
+    )
     def totality(self, view: View) -> str | None:
         """Satisfied as long as no honest node, or every honest node, has delivered."""
         peers = view.correct(Peer)
@@ -219,7 +239,8 @@ class ReliableBroadcast(Protocol, parts=(display, situation)):
 
     @liveness(
         "If the sender is honest and does not crash, every honest node that does not crash "
-        "delivers a value"
+        "delivers a value",
+        premise=_has_correct_sender,
     )
     def validity(self, view: View) -> str | None:
         """A traitor as the sender may prevent every delivery."""

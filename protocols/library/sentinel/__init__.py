@@ -153,6 +153,18 @@ from .server import Server
 USUAL_PRIORITY: Final = 100
 
 
+def _has_election(_: object, view: View) -> bool:
+    return any(one.won for one in view.honest(Sentinel))
+
+
+def _has_selection(_: object, view: View) -> bool:
+    return any(one.selections for one in view.honest(Sentinel))
+
+
+def _has_new_configuration(_: object, view: View) -> bool:
+    return any(one.adopted for one in view.honest(Sentinel))
+
+
 class RedisSentinel(Protocol, parts=(display, situation)):
     """Asynchronous replication, and failover by elected monitors."""
 
@@ -287,7 +299,11 @@ class RedisSentinel(Protocol, parts=(display, situation)):
     def writers(self, view: View) -> list[Client]:
         return list(view.each(Client))
 
-    @safety("At most one Sentinel leads a failover in each epoch", title="One failover per epoch")
+    @safety(
+        "At most one Sentinel leads a failover in each epoch",
+        title="One failover per epoch",
+        premise=_has_election,
+    )
     def one_failover(self, view: View) -> str | None:
         """Covers all epochs so far."""
         for one, other in combinations(view.honest(Sentinel), 2):
@@ -300,6 +316,7 @@ class RedisSentinel(Protocol, parts=(display, situation)):
         "Of the replicas with equal priority that answer in time, one with the most writes is "
         "promoted",
         title="Best replica",
+        premise=_has_selection,
     )
     def best_replica(self, view: View) -> str | None:
         """This keeps the loss small; it does not prevent it."""
@@ -315,7 +332,11 @@ class RedisSentinel(Protocol, parts=(display, situation)):
                     return Violation(said, f"{one.id}.selections", f"{best}.data")
         return None
 
-    @safety("A Sentinel never returns to an older configuration", title="Increasing epochs")
+    @safety(
+        "A Sentinel never returns to an older configuration",
+        title="Increasing epochs",
+        premise=_has_new_configuration,
+    )
     def epochs_increase(self, view: View) -> str | None:
         """Otherwise the Sentinels could change between two masters for ever."""
         for one in view.honest(Sentinel):

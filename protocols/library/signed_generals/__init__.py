@@ -107,6 +107,10 @@ def confide(lie: Lie) -> Message | None:
     return lie.message if lie.to == fresh[0] else None
 
 
+def _has_loyal_order(_: object, view: View) -> bool:
+    return COMMANDER not in view.traitors and any(one.orders for one in view.correct(Lieutenant))
+
+
 class SignedGenerals(RelayingGenerals, parts=(display, situation)):
     """The algorithm SM(m) for signed messages: its nodes, parameters, properties and presets."""
 
@@ -166,6 +170,7 @@ class SignedGenerals(RelayingGenerals, parts=(display, situation)):
     @safety(
         "No loyal lieutenant ever holds a proof that a loyal commander is a traitor",
         title="Unforgeability",
+        premise=_has_loyal_order,
     )
     def proof(self, view: View) -> str | None:
         """Nobody can forge a second order with the signature of a loyal commander."""

@@ -140,6 +140,16 @@ MEMBERS_MAX = 6
 MESSAGES_PER_RECEIVER = {"isis": 3, "sequencer": 2, "none": 1}
 
 
+def _has_delivery(_: object, view: View) -> bool:
+    return any(one.delivered for one in view.honest(Member))
+
+
+def _is_quiet_after_broadcast(_: object, view: View) -> bool:
+    return view.quiet and any(
+        one.delivered or one.id in one.highest for one in view.correct(Member)
+    )
+
+
 class TotalOrderBroadcast(Protocol, parts=(display, situation)):
     """The ISIS algorithm, a fixed sequencer, or no ordering, for a group with fixed members."""
 
@@ -207,6 +217,7 @@ class TotalOrderBroadcast(Protocol, parts=(display, situation)):
         "If a member delivers one broadcast before another, every member that delivers the second "
         "has delivered the first before it",
         title="Total order",
+        premise=_has_delivery,
     )
     def total_order(self, view: View) -> str | None:
         """Also judges members that have crashed, because they persist their deliveries."""
@@ -224,6 +235,7 @@ class TotalOrderBroadcast(Protocol, parts=(display, situation)):
     @safety(
         "Members that have delivered the same broadcasts have the same balance",
         title="Replica consistency",
+        premise=_has_delivery,
     )
     def same_balance(self, view: View) -> str | None:
         """Follows from total order. Without it, this holds only if the operations commute."""
@@ -238,6 +250,7 @@ class TotalOrderBroadcast(Protocol, parts=(display, situation)):
         "Once the system is idle, the members that never crashed have delivered every broadcast "
         "that one of them has sent or delivered",
         title="Eventual delivery",
+        premise=_is_quiet_after_broadcast,
     )
     def nothing_missed(self, view: View) -> str | None:
         """Judged only when the run is quiet, because a missing message may still arrive."""

@@ -105,6 +105,18 @@ from .presets import PRESETS
 from .rules import Ack, Attack, ChainGeneral, General, Level, RandomGeneral
 
 
+def _has_decision(_: object, view: View) -> bool:
+    return any(one.decision for one in view.honest(General))
+
+
+def _must_attack(protocol: TwoGenerals, view: View) -> bool:
+    """At dawn. Every message of a chain has arrived once either general has level r."""
+    levels = [one.level for one in view.each(General)]
+    through = max(levels) if protocol.variant == CHAIN else min(levels)
+    both_want = HOLD not in (protocol.a, protocol.b)
+    return both_want and through >= protocol.r and any(one.decision for one in view.each(General))
+
+
 class TwoGenerals(Protocol, parts=(display, situation)):
     """The coordinated attack: a chain of acknowledgements, or RandomAttack."""
 
@@ -179,6 +191,7 @@ class TwoGenerals(Protocol, parts=(display, situation)):
         "Either both generals attack, or neither general attacks",
         title="Agreement",
         trusts=(General,),
+        premise=_has_decision,
     )
     def agreement(self, view: View) -> str | None:
         """The demand that no deterministic protocol can guarantee together with the others."""
@@ -191,7 +204,11 @@ class TwoGenerals(Protocol, parts=(display, situation)):
         cells = {(display.DECISION, one.id): f"{one.title} {shown(one).name}" for one in decided}
         return Violation(f"{bold[0]} attacks alone; {timid[0]} does not attack.", cells=cells)
 
-    @safety("No general attacks unless both generals want to attack", title="Validity")
+    @safety(
+        "No general attacks unless both generals want to attack",
+        title="Validity",
+        premise=_has_decision,
+    )
     def validity(self, view: View) -> str | None:
         """Without this demand, both could always attack, and would need no message."""
         if HOLD not in (self.a, self.b):
@@ -204,15 +221,11 @@ class TwoGenerals(Protocol, parts=(display, situation)):
         "If both generals want to attack and every message arrives, both generals attack",
         title="Non-triviality",
         trusts=(General,),
+        premise=_must_attack,
     )
     def nontriviality(self, view: View) -> str | None:
-        """Without this demand, both could always hold.
-
-        Every message of a chain has arrived once either general has level r.
-        """
-        levels = [one.level for one in view.each(General)]
-        through = max(levels) if self.variant == CHAIN else min(levels)
-        if through < self.r or HOLD in (self.a, self.b):
+        """Without this demand, both could always hold."""
+        if not _must_attack(self, view):
             return None
         timid = [one.title for one in view.each(General) if one.decision == HOLD]
         return f"{timid[0]} does not attack although every message arrived." if timid else None
