@@ -77,6 +77,7 @@ class Peer(Node["BenOr"]):
     def on_decided(self, sender: str, decided: Decided) -> None:
         """Counts the decision as two votes in the next phase."""
         self.because(narration.why_count_decision(self, sender, decided))
+        # By Bounded decision lag, no honest node needs the sender's votes after the next phase.
         if self.awaits and decided.phase + 1 >= self.phase:
             for kind in (REPORT, PROPOSAL):
                 self.store_vote(kind, decided.phase + 1, sender, decided.value)

@@ -82,6 +82,8 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
         """{self} starts a snapshot and records {recorded} coins."""
         is_first = self.instance == 1 and self.recorded is None
         if not is_first:
+            # Each Marker names its snapshot, and a bank records before it sends a Marker. So
+            # Consistent cut holds for every snapshot, also while an earlier one is incomplete.
             self.begin_instance(self.instance + 1)
         self.snapshot()
 
