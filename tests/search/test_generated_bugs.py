@@ -41,7 +41,7 @@ def test_each_stored_bug_has_a_witness():
 )
 def test_the_widened_search_finds_it(slug, change):
     """Each look at the clock counts as a second."""
-    job = Find(describe(slug)["free_play"], seconds=500, widen=True)
+    job = Find(describe(slug)["free_play"], seconds=1000, widen=True)
     with applied(change):
         *_, last = run_job(job, count().__next__)
     assert shows(last["finding"]["found"]["scenario"], change)

@@ -10,6 +10,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from protocols import Event, Scenario
+from protocols.kernel.authoring.node import visible
 from protocols.kernel.common.values import plain
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.timers import timer_name
@@ -59,7 +60,7 @@ def moments(scenario: Scenario) -> Iterator[Moment]:
         status = machine.status(node, machine.state(number)) if started and up else None
         waits = machine.waits(node, machine.state(number)) if started and up else None
         return {
-            "fields": {name: plain(value) for name, value in fields},
+            "fields": {name: plain(value) for name, value in visible(fields)},
             "started": started,
             "up": up,
             "status": status and [status.name, status.detail, status.lasts or "", status.reason],

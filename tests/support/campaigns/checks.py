@@ -56,6 +56,7 @@ class Checked:
             self._repair()
             if needs_progress:
                 self._settle()
+                self._repair()  # a crash at a late message comes after the first repair
                 self._ask_again()
             else:
                 self._wait_until(lambda: False, AFTERMATH_TICKS)

@@ -9,6 +9,7 @@ from typing import Any
 from protocols import Event, Run
 from protocols.kernel import InEpochs
 from protocols.kernel.authoring.message import instance_of
+from protocols.kernel.authoring.node import visible
 from protocols.kernel.common.twins import identity
 from protocols.kernel.common.values import order, plain
 from protocols.kernel.simulation.event import copied_node, sides_of
@@ -253,7 +254,7 @@ class Books:
     def _state(self, event: Event) -> None:
         if event.state:
             known = self.states[str(event.node)]
-            changed = {name: plain(value) for name, value in event.state}
+            changed = {name: plain(value) for name, value in visible(event.state)}
             assert event.kind == "node-started" or all(known[n] != v for n, v in changed.items())
             known.update(changed)
             assert known == self.states[copied_node(event) or event.node]
