@@ -394,12 +394,17 @@ def linearizability(specification: Specification = REGISTER) -> Any:
     @safety(
         "Every operation seems to take effect at one moment between its start and its end",
         title="Linearizability",
+        premise=_has_answer,
     )
     def linearizable(_protocol: object, view: View) -> str | None:
         conflict = check(history_of(view), specification).conflict
         return _violation(conflict, view) if conflict else None
 
     return linearizable
+
+
+def _has_answer(_protocol: object, view: View) -> bool:
+    return any(one.end is not None for one in history_of(view))
 
 
 def operations_view(specification: Specification = REGISTER) -> Any:

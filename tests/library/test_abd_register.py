@@ -79,7 +79,7 @@ def test_a_read_finishes_the_work_of_a_write():
 def test_without_the_write_back_time_runs_backwards():
     one = preset("no-write-back")
     assert results(one)[:2] == [("c2", "a"), ("c2", "v0")]
-    assert red(one) == {"held": 6, "no_going_back": 12}
+    assert red(one) == {"held": 6, "no_going_back": 12, "linearizable": 12}
 
 
 def test_a_read_beside_a_write_may_return_either():
@@ -102,9 +102,9 @@ def test_the_name_decides_between_two_writers():
 @pytest.mark.parametrize(
     ("name", "broken"),
     [
-        ("no-write-back", {"held": 6, "no_going_back": 12}),
-        ("overwrites", {"held": 8, "no_going_back": 14}),
-        ("half-is-enough", {"held": 2}),
+        ("no-write-back", {"held": 6, "no_going_back": 12, "linearizable": 12}),
+        ("overwrites", {"held": 8, "no_going_back": 14, "linearizable": 14}),
+        ("half-is-enough", {"held": 2, "linearizable": 8}),
         ("forgets-name", {"one_value_a_stamp": 2}),
     ],
 )
@@ -257,3 +257,9 @@ def test_a_writer_that_restarts_during_a_write_uses_a_new_timestamp():
     one = run(f"many=1&{unfinished}&do=request:c1:write:value=b@6&do=drop:c1~s1.Read.2")
     written = {e.body.value: e.body.stamp for e in one.events if e.body and e.body.kind == "Write"}
     assert written == {"a": (1, "c1"), "b": (2, "c1")}
+
+
+def test_a_stale_read_beside_a_twin_violates_linearizability():
+    faults = "do=twin:s2:c1,s1/c2,s3@0&do=cut:c1,s1/c2,s3@0"
+    one = run(f"wait=10&live=1&{faults}&{A}&do=request:c2:read@5")
+    assert red(one) == {"linearizable": 9}

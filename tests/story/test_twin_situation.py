@@ -62,11 +62,11 @@ def test_a_property_that_fails_on_one_copy_does_not_freeze_the_situation():
     assert 4 in [at for at, _, _ in player.add(*(f"request:{w}" for w in writes)).situations()]
 
 
-@pytest.mark.parametrize(("read_at", "word"), [(5, ""), (9, "Inconsistent")])
+@pytest.mark.parametrize(("read_at", "word"), [(5, ""), (9, "Broken")])
 def test_a_read_is_stale_only_if_it_began_after_the_write_had_ended(read_at, word):
     player = Player("abd-register/?live=1&until=18&do=twin:s2:c1,s1/c2,s3@0")
     player.add("cut:c1,s1/c2,s3@0", "request:c1:write:value=a@4", f"request:c2:read@{read_at}")
-    assert (player.word, "C2 has read v0" in player.situation["text"]) == (word, True)
+    assert (player.word, "v0" in player.situation["text"]) == (word, True)
 
 
 def test_a_twin_is_not_among_the_nodes_that_agree():

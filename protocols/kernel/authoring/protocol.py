@@ -154,13 +154,6 @@ class Protocol:
         """The result without the twins. Empty where it needs them, as leaders or token holders."""
         return ""
 
-    def _stale_result(self, node: str, at_request: View, view: View) -> str:  # noqa: ARG002
-        """A sentence if the node's latest request has missed what was finished before it began.
-
-        Asked beside twins. A property sees one moment, so it cannot tell which request came first.
-        """
-        return ""
-
     def _collusion(self, view: View) -> list[str]:  # noqa: ARG002
         """The lies with which these traitors violate a property; empty if none are known.
 

@@ -100,13 +100,27 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services import quorums
+from protocols.services.linearizability import register
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.linearizable_store import linearizability_for_honest_clients
 from . import display, situation
 from .narration import PAPER, request_in_words, stamp_in_words
 from .presets import PRESETS
-from .rules import IDLE, Ack, Client, Read, Server, Value, Write
+from .rules import IDLE, INITIAL, Ack, Client, Read, Server, Value, Write
 from .timestamps import Stamp
+
+
+def _has_started(_protocol: AbdRegister, view: View) -> bool:
+    return any(one.doing or one.finished for one in view.up(Client))
+
+
+def _has_sent_value(_protocol: AbdRegister, view: View) -> bool:
+    return any(one.sent for one in view.honest(Client))
+
+
+def _has_finished(_protocol: AbdRegister, view: View) -> bool:
+    return any(one.finished for one in view.honest(Client))
 
 
 class AbdRegister(Protocol, parts=(display, situation)):
@@ -211,7 +225,7 @@ class AbdRegister(Protocol, parts=(display, situation)):
         return others or idle or "Every client is busy or down."
 
     @safety("A majority of the servers has the value of every finished request, or a newer one",
-        title="Majority storage")  # fmt: skip
+        title="Majority storage", premise=_has_finished)  # fmt: skip
     def held(self, view: View) -> str | None:
         """Linearizability rests on this invariant: every later request asks a majority."""
         unknown = sum(isinstance(view.nodes[one], Server) for one in view.traitors)
@@ -230,25 +244,8 @@ class AbdRegister(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.result", *stored, cells=cells)
         return None
 
-    def _stale_result(self, node: str, at_request: View, view: View) -> str:
-        """`held` counts a traitor as a server that has every value, so it misses these reads."""
-        reader, before = view.get(node, Client), at_request.get(node, Client)
-        if before.doing != "read" or not reader.result or node in view.traitors:
-            return ""
-        for one in view.honest(Client):
-            for seq, name, value in at_request.get(one.id, Client).finished[-1:]:
-                if (seq, name) > reader.stamp and value != reader.result:
-                    did = "written" if name == one.id else "read"
-                    said = f"{reader.title} has read {reader.result}, but began after "
-                    said += f"{one.title} had {did} {value}"
-                    # Beside a traitor, the timestamps of two writers may contradict real time.
-                    if self.many:
-                        return f"{said}, which has a higher timestamp."
-                    return f"{said}. This stale read violates linearizability."
-        return ""
-
     @safety("No request of a client returns an older value than the client's earlier requests",
-        title="Monotonic reads")  # fmt: skip
+        title="Monotonic reads", premise=_has_finished)  # fmt: skip
     def no_going_back(self, view: View) -> str | None:
         """Compares the requests of each client; `held` covers all clients together."""
         for one in view.honest(Client):
@@ -260,7 +257,11 @@ class AbdRegister(Protocol, parts=(display, situation)):
                     return Violation(said, f"{one.id}.result", cells=cells if one.result else {})
         return None
 
-    @safety("Two different values never have the same timestamp", title="Unique timestamps")
+    @safety(
+        "Two different values never have the same timestamp",
+        title="Unique timestamps",
+        premise=_has_sent_value,
+    )
     def one_value_a_stamp(self, view: View) -> str | None:
         """A timestamp belongs to one write."""
         values: dict[Stamp, str] = {}
@@ -275,7 +276,7 @@ class AbdRegister(Protocol, parts=(display, situation)):
                         return Violation(said, cells=cells)
         return None
 
-    @liveness("Every request of a live client ends", title="Termination")
+    @liveness("Every request of a live client ends", title="Termination", premise=_has_started)
     def finished(self, view: View) -> str | None:
         """Needs a majority of the servers."""
         late = [
@@ -284,6 +285,8 @@ class AbdRegister(Protocol, parts=(display, situation)):
             if one.doing
         ]
         return f"{', and '.join(late)}." if late else None
+
+    linearizable = linearizability_for_honest_clients(register(INITIAL))
 
     free_play = FreePlay("wait=10&do=request:c1:write:value=a@0")
 

@@ -2,9 +2,20 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
-from protocols.kernel import Explanation, Message, Node, durable, ghost, request, timeout, upon
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    durable,
+    ghost,
+    recovered,
+    request,
+    timeout,
+    upon,
+)
+from protocols.services.linearizability import RecordingClient
 
 from . import narration
 from .timestamps import FIRST, Stamp
@@ -44,7 +55,7 @@ class Ack(Message, says="I have stored this value or a newer one"):
     number: int
 
 
-class Client(Node["AbdRegister"]):
+class Client(RecordingClient["AbdRegister"]):
     """Reads and writes the register, one request at a time."""
 
     chips: ClassVar[tuple[str, ...]] = ("result",)
@@ -59,6 +70,7 @@ class Client(Node["AbdRegister"]):
     counter: int = durable(0)
     finished: list[tuple[int, str, str]] = ghost([])
     sent: dict[Stamp, list[str]] = ghost({})
+    records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @request("Write a value", value=tuple("abcdefghijklmnopqrstuvwxyz"))
     def write(self, value: str) -> None:
@@ -70,6 +82,7 @@ class Client(Node["AbdRegister"]):
             self.narrate(f"{self.title} does not write: C1 is the only writer.")
             return
         self.doing, self.wish, self.result = f"write {value}", value, None
+        self.invoked("write", value)
         if self.protocol.many:
             self.start_asking(narration.why_ask_before_write(self))
         else:
@@ -83,6 +96,7 @@ class Client(Node["AbdRegister"]):
             self.because(narration.why_still_busy(self))
             return
         self.doing, self.result = "read", None
+        self.invoked("read")
         self.start_asking(narration.why_ask_for_read())
 
     # First phase: find the highest timestamp at a majority
@@ -158,11 +172,19 @@ class Client(Node["AbdRegister"]):
     def finish(self) -> None:
         self.because(narration.why_finish(self))
         self.result = self.value
+        self.returned(self.value if self.doing == "read" else None)
         self.finished.append((*self.stamp, self.value))
         self.phase, self.doing, self.answers = IDLE, "", {}
         self.cancel_timer("again", why="enough servers have answered")
 
-    # Lost messages
+    # Restarts and lost messages. Both rely on “Unique timestamps”: a repeated or late Write can
+    # store only the value that its timestamp has always had. `number` is on disk, so an answer
+    # counts only for the phase that has asked for it.
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts without a running request."""
+        self.gave_up()
 
     @timeout("again", title="retry timeout", countdown=True)
     def on_retry_timeout(self) -> None:

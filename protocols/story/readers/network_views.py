@@ -31,7 +31,6 @@ class Moments:
     """Reads each event after the past has read it.
 
     `pending` has the names of the liveness properties that the last check did not find reached.
-    `at_requests` has the view at each node's latest request since there is a twin.
     """
 
     def __init__(self, past: Past) -> None:
@@ -43,7 +42,6 @@ class Moments:
         self.now = 0
         self.usual_request = usual.request if usual else ""
         self.requested = ""
-        self.at_requests: dict[str, View] = {}
         self.strategies: dict[str, str] = {}  # of the traitors
         self.pending = frozenset(p.name for p in protocol.properties if p.nature is Nature.LIVENESS)
         self._rounds = protocol.rounds()
@@ -156,9 +154,6 @@ class Moments:
     def _follow_twins(self, event: Event) -> None:
         if identity(event.node or "") in self.past.twins:
             self.twin_activity = self.twin_activity.after(event)
-        elif event.kind == "request-made" and event.state:
-            view = self.past.view_of({one: self._thawed(one) for one in self._nodes})
-            self.at_requests = self.at_requests | {event.node or "": view}
 
     def _refresh(self, event: Event) -> None:
         node = event.node or ""

@@ -44,9 +44,6 @@ def twin_situation(
     """
     protocol, views = moments.past.machine.protocol, moments.twin_views()
     assert views
-    for node, at_request in moments.at_requests.items():
-        if stale := protocol._stale_result(node, at_request, view):
-            return Problem("Inconsistent", stale, kind=f"stale at {node}"), known
     copies = (views.first, views.second)
     own = said[0] if isinstance(said[0], Problem) and said[0] == said[-1] else None
     waits = [one for one in said if isinstance(one, Problem) and one.word == "Waiting"]
