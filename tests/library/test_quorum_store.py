@@ -6,7 +6,7 @@ import protocols
 from protocols import Fault, explore, parse
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
-from tests.support.library.reading import inside, sent, state
+from tests.support.library.reading import inside, sent, state, status
 from tests.support.library.shown import cells_at, headline, status_names
 
 SLUG = "quorum-store"
@@ -19,6 +19,7 @@ PRESETS = {
     "overlap": ("a", set()),
     "quick-reads": ("a", set()),
     "one-down": ("a", set()),
+    "inversion": ("v0", set()),
     "takes-last": ("v0", {"reads_its_writes"}),
     "in-memory": ("v0", {"reads_its_writes"}),
 }
@@ -119,3 +120,12 @@ def test_the_way_out_of_a_stale_read_makes_the_quorums_overlap():
 def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
     player = Player(f"quorum-store/?retry=10&do=request:c:write:value=a@0&live=1&until=60&{faults}")
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+def test_reads_may_go_back_behind_a_write_that_never_finished():
+    player = Player(
+        f"{SLUG}/?live=1&do=request:c:write:value=a@0&do=crash:c@c~s1.Put&do=recover:c@1"
+        "&do=request:c:read@2&do=delay:c~s3.Get:2&do=request:c:read@6&do=delay:c~s1.Get.2:2"
+    )
+    assert not red(player.run) and inside(player.run)
+    assert (player.word, status(player.run)["inversion"]) == ("Inconsistent", "witnessed")

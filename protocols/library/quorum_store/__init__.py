@@ -39,9 +39,10 @@ prevent stale reads:
 
 ## Where it fails
 
-While a write is still running, one read may return the new value and the next read the old value,
-even if every read quorum shares a server with every write quorum. The ABD register does not allow
-such results: its readers write the value back to a majority before they return the value.
+A write stays unfinished if the client crashes before W servers have the value. One read may then
+return the new value and the next read the old value, even if R + W > N. This is called a new-old
+inversion. The ABD register does not allow such results: its readers write the value back to a
+majority before they return the value.
 
 ## How this model differs from its source
 
@@ -84,12 +85,22 @@ from protocols.kernel import (
     param,
     safety,
     usual_request,
+    witness,
 )
 from protocols.services.shared_accidents import accidents_of
 
 from . import display, situation
+from .old_reads import reads_older_than
 from .presets import PRESETS
-from .rules import IDLE, INITIAL, WRITING, Client, Get, Held, Put, Server, Stored
+from .rules import IDLE, WRITING, Client, Get, Held, Put, Server, Stored
+
+
+def _has_read(_protocol: QuorumStore, view: View) -> bool:
+    return "read" in [what for what, _, _ in view.get("c", Client).done]
+
+
+def _has_started(_protocol: QuorumStore, view: View) -> bool:
+    return any(one.phase != IDLE or one.done for one in view.up(Client))
 
 
 class QuorumStore(Protocol, parts=(display, situation)):
@@ -171,31 +182,40 @@ class QuorumStore(Protocol, parts=(display, situation)):
     idle_readers = usual_request("read", "Read", "")(idle_clients.recipients)
 
     @safety(
-        "A read never returns an older value than the client has written or read before",
+        "A read never returns an older value than that of the client's last finished write",
         title="Read your writes",
         trusts=(Client,),
+        premise=_has_read,
     )
     def reads_its_writes(self, view: View) -> str | None:
         """Of finished requests: the client makes one request at a time."""
-        written = 0, INITIAL
-        done = view.get("c", Client).done
-        for at, (what, version, value) in enumerate(done):
-            if what == "read" and version < written[0]:
-                said = (
-                    f"The Client has written value {written[1]}, but a later read returns {value}."
-                )
-                newer = [one[1:] for one in done].index(written)
-                cells = {("c", newer): "", ("c", at): f"stale read, misses version {written[0]}"}
-                return Violation(said, "c.result", cells=cells)
-            written = max(written, (version, value))
+        client = view.get("c", Client)
+        for write, read in reads_older_than("written", client):
+            (_, version, new), (_, _, old) = client.done[write], client.done[read]
+            said = f"The Client has written value {new}, but a later read returns {old}."
+            cells = {("c", write): "", ("c", read): f"stale read, misses version {version}"}
+            return Violation(said, "c.result", cells=cells)
         return None
 
-    @liveness("Every write and every read of a live client ends", title="Termination")
+    @liveness(
+        "Every write and every read of a live client ends",
+        title="Termination",
+        premise=_has_started,
+    )
     def finished(self, view: View) -> str | None:
         """Needs W live servers for a write and R for a read."""
         busy = [one.phase for one in view.up(Client) if one.phase != IDLE]
         what = "write" if busy == [WRITING] else "read"
         return f"The Client has started a {what} that has not ended yet." if busy else None
+
+    @witness("A read returns an older value than an earlier read", title="New-old inversion")
+    def inversion(self, view: View) -> str | None:
+        """With R + W > N, only after a write that has not finished."""
+        client = view.get("c", Client)
+        for first, second in reads_older_than("read", client):
+            new, old = client.done[first][2], client.done[second][2]
+            return f"The Client has read value {new}, and then the older value {old}."
+        return None
 
     free_play = FreePlay("r=1&retry=10&do=request:c:write:value=a@0")
 

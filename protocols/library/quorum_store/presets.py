@@ -36,6 +36,16 @@ PRESETS = (
         "Crash S2 at tick 4 too: the read then waits forever for a second answer.",
         action=Action("Crash S2 at tick 4 too", "&do=crash:s2@4",
             ("finished=violated", "c.phase=reading"))),
+    Preset("inversion", "New-old inversion although R + W > N",
+        "do=request:c:write:value=a@0&do=crash:c@c~s1.Put&do=recover:c@1&do=request:c:read@2"
+        "&do=delay:c~s3.Get:2&do=request:c:read@6&do=delay:c~s1.Get.2:2",
+        "The Client sends value a only to S1 and crashes. After its restart, it reads a, and then "
+        "the old value v0. The ABD register prevents this: its readers write the value back.",
+        "Crash the Client after its Put to S2 instead: both reads then return value a.",
+        action=Action("Crash the Client after its Put to S2",
+            "do=request:c:write:value=a@0&do=crash:c@c~s2.Put&do=recover:c@1&do=request:c:read@2"
+            "&do=delay:c~s3.Get:2&do=request:c:read@6&do=delay:c~s1.Get.2:2",
+            ("s2.value=a", "c.result=a"))),
     Preset("takes-last", "Stale read: the client ignores version numbers",
         "mutation=takes-last&do=request:c:write:value=a@0&do=delay:c~s3.Put:9"
         "&do=request:c:read@4&do=delay:c~s3.Get:1&do=delay:c~s2.Get:2",

@@ -123,6 +123,8 @@ class Client(Node["QuorumStore"]):
         self.because(narration.why_finish(self))
         self.cancel_timer("again", why="enough servers have answered")
 
+    # A repeated or late Put is harmless because a version has only one value: `version` is on disk.
+    # So is `number`, so that an answer counts only for the read that has asked for it.
     @timeout("again", title="retry timeout", countdown=True)
     def on_retry_timeout(self) -> None:
         """{self} repeats its request to the servers that have not answered."""

@@ -9,6 +9,7 @@ from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
 from .display import newest_value, result_of
+from .old_reads import reads_older_than
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
 
 if TYPE_CHECKING:
@@ -29,7 +30,17 @@ def how_things_stand(protocol: QuorumStore, view: NetworkView) -> str | Problem:
         return f"The Client writes value {client.wish} and waits for {quorum} to store it."
     if client.phase == READING:
         return f"The Client reads and waits for {protocol.r} of {protocol.n} servers to answer."
-    return _settled(protocol, view, client)
+    return _inversion(client) or _settled(protocol, view, client)
+
+
+def _inversion(client: Client) -> Problem | None:
+    """Of the latest request. No property is violated, so the newer write has not finished."""
+    for first, second in reads_older_than("read", client):
+        if second == len(client.done) - 1:
+            new, old = client.done[first][2], client.done[second][2]
+            said = f"The Client has read {new}, and then the older value {old}: "
+            return Problem("Inconsistent", f"{said}its write of {new} never finished.")
+    return None
 
 
 def _settled(protocol: QuorumStore, view: NetworkView, client: Client) -> str:
@@ -52,13 +63,7 @@ def _stale_read(protocol: QuorumStore, client: Client) -> Problem:
     n, w, r = protocol.n, protocol.w, protocol.r
     if r + w > n:
         return Problem("Broken")
-    done = client.done
-    old, new = next(
-        (one, newer)
-        for at, one in enumerate(done)
-        for newer in reversed(done[:at])
-        if one[1] < newer[1]
-    )
+    new, old = (client.done[at] for at in next(reads_older_than("written", client)))
     said = f"A read returned the old value {old[2]} (version {old[1]}) instead of {new[2]} "
     said += f"(version {new[1]}), because R + W ≤ N ({r} + {w} ≤ {n})."
     way_out = WayOut(f"Set R to {n - w + 1}", parameters=f"r={n - w + 1}")
