@@ -149,3 +149,22 @@ def test_a_backup_that_keeps_receiving_copies_does_not_take_over():
     updates = "".join(f"&do=request:c1:update:value={one}" for one in ("h@2", "b@4", "c@6", "e@9"))
     run = protocols.Run(parse(f"{SLUG}/?n=1&rejoin=1&seed=959{restarts}{updates}")).finish()
     assert not red(run)
+
+
+def test_a_confirmed_update_is_lost_with_the_last_server():
+    one = ran(SLUG, "live=1&do=request:c1:update:value=a@0&do=crash:p@8&do=crash:b@8")
+    assert red(one) == {"kept": 8}
+
+
+@pytest.mark.parametrize(("crash", "violated"), [("9", {"kept"}), ("p~b.State", set())])
+def test_an_update_outlives_the_primary_only_if_the_state_transfer_was_sent(crash, violated):
+    faults = f"do=crash:b@7&do=recover:b@8&do=crash:p@{crash}"
+    one = ran(SLUG, f"rejoin=1&live=1&until=30&do=request:c1:update:value=a@0&{faults}")
+    assert set(red(one)) == violated
+
+
+def test_a_backup_adopts_the_longer_log_that_answers_its_repeated_join():
+    faults = "do=crash:b@0&do=recover:b@1&do=delay:p~b.State:12&do=crash:p@20"
+    updates = "do=request:c1:update:value=a@2&do=request:c1:update:value=b@10"
+    one = ran(SLUG, f"rejoin=1&{faults}&{updates}")
+    assert not red(one) and state(one, "b")["log"] == ["a@c1.1", "b@c1.2"]

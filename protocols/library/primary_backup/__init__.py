@@ -105,10 +105,28 @@ from protocols.kernel import (
 from protocols.services.client_updates import lost_update_cells
 from protocols.services.shared_accidents import accidents_of
 
+from .._shared.lost_updates import lost_everywhere
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .presets import PRESETS
 from .rules import BACKUP, EMPTY, Ack, Client, Copy, Done, Forward, Join, Server, State, Update
+
+
+def _has_confirmed(_protocol: PrimaryBackup, view: View) -> bool:
+    return any(one.promised for one in view.honest(Client))
+
+
+def _has_applied(_protocol: PrimaryBackup, view: View) -> bool:
+    return any(one.log for one in view.honest(Server))
+
+
+def _has_started(_protocol: PrimaryBackup, view: View) -> bool:
+    return any(one.doing or one.promised for one in view.up(Client))
+
+
+def _is_transferring(view: View) -> bool:
+    """Whether a state transfer may be on its way to a live server."""
+    return any(one.logs_received < view.get(one.peer, Server).logs_sent for one in view.up(Server))
 
 
 class PrimaryBackup(Protocol, parts=(display, situation)):
@@ -174,13 +192,17 @@ class PrimaryBackup(Protocol, parts=(display, situation)):
         return ready or "Every client still waits for a reply."
 
     @safety(
-        "A server that serves clients, or is the only live one, has applied every update that was "
-        "confirmed to a client",
+        "Every confirmed update is on at least one live server, and on each that serves clients",
         title="Durability",
+        premise=_has_confirmed,
     )
     def kept(self, view: View) -> str | None:
         """Once the primary is down, the backup counts as serving, even before it takes over."""
         up = [one for one in view.up(Server) if one.duty != EMPTY]
+        if not up:
+            told = {one: one.promised for one in view.honest(Client)}
+            logs = {one.id: one.log for one in view.each(Server)}
+            return None if _is_transferring(view) else lost_everywhere(view, told, logs)
         serving = [one for one in up if one.duty != BACKUP]
         if not any(isinstance(view.nodes[one], Server) for one in view.traitors - view.down):
             serving = serving or up
@@ -197,12 +219,18 @@ class PrimaryBackup(Protocol, parts=(display, situation)):
                         return Violation(said, f"{client.id}.result", f"{one.id}.log", cells=cells)
         return None
 
-    @safety("No server applies an update twice", title="At-most-once execution")
+    @safety(
+        "No server applies an update twice", title="At-most-once execution", premise=_has_applied
+    )
     def once(self, view: View) -> str | None:
         """Also where a client has sent the update to both servers."""
         return applied_twice(view.honest(Server), "log")
 
-    @liveness("Every live client gets a reply to each of its updates", title="Termination")
+    @liveness(
+        "Every live client gets a reply to each of its updates",
+        title="Termination",
+        premise=_has_started,
+    )
     def answered(self, view: View) -> str | None:
         """Needs one live server."""
         waiting = [

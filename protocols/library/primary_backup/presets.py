@@ -24,8 +24,9 @@ PRESETS = (
         "do=request:c1:update:value=a@0&do=crash:b@1&do=request:c1:update:value=b@12",
         "The Backup crashes at tick 1. The Primary gets no Ack, times out at tick 6 and serves "
         "C1 alone from then on.",
-        "Crash the Primary too, at tick 8: C1 gets no reply to update b and gives up.",
-        action=Action("Crash the Primary too", "&do=crash:p@8", ("answered=violated",))),
+        "Crash the Primary too, at tick 8: update a is lost, and C1 gives up on update b.",
+        action=Action("Crash the Primary too", "&do=crash:p@8",
+            ("kept=violated", "answered=violated"))),
     Preset("late", "Split brain after a late reply",
         "n=2&do=request:c1:update:value=a@0&do=delay:p~c1.Done:9"
         "&do=request:c2:update:value=b@12",

@@ -118,6 +118,8 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
     log: list[str] = []
     waiting: list[str] = []
     forwarded: list[str] = []  # by the backup; the primary has not copied them yet
+    logs_sent: int = ghost(0, in_events=False)
+    logs_received: int = ghost(0, in_events=False)
 
     @property
     def peer(self) -> str:
@@ -218,6 +220,7 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         self.set_timer("ack", self.protocol.silence, why=narration.why_set_ack_timer())
 
     # With “Rejoin”, the servers can swap their duties, so a client may ask the backup by mistake.
+    # At most one server serves clients, because a live primary's Copy arrives before the timeout.
 
     def forward(self, update: str) -> None:
         why = narration.why_forward(self, update)
@@ -243,7 +246,9 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         self.continue_alone()
         self.narrate(f"{self.title} has received no Copy from the primary and takes over.")
 
-    # State transfer
+    # State transfer. It relies on the invariant that the backup's log is a prefix of the primary's.
+    # Links keep their order, so the Copy of each later update arrives after the transfer, also
+    # after a transfer that the receiver has asked for before its latest crash.
 
     @recovered
     def on_restart(self) -> None:
@@ -272,11 +277,15 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         why = narration.why_transfer(self)
         self.because(why)
         self.send(sender, State(tuple(self.log)), why)
+        self.logs_sent += 1
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} adopts the log of {sender} and becomes the backup."""
-        if self.duty != EMPTY:
+        self.logs_received += 1
+        # The primary may have served alone between its answers to a Join and to the repetition.
+        is_behind = self.duty == BACKUP and len(state.log) > len(self.log)
+        if self.duty != EMPTY and not is_behind:
             self.narrate(f"{self.title} ignores the state transfer: it already has a log.")
             return
         self.duty, self.log = BACKUP, list(state.log)
