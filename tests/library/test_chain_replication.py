@@ -235,3 +235,52 @@ def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
 def test_a_server_that_lacks_an_ack_waits_for_the_master():
     player = Player("chain-replication").add("crash:m@14", "request:c1:update:value=b@15")
     assert player.add("crash:s2@18").wait(60).word == "Waiting"
+
+
+# --- Messages from a server's earlier life -------------------------------------------------
+
+
+def test_a_restarted_server_ignores_a_state_transfer_for_its_earlier_life():
+    one = run(
+        "rejoin=1&patience=40&live=1&do=crash:s3@1&do=recover:s3@2&do=delay:s2~s3.State:25"
+        "&do=crash:s2@5&do=recover:s2@6&do=request:c1:update:value=a@20&do=crash:s3@28"
+        "&do=recover:s3@29&do=request:c1:query@33"
+    )
+    assert not red(one) and one.report()["budget"]["inside"]
+    assert told(one)[-1][1] == "a@c1.1" and histories(one) == ["a@c1.1"] * 3
+
+
+def test_a_late_duplicate_of_a_join_moves_no_server():
+    player = Player(f"{SLUG}/?rejoin=1&fifo=0&live=1&until=40&do=crash:s1@1&do=recover:s1@2")
+    player.add("crash:s2@8", "recover:s2@9", "copy:s1~m.Join", "delay:s1~m.Join*2:20")
+    assert player.situation["text"].endswith("The chain is S3, S1, S2.")
+
+
+def test_a_server_that_restarts_before_the_master_knows_of_its_history_becomes_the_tail():
+    """In its old place, S2 would become a head without a predecessor to get the history from."""
+    one = run(
+        f"rejoin=1&live=1&until=80&{A}&do=crash:s2@7&do=recover:s2@8&do=drop:s2~m.Heartbeat.2"
+        "&do=crash:s3@11&do=recover:s3@12&do=crash:s1@17&do=crash:s2@17&do=recover:s2@18"
+    )
+    assert histories(one) == ["a@c1.1"] * 2
+
+
+# --- What clients were told ----------------------------------------------------------------
+
+
+def test_a_removed_tail_that_answers_a_query_violates_linearizability():
+    player = Player(
+        f"{SLUG}/?rejoin=1&clients=2&live=1&until=30&do=cut:c2,s3/c1,s1,s2,m@2"
+        "&do=request:c1:update:value=a@17&do=request:c2:query@24"
+    )
+    assert (player.word, red(player.run)) == ("Broken", {"linearizable": 26})
+
+
+def test_a_confirmed_update_is_lost_with_the_last_server():
+    assert red(run(f"n=2&live=1&until=10&{A}&do=crash:s1@8&do=crash:s2@8")) == {"stable": 8}
+
+
+def test_an_update_is_not_lost_while_a_state_transfer_carries_it():
+    faults = "do=crash:s2@7&do=recover:s2@8&do=crash:s1@s1~s2.State"
+    one = run(f"n=2&rejoin=1&live=1&until=40&{A}&{faults}")
+    assert not red(one) and histories(one) == ["a@c1.1"]

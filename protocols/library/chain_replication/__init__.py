@@ -21,7 +21,8 @@ update is lost.
   acknowledged update from its list `sent`.
 
 A client sends a query to the tail alone. The answer of the tail contains only updates that every
-server has applied.
+server has applied. The service is therefore linearizable: every request seems to take effect at one
+moment between its start and its end.
 
 ## When a server crashes
 
@@ -46,6 +47,9 @@ the end of the chain. The former tail sends its whole history to the new tail (a
 and the new tail serves only after that. A live server that the master has removed by mistake
 discards its history and joins in the same way.
 
+A server counts on disk how often it has lost its history. It accepts only a transfer with this
+incarnation number, because a transfer from before its latest crash may lack confirmed updates.
+
 ## What it costs
 
 A chain of n servers survives n - 1 crashes. A client gets the reply to an update after n + 1
@@ -56,9 +60,9 @@ A longer chain makes each update slower, because the servers receive the update 
 
 ## Where it fails
 
-The master must never remove a live server. A timeout detects crashes reliably only if every
-heartbeat arrives within a known time. The chain also depends on the master itself: real systems
-replicate the master with Paxos or Raft.
+The master must never remove a live server: a removed tail may still answer queries with an old
+history. A timeout detects crashes reliably only if every heartbeat arrives within a known time. No
+chain is repaired while the master is down, so real systems replicate the master with Paxos or Raft.
 
 ## How this model differs from its source
 
@@ -116,9 +120,12 @@ from protocols.services.client_updates import (
     update_in_words,
     value_of,
 )
+from protocols.services.linearizability import REGISTER
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.linearizable_store import linearizability_for_honest_clients
+from .._shared.lost_updates import lost_everywhere
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .narration import PAPER, awaited_in_words
@@ -143,6 +150,20 @@ from .rules import (
     Update,
     WhichChain,
 )
+
+
+def _has_applied(_protocol: ChainReplication, view: View) -> bool:
+    return any(one.history for one in view.honest(Server))
+
+
+def _has_told(_protocol: ChainReplication, view: View) -> bool:
+    return any(one.confirmed or one.seen for one in view.honest(Client))
+
+
+def _has_request_or_repair(protocol: ChainReplication, view: View) -> bool:
+    if any(one.counter or one.confirmed for one in view.up(Client)):
+        return True
+    return bool(view.up(Server) and view.faulty.intersection(protocol.servers))
 
 
 class ChainReplication(Protocol, parts=(display, situation)):
@@ -239,6 +260,11 @@ class ChainReplication(Protocol, parts=(display, situation)):
         up = [view.get(one, Server) for one in servers if one not in view.down]
         return [one for one in up if one.chain and one.id not in view.traitors]
 
+    def is_transferring(self, view: View) -> bool:
+        """Whether a live server waits for a state transfer that has been sent."""
+        waiting = {(one.id, one.incarnation) for one in view.up(Server) if not one.chain}
+        return any(waiting.intersection(one.transfers.items()) for one in view.each(Server))
+
     @usual_request("update", "Send an update", "from {node}")
     def idle_clients(self, view: View) -> list[Client] | str:
         ready = [one for one in view.each(Client) if not one.doing]
@@ -248,7 +274,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
 
     @safety(
         "The list of updates that a live server has applied is a prefix of its predecessor's list",
-        title="Update propagation", trusts=(Master,),
+        title="Update propagation", trusts=(Master,), premise=_has_applied,
     )  # fmt: skip
     def prefix(self, view: View) -> str | None:
         """Of the servers that serve."""
@@ -261,13 +287,18 @@ class ChainReplication(Protocol, parts=(display, situation)):
         return None
 
     @safety(
-        "Every live server has applied each update that a client was told about",
+        "Each update that a client was told about is on every live server, and on at least one",
         title="Durability",
         trusts=(Master,),
+        premise=_has_told,
     )
     def stable(self, view: View) -> str | None:
         """A client knows of an update by a Reply or by an Answer."""
         serving = self.serving(view)
+        if not serving:
+            known = {one: (*one.confirmed, *one.seen) for one in view.honest(Client)}
+            logs = {one.id: one.history for one in view.each(Server)}
+            return None if self.is_transferring(view) else lost_everywhere(view, known, logs)
         for client in view.honest(Client):
             told = (*client.confirmed, *client.seen)
             if all(set(one.history).issuperset(told) for one in serving):
@@ -288,7 +319,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
 
     @safety(
         "Each live server remembers the updates that its successor has not applied yet",
-        title="In-process requests", trusts=(Master,),
+        title="In-process requests", trusts=(Master,), premise=_has_applied,
     )  # fmt: skip
     def in_process(self, view: View) -> str | None:
         """Of the servers that serve."""
@@ -302,14 +333,16 @@ class ChainReplication(Protocol, parts=(display, situation)):
                 return Violation(said, f"{other.id}.history", f"{one.id}.sent", cells=cells)
         return None
 
-    @safety("No server applies an update twice", title="At-most-once execution")
+    @safety(
+        "No server applies an update twice", title="At-most-once execution", premise=_has_applied
+    )
     def once(self, view: View) -> str | None:
         """Also where an update was sent again."""
         return applied_twice(view.honest(Server), "history")
 
     @liveness(
         "Every live client gets its reply, and all live servers finish the repair of the chain",
-        title="Termination", ends=True,
+        title="Termination", ends=True, premise=_has_request_or_repair,
     )  # fmt: skip
     def done(self, view: View) -> str | None:
         """Only heartbeats are left to send."""
@@ -329,6 +362,8 @@ class ChainReplication(Protocol, parts=(display, situation)):
         if empty:
             return f"{with_verb(empty, 'still waits', 'still wait')} for the history."
         return None
+
+    linearizable = linearizability_for_honest_clients(REGISTER)
 
     free_play = FreePlay("rejoin=1&do=request:c1:update:value=a@0")
 

@@ -138,6 +138,12 @@ def why_join(me: Server) -> Explanation:
     return Explanation(f"{me.title} has no history and cannot serve without one", EXTEND)
 
 
+def why_ignore_join(me: Master, server: str) -> Explanation:
+    name = me.name_of(server)
+    narration = f"{me.title} ignores an old request of {name} to join the chain."
+    return Explanation(f"{me.title} has already added {name}", narration=narration)
+
+
 def why_keep_restarted_server(me: Master, server: str) -> Explanation:
     narration = f"{me.title} knows no server that could give {me.name_of(server)} the history."
     return Explanation(narration=narration)
@@ -157,6 +163,16 @@ def why_transfer(me: Server) -> Explanation:
     successor = me.name_of(me.successor())
     narration = f"{me.title} sends its history to its new successor {successor}."
     return Explanation(f"{successor} may serve only with all earlier updates", EXTEND, narration)
+
+
+def why_ignore_extend(me: Server) -> Explanation:
+    narration = f"{me.title} ignores an outdated request for its history."
+    return Explanation("the chain has changed since the request", narration=narration)
+
+
+def why_ignore_old_state(me: Server) -> Explanation:
+    narration = f"{me.title} ignores a state transfer that was meant for its earlier incarnation."
+    return Explanation("the transfer may lack updates that are confirmed", narration=narration)
 
 
 def why_adopt_state(me: Server, sender: str) -> Explanation:

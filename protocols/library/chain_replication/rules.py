@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from protocols.kernel import (
     Explanation,
@@ -16,7 +16,8 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.client_updates import AboutUpdate, client_of
+from protocols.services.client_updates import AboutUpdate, client_of, value_of
+from protocols.services.linearizability import RecordingClient
 
 from . import narration
 
@@ -106,12 +107,15 @@ class WhichChain(Message, label="Which chain?", says="Which servers form the cha
 class Join(Message, says="I have no history; please add me to the chain"):
     """A restarted or removed server asks the master to add it to the chain."""
 
+    incarnation: int
+
 
 class Extend(Message, says="Please send your history to your new successor"):
     """The master asks the former tail to transfer its state to the new tail."""
 
     number: int
     servers: tuple[str, ...]
+    incarnation: int  # of the new tail
 
 
 class State(Message, label="State transfer", says="Here is my history; you are my successor now"):
@@ -121,12 +125,13 @@ class State(Message, label="State transfer", says="Here is my history; you are m
     servers: tuple[str, ...]
     history: tuple[str, ...]
     sent: tuple[str, ...]
+    incarnation: int  # of the receiver
 
 
 # The master never errs where servers fail by crashing and delays are bounded: a server without a
 # heartbeat for `patience` ticks has then crashed. With longer delays the master may remove a server
 # that is alive.
-class Master(Node["ChainReplication"], added=("stored", "joining")):
+class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations")):
     """Detects crashed servers, and tells all servers and clients the new chain."""
 
     chips: ClassVar[tuple[str, ...]] = ("chain",)
@@ -134,6 +139,7 @@ class Master(Node["ChainReplication"], added=("stored", "joining")):
     number: int = 0
     stored: tuple[int, tuple[str, ...]] | None = durable(None)  # the latest number and chain
     joining: set[str] = durable(set())  # servers of the chain that may have no history yet
+    incarnations: dict[str, int] = durable({})  # with which each server was last added
 
     @property
     def latest(self) -> tuple[int, tuple[str, ...]]:
@@ -202,19 +208,26 @@ class Master(Node["ChainReplication"], added=("stored", "joining")):
     @upon(Join)
     def on_join(self, sender: str, join: Join) -> None:
         """{self} learns that {sender} still has no history."""
+        known = self.incarnations.get(sender, 0)
+        has_joined = sender in self.chain and sender not in self.joining
+        if join.incarnation < known or (join.incarnation == known and has_joined):
+            self.because(narration.why_ignore_join(self, sender))
+            return
         if self.is_last_with_history(sender):
             self.because(narration.why_keep_restarted_server(self, sender))
             return
-        if sender not in self.joining:
+        # Each incarnation begins at the end, where an empty history keeps “Update propagation”.
+        if join.incarnation > known or sender not in self.chain:
+            self.incarnations[sender] = join.incarnation
             self.chain = [*(one for one in self.chain if one != sender), sender]
             self.joining.add(sender)
             self.announce(narration.why_add_tail(self, sender))
         self.watch(sender)
         predecessor = self.chain[self.chain.index(sender) - 1]
-        self.send(
-            predecessor, Extend(self.number, tuple(self.chain)), narration.why_extend(self, sender)
-        )
+        extend = Extend(self.number, tuple(self.chain), join.incarnation)
+        self.send(predecessor, extend, narration.why_extend(self, sender))
 
+    # A number names only one chain, because the master stores both before it announces them.
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with the chain that it has stored."""
@@ -226,7 +239,7 @@ class Master(Node["ChainReplication"], added=("stored", "joining")):
             self.watch(server)
 
 
-class Server(Node["ChainReplication"]):
+class Server(Node["ChainReplication"], added=("incarnation",)):
     """Applies updates and forwards them along the chain."""
 
     chips: ClassVar[tuple[str, ...]] = ("sent", "chain")
@@ -235,6 +248,9 @@ class Server(Node["ChainReplication"]):
     sent: list[str] = []  # the paper's Sent: the forwarded updates that have no Ack yet
     chain: list[str] = []  # empty while a restarted or removed server has no history
     number: int = 0  # of `chain`; the master counts its changes
+    incarnation: int = durable(0)  # with “Rejoin”: how often it has lost or discarded its history
+    # The servers to which it has sent its history, each with its incarnation.
+    transfers: dict[str, int] = ghost({}, in_events=False)
 
     @started
     def on_start(self) -> None:
@@ -261,6 +277,7 @@ class Server(Node["ChainReplication"]):
         if is_repeated:
             self.because(narration.why_not_apply_again(self, entry))
             self.acknowledge()
+            # By “In-process requests”, the tail has every update that has left Sent.
             if self.protocol.rejoin and is_from_client and entry not in self.sent:
                 self.reply(entry, narration.why_reply_as_head(self))
             return
@@ -337,7 +354,7 @@ class Server(Node["ChainReplication"]):
         elif self.chain:
             self.send(MASTER, Heartbeat(self.number), why, narration.MASTER_RULE)
         else:
-            self.send(MASTER, Join(), narration.why_join(self))
+            self.send(MASTER, Join(self.incarnation), narration.why_join(self))
         self.set_timer("alive", self.protocol.beat, why=why)
 
     @upon(Chain)
@@ -371,6 +388,7 @@ class Server(Node["ChainReplication"]):
         self.sent = []
         self.cancel_timer("resend", why="the tail forwards no updates")
 
+    # By “In-process requests”, Sent has all that the successor lacks.
     @timeout("resend", title="Ack timeout")
     def resend(self) -> None:
         """{self} has received no Ack in time."""
@@ -385,6 +403,7 @@ class Server(Node["ChainReplication"]):
     def on_restart(self) -> None:
         """{self} restarts without a history and asks the master to add it to the chain."""
         if self.protocol.rejoin:
+            self.incarnation += 1
             self.send_heartbeat()
         else:
             self.because(narration.why_stay_out(self))
@@ -392,6 +411,7 @@ class Server(Node["ChainReplication"]):
     def discard_history(self) -> None:
         self.because(narration.why_discard_history(self))
         self.chain, self.history, self.sent = [], [], []
+        self.incarnation += 1
         self.cancel_timer("resend", why=f"{self.title} has left the chain")
         self.send_heartbeat()
 
@@ -400,16 +420,28 @@ class Server(Node["ChainReplication"]):
         """{self} sends its history to its new successor."""
         if not self.chain or extend.number > self.number:  # the Chain message may be lost
             self.on_chain(sender, Chain(extend.number, extend.servers))
-        if self.chain and not self.is_tail():
-            why = narration.why_transfer(self)
-            self.because(why)
-            state = State(self.number, tuple(self.chain), tuple(self.history), tuple(self.sent))
-            self.send(self.successor(), state, why)
+        if not self.chain:
+            return
+        # In a newer chain, the successor may be another server than the one that has asked.
+        if extend.number < self.number or self.is_tail():
+            self.because(narration.why_ignore_extend(self))
+            return
+        why = narration.why_transfer(self)
+        self.because(why)
+        chain, history, sent = tuple(self.chain), tuple(self.history), tuple(self.sent)
+        state = State(self.number, chain, history, sent, extend.incarnation)
+        self.send(self.successor(), state, why)
+        self.transfers[self.successor()] = extend.incarnation
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} ignores the state transfer: it already has a history."""
         if self.chain:
+            return
+        # This incarnation has acknowledged nothing, so every update that its transfer lacks is
+        # still in the predecessor's Sent (“In-process requests”). An earlier one may have.
+        if state.incarnation != self.incarnation:
+            self.because(narration.why_ignore_old_state(self))
             return
         self.number, self.chain = state.number, list(state.servers)
         self.history, self.sent = list(state.history), list(state.sent)
@@ -451,7 +483,7 @@ class Server(Node["ChainReplication"]):
         return self.id if self.is_tail() else self.chain[self.chain.index(self.id) + 1]
 
 
-class Client(Node["ChainReplication"], added=("stored_counter",)):
+class Client(RecordingClient["ChainReplication"], added=("stored_counter",)):
     """Sends updates to the head and queries to the tail, one request at a time."""
 
     chips: ClassVar[tuple[str, ...]] = ("result",)
@@ -463,6 +495,7 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
     confirmed: list[str] = ghost([])
     seen: list[str] = ghost([])
     stored_counter: int = durable(0)  # with “Rejoin”, so that no number is used twice
+    records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @started
     def on_start(self) -> None:
@@ -472,6 +505,7 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and asks the master for the chain."""
+        self.gave_up()
         if not self.protocol.rejoin:
             self.because(narration.why_stay_out(self))
             return
@@ -499,6 +533,10 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
         if self.protocol.rejoin:
             self.stored_counter = self.counter
         self.doing, self.result = update_or_query, None
+        if self.is_querying():
+            self.invoked("read")
+        else:
+            self.invoked("write", value_of(self.doing))
         self.send_request(narration.why_send_request(self))
 
     def send_request(self, why: Explanation) -> None:
@@ -524,6 +562,7 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
             return
         self.because(narration.why_update_is_done(self, reply))
         self.confirmed.append(reply.entry)
+        self.returned()
         self.finish_request(f"{reply.entry} {IS_DONE}")
 
     @upon(Answer)
@@ -533,6 +572,7 @@ class Client(Node["ChainReplication"], added=("stored_counter",)):
             self.because(narration.why_query_is_answered(self, answer))
             if answer.last:
                 self.seen.append(answer.last)
+            self.returned(answer.last and value_of(answer.last))
             self.finish_request(answer.last or NO_UPDATE)
         else:
             self.because(narration.why_ignore_answer(self, sender))

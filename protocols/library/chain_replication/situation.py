@@ -12,7 +12,7 @@ from protocols.services.verb_agreement import with_verb
 
 from .display import result_of
 from .narration import awaited_in_words
-from .rules import MASTER, NO_UPDATE, Client, Master, Reply, Server, State, Update
+from .rules import MASTER, Client, Master, Reply, Server, State, Update
 
 if TYPE_CHECKING:
     from . import ChainReplication
@@ -28,14 +28,13 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
         return Problem("Broken")
     master, serving = view.get(MASTER, Master), protocol.serving(view)
     if not serving:
-        if view.in_flight(State):
+        if view.in_flight(State) and protocol.is_transferring(view):
             return "The only copy of the history is on its way to a restarted server."
         said = "No server of the chain has the history any more: the history was only in memory."
         return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no history")
     chain = _chain(protocol, view, master)
     return (
         _unnoticed(protocol, view, master, chain)
-        or _stale_read(view, serving[0])
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)
         or _settled(protocol, view, master, chain)
@@ -77,17 +76,6 @@ def _unnoticed(
         said = f"The Master gets no heartbeats from {listed(names)}"
         return f"{said}, and has not changed the chain yet."
     return ""
-
-
-def _stale_read(view: NetworkView, head: Server) -> Problem | None:
-    """Only a removed tail gives such an answer."""
-    for one in view.up(Client):
-        if one.result and one.confirmed and one.confirmed[-1] in head.history:
-            older = head.history[: head.history.index(one.confirmed[-1])]
-            if one.result in (*older, NO_UPDATE):
-                said = f"{one.title} has asked a removed tail, whose answer misses the confirmed "
-                return Problem("Inconsistent", f"{said}update {value_of(one.confirmed[-1])}.")
-    return None
 
 
 def _blocked(
