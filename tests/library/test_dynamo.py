@@ -340,3 +340,16 @@ def test_a_stale_home_replica_is_named_with_what_would_update_it():
 def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
     player = Player(f"dynamo/?do=request:c1:add:key=x,item=milk@0&live=1&until=60&{faults}")
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+@pytest.mark.parametrize(("get_at", "word"), [(2, ""), (8, "Inconsistent")])
+def test_a_get_is_stale_if_another_clients_put_was_confirmed_before_it_began(get_at, word):
+    player = Player(f"{SLUG}/?r=1&sloppy=0&live=1&until=20&do=drop:a~c.Store")
+    player.add(add("milk", 0), "request:c2:route:key=x,server=c@0", get(get_at, "c2"))
+    assert (player.word, red(player.run)) == (word, {})
+
+
+def test_a_stale_read_violates_the_promise_of_overlapping_strict_quorums():
+    player = Player(f"{SLUG}/?sloppy=0&live=1&until=20&do=twin:b:c1,a/c2,c@0&do=cut:a/c@0")
+    player.add(add("milk", 0), "request:c2:route:key=x,server=c@0", get(8, "c2"))
+    assert set(red(player.run)) == {"fresh_reads"}

@@ -104,8 +104,8 @@ from protocols.kernel import (
 from protocols.services.shared_accidents import accidents_of
 
 from . import display, situation
-from .anomalies import has_read_stale, lost_additions, lost_hints, returned_items
-from .client import Client
+from .anomalies import has_read_stale, lost_additions, lost_hints, missed_put, returned_items
+from .client import GET_ENDED, Client
 from .messages import (
     Confirm,
     Found,
@@ -128,6 +128,27 @@ from .words import items_named
 # Long enough for a coordinator to try two sets of substitutes.
 CLIENT_TIMEOUT_IN_SERVER_TIMEOUTS: Final = 4
 SERVERS_MAX: Final = len(SERVER_POSITIONS)
+
+
+def _has_added(_protocol: Dynamo, view: View) -> bool:
+    return any(one.added for one in view.each(Client))
+
+
+def _has_started(_protocol: Dynamo, view: View) -> bool:
+    return any(one.number for one in view.up(Client))
+
+
+def _has_hinted(_protocol: Dynamo, view: View) -> bool:
+    return any(one.accepted_hints for one in view.honest(Server))
+
+
+def _has_hinted_for_live_home(_protocol: Dynamo, view: View) -> bool:
+    return any(home not in view.down for one in view.up(Server) for _, home in one.accepted_hints)
+
+
+def _has_read_with_overlap(protocol: Dynamo, view: View) -> bool:
+    kinds = (entry[0] for one in view.honest(Client) for _, entry in one.records)
+    return protocol.quorums_overlap and GET_ENDED in kinds
 
 
 class Dynamo(Protocol, parts=(display, situation)):
@@ -193,6 +214,10 @@ class Dynamo(Protocol, parts=(display, situation)):
         return self.w if kind == PUT else self.r
 
     @property
+    def quorums_overlap(self) -> bool:
+        return not self.sloppy and self.r + self.w > self.n
+
+    @property
     def client_timeout(self) -> int:
         return CLIENT_TIMEOUT_IN_SERVER_TIMEOUTS * self.timeout
 
@@ -227,6 +252,7 @@ class Dynamo(Protocol, parts=(display, situation)):
         "An item whose addition is confirmed stays on some server until a client removes it",
         title="No lost addition",
         trusts=(Client, Server),
+        premise=_has_added,
     )
     def no_lost_addition(self, view: View) -> str | None:
         """A server that is down counts, because it keeps its disk."""
@@ -238,6 +264,7 @@ class Dynamo(Protocol, parts=(display, situation)):
     @safety(
         "A substitute keeps a hinted copy until the home replica has stored it",
         title="No lost hint",
+        premise=_has_hinted,
     )
     def no_lost_hint(self, view: View) -> str | None:
         """The home replica may also have a version that supersedes the copy."""
@@ -247,7 +274,9 @@ class Dynamo(Protocol, parts=(display, situation)):
             return Violation(said, f"{server.id}.hints")
         return None
 
-    @liveness("Every put and every get of a live client ends", title="Termination")
+    @liveness(
+        "Every put and every get of a live client ends", title="Termination", premise=_has_started
+    )
     def finished(self, view: View) -> str | None:
         """Needs a reachable coordinator with W or R reachable servers."""
         for one in view.up(Client):
@@ -255,7 +284,11 @@ class Dynamo(Protocol, parts=(display, situation)):
                 return f"{one.title} still waits for a reply."
         return None
 
-    @liveness("A live substitute hands off its copies to live home replicas", title="Handoff")
+    @liveness(
+        "A live substitute hands off its copies to live home replicas",
+        title="Handoff",
+        premise=_has_hinted_for_live_home,
+    )
     def handed_off(self, view: View) -> str | None:
         """Needs a network that delivers the handoff and its confirmation."""
         for one in view.up(Server):
@@ -286,6 +319,18 @@ class Dynamo(Protocol, parts=(display, situation)):
         for one in view.each(Client):
             for item in returned_items(one, view):
                 return f"{one.title} has removed {item} from cart {one.key}, but sees it again."
+        return None
+
+    @safety(
+        "With strict quorums and R + W > N, a get sees every put that was confirmed before it",
+        title="Quorum consistency",
+        premise=_has_read_with_overlap,
+    )
+    def fresh_reads(self, view: View) -> str | None:
+        """The get may also return a version that supersedes the put."""
+        for one in view.honest(Client):
+            if self.quorums_overlap and (missed := missed_put(one, view)):
+                return Violation(f"{missed}.", f"{one.id}.seen")
         return None
 
     free_play = FreePlay("do=request:c1:add:key=x,item=milk@0")

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from protocols.kernel import View
 
-from .client import ADD, REMOVE, Client
+from .client import ADD, GET_ENDED, PUT_ENDED, REMOVE, Client
 from .operation import GET
 from .rules import Server
-from .versions import context_of, covers, join, merged_cart
+from .versions import Vector, context_of, covers, join, merged_cart
 
 
 def lost_additions(view: View) -> Iterator[tuple[Client, str, str]]:
@@ -41,6 +41,26 @@ def has_read_stale(client: Client) -> bool:
     """Whether its latest request is a finished get that misses one of its own confirmed puts."""
     has_read = client.action == GET and not client.asking
     return has_read and not covers(client.context(client.key), client.written.get(client.key, ()))
+
+
+def missed_put(reader: Client, view: View) -> str:
+    """A clause if its last finished get misses a put that was confirmed before the get began."""
+    ends = [at for at, (_, entry) in enumerate(reader.records) if entry[0] == GET_ENDED]
+    if not ends:
+        return ""
+    (began, _), (_, (_, key, context)) = reader.records[ends[-1] - 1 : ends[-1] + 1]
+    for writer in (reader, *view.honest(Client)):
+        if not covers(context, _written_before(began, writer, key)):
+            whose = "its own" if writer is reader else f"{writer.title}'s"
+            return f"{reader.title} has read cart {key} without {whose} confirmed put"
+    return ""
+
+
+def _written_before(record_number: int, writer: Client, key: str) -> Vector:
+    for number, (kind, of_key, written) in reversed(writer.records):
+        if number < record_number and (kind, of_key) == (PUT_ENDED, key):
+            return tuple(written)
+    return ()
 
 
 def returned_items(client: Client, view: View) -> list[str]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import Node, durable, ghost, recovered, request, timeout, upon
+from protocols.kernel import Recorder, durable, ghost, recovered, request, timeout, upon
 
 from . import narration
 from .messages import Confirm, Get, Put, Result
@@ -16,9 +16,10 @@ if TYPE_CHECKING:
     from . import Dynamo
 
 ADD, REMOVE = "add", "remove"
+GET_BEGAN, GET_ENDED, PUT_ENDED = "get began", "get ended", "put ended"
 
 
-class Client(Node["Dynamo"]):
+class Client(Recorder["Dynamo"]):
     """Changes and reads shopping carts, one request at a time."""
 
     seen: dict[str, Versions] = durable({})  # by key: the versions in the latest reply
@@ -33,6 +34,8 @@ class Client(Node["Dynamo"]):
     written: dict[str, Vector] = ghost({})
     added: dict[tuple[str, str], Vector] = ghost({})
     removed: dict[tuple[str, str], Vector] = ghost({})
+    # Each entry has its kind, the key, and the context after a get or `written` after a put.
+    records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @request("Add an item", key=KEYS, item=ITEMS)
     def add(self, key: str, item: str) -> None:
@@ -74,6 +77,8 @@ class Client(Node["Dynamo"]):
         self.action, self.key, self.item = action, key, item
         if action == REMOVE:
             self.removed[key, item] = join(self.removed.get((key, item), ()), self.context(key))
+        if action == GET:
+            self.record((GET_BEGAN, key, ()))
         self.ask(self.first_choice(key))
 
     def ask(self, server: str) -> None:
@@ -85,6 +90,8 @@ class Client(Node["Dynamo"]):
             self.send(server, put, narration.why_put(self))
         self.set_timer("reply", self.protocol.client_timeout, why="the coordinator may be down")
 
+    # A repeated put keeps its context, so it supersedes nothing that the first attempt would not.
+    # It relies on the invariant that a dot names only one version.
     @timeout("reply", title="client timeout")
     def on_timeout(self) -> None:
         """{self} asks the next server of the preference list."""
@@ -104,6 +111,8 @@ class Client(Node["Dynamo"]):
             self.coordinators[self.key] = sender
         if isinstance(reply, Confirm):
             self.note_confirmed(((sender, reply.counter),))
+        else:
+            self.record((GET_ENDED, self.key, self.context(self.key)))
         self.because(narration.why_finish(self))
         self.cancel_timer("reply", why="the reply has arrived")
 
@@ -131,5 +140,6 @@ class Client(Node["Dynamo"]):
     def note_confirmed(self, dot: Vector) -> None:
         key, item = self.key, self.item
         self.written[key] = join(self.written.get(key, ()), dot)
+        self.record((PUT_ENDED, key, self.written[key]))
         if self.action == ADD:
             self.added[key, item] = join(self.added.get((key, item), ()), dot)

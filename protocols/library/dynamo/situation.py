@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 
-from .anomalies import has_read_stale, returned_items
+from .anomalies import missed_put, returned_items
 from .client import Client
 from .display import keys_in_use, result_of, stale_homes
 from .messages import Confirm, Found, Read, Result, Store, Stored
@@ -116,8 +116,8 @@ def _may_still_end(protocol: Dynamo, view: NetworkView, client: Client) -> bool:
 
 
 def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
-    if has_read_stale(client):
-        return _stale_read(protocol, client)
+    if client.action == GET and (missed := missed_put(client, view)):
+        return _stale_read(protocol, client, missed)
     for item in returned_items(client, view):
         said = f"{client.title} has removed {item}, but a version without that removal "
         said += f"has brought {item} back."
@@ -128,15 +128,14 @@ def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | N
     return None
 
 
-def _stale_read(protocol: Dynamo, client: Client) -> Problem:
+def _stale_read(protocol: Dynamo, client: Client, said: str) -> Problem:
     n, r, w = protocol.n, protocol.r, protocol.w
-    said = f"{client.title} has read cart {client.key} without its own confirmed put"
     if r + w <= n:
         way_out = WayOut(f"Set R to {n - w + 1}", parameters=f"r={n - w + 1}")
         said += f", because R + W ≤ N ({r} + {w} ≤ {n})."
         return Problem("Inconsistent", said, way_out, "stale read")
     if not protocol.sloppy:
-        return Problem("Inconsistent", f"{said}.", kind="stale read")
+        return Problem("Broken")
     said += ": sloppy quorums need not overlap."
     # A strict put ends later, so the client may still be busy at the tick of the first get.
     again = (f"request:{client.id}:get:key={client.key}",)
