@@ -109,6 +109,15 @@ DISTINCT_AMOUNTS = (10, 20, 40, 80, 160)  # no two groups of replicas have the s
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 
+def _has_update(_protocol: Crdt, view: View) -> bool:
+    return any(one.seen for one in view.up(Replica))
+
+
+def _have_same_updates(_protocol: Crdt, view: View) -> bool:
+    pairs = combinations(view.honest(Replica), 2)
+    return any(one.seen and one.seen == other.seen for one, other in pairs)
+
+
 class Crdt(Protocol, parts=(display, situation)):
     """State-based CRDTs: replicas send and merge their whole states."""
 
@@ -189,7 +198,7 @@ class Crdt(Protocol, parts=(display, situation)):
         return list(view.each(PNCounter))
 
     @safety("Replicas that have seen the same updates show the same value",
-        title="Strong convergence")  # fmt: skip
+        title="Strong convergence", premise=_have_same_updates)  # fmt: skip
     def same_value(self, view: View) -> str | None:
         """Compares every two replicas."""
         for one, other in combinations(view.honest(Replica), 2):
@@ -201,7 +210,7 @@ class Crdt(Protocol, parts=(display, situation)):
         return None
 
     @safety("Each replica shows the correct result of the updates that it has seen",
-        title="Correct value")  # fmt: skip
+        title="Correct value", premise=_has_update)  # fmt: skip
     def right_value(self, view: View) -> str | None:
         """Computes the result from the updates themselves, not from the states that were sent."""
         made = {one.id: one.made for one in view.each(Replica)}
@@ -216,7 +225,7 @@ class Crdt(Protocol, parts=(display, situation)):
         return None
 
     @liveness("All live replicas eventually see the same updates", title="Eventual delivery",
-        ends=True)  # fmt: skip
+        ends=True, premise=_has_update)  # fmt: skip
     def converged(self, view: View) -> str | None:
         """Of the updates that at least one live replica has seen."""
         count = {one: sum(one.seen.values()) for one in view.up(Replica)}

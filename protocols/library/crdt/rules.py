@@ -50,6 +50,8 @@ class Replica(Node["Crdt"]):
         """{self} starts and shows {value}."""
         self.set_gossip_timer(self.index + 1, self.protocol.n)
 
+    # A restart relies on the invariant that no replica knows more of another's updates than that
+    # replica has on its disk. Its next count is therefore the highest, and its next tag is new.
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with the state from its disk and shows {value}."""
