@@ -172,7 +172,8 @@ class Client(RecordingClient["AbdRegister"]):
     def finish(self) -> None:
         self.because(narration.why_finish(self))
         self.result = self.value
-        self.returned(self.value if self.doing == "read" else None)
+        if self.doing:  # an edit that ends a request twice should violate a property, not raise
+            self.returned(self.value if self.doing == "read" else None)
         self.finished.append((*self.stamp, self.value))
         self.phase, self.doing, self.answers = IDLE, "", {}
         self.cancel_timer("again", why="enough servers have answered")
