@@ -112,6 +112,13 @@ def test_a_late_sign_of_life_is_outside_the_model():
     assert not red(patient) and patient.report()["budget"]["inside"]
 
 
+def test_a_crashed_master_is_not_tolerated():
+    one = run("live=1&do=crash:m@1&do=crash:s2@6&do=request:c1:update:value=a@10")
+    assert one.report()["budget"]["broken"] == [
+        "Master has failed. The guarantees hold only if it never fails."
+    ]
+
+
 def test_the_bound_follows_from_the_parameters():
     assert protocols.get(SLUG)().tolerates().delay == 3
     inside = run(f"net=3&{A}").report()["budget"]["inside"]

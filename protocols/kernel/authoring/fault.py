@@ -125,6 +125,7 @@ class Budget(NamedTuple):
     just long enough for `nodes` crashes, so a search without time proves nothing about more.
     `stakes`: each node's id and stake, where nodes count unequally. The faulty nodes may then have
     `faulty_stake` together, and `nodes` says how many of the largest stay within that.
+    `essential`: the ids of nodes that must have none of the faults in `counting`.
     """
 
     nodes: int = 0
@@ -137,6 +138,7 @@ class Budget(NamedTuple):
     tight: bool = False
     stakes: tuple[tuple[str, int], ...] = ()
     faulty_stake: int = 0
+    essential: frozenset[str] = frozenset()
 
     @property
     def patient(self) -> bool:
@@ -157,6 +159,9 @@ class Budget(NamedTuple):
         sentences = [self.nothing] if self.nothing else []
         if counted and len(faulty) > for_faulty(self, ids or faulty).nodes:
             sentences.append(self._too_many(faulty, ids or faulty))
+        for title, node in zip(faulty, ids or faulty, strict=False):
+            if node in self.essential:
+                sentences.append(f"{title} has failed. The guarantees hold only if it never fails.")
         for kind in ALL_FAULTS.values():
             if used.get(kind) and kind not in self.free and kind not in self.counting:
                 once, often, condition = WORDS[kind]

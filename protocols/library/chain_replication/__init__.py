@@ -246,10 +246,11 @@ class ChainReplication(Protocol, parts=(display, situation)):
         return [*clients, *chain, Seat(MASTER, Master, "Master")]
 
     def tolerates(self) -> Budget:
-        """All servers but one may crash; no message may be lost or late."""
+        """All servers but one may crash, but not the master; no message may be lost or late."""
         clients = frozenset(seat.id for seat in self.seats() if seat.role is Client)
         crash, free = faults(Fault.CRASH), faults(Fault.RECOVER) if self.rejoin else faults()
-        return Budget(self.n - 1, crash, free, delay=self.delay, of=self.n, exempt=clients)
+        budget = Budget(self.n - 1, crash, free, delay=self.delay, of=self.n, exempt=clients)
+        return budget._replace(essential=frozenset({MASTER}))
 
     def serving(self, view: View) -> list[Server]:
         """The live, honest servers that have a history, from head to tail.

@@ -124,6 +124,8 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault], blamed: Collec
         if each is Fault.TRAITOR or one is last or one.until is None or one.until > last.onset.tick
     ]
     faulty, before = counted_nodes(budget, present), counted_nodes(budget, present[:-1])
+    for node in (faulty - before) & budget.essential:
+        return f"Some guarantees assume that {protocol.places[node].seat.title} never fails."
     if faulty == before or len(faulty) <= for_faulty(budget, faulty).nodes:
         return ""
     if budget.stakes:

@@ -39,7 +39,8 @@ class _Found(Exception):
 def is_tolerated(run: Run, *, counts_nodes: bool = True) -> bool:
     world, budget = run.world, run.scenario.protocol.budget()
     faulty = sorted(counted_nodes(budget, world.hits)) if counts_nodes else []
-    return not budget.broken(world.used, faulty)
+    # The checks restart every node, so they also cover those that a protocol cannot do without.
+    return not budget._replace(essential=frozenset()).broken(world.used, faulty)
 
 
 class Checked:

@@ -48,7 +48,7 @@ def restartable(protocol) -> list[str]:
     budget = protocol.budget()
     if not {Fault.CRASH, Fault.RECOVER} <= (budget.free | budget.counting) & protocol.faults:
         return []
-    used = {Fault.CRASH: 1}
+    used, budget = {Fault.CRASH: 1}, budget._replace(essential=frozenset())
     return [n for n in protocol.places if n in budget.exempt or not budget.broken(used, [n])]
 
 

@@ -49,7 +49,7 @@ def test_a_folder_is_not_served(path):
 def test_a_shared_file_comes_with_the_packages_that_import_it_and_has_an_address():
     path = "library/_shared/repeated_updates.py"
     text = (ROOT / "protocols" / path).read_text("utf-8")
-    shared = files(path)
+    shared = files(path) | files("library/_shared/lost_updates.py")
     assert first_source("primary-backup")["files"] == package("primary_backup") | shared
     assert Client().get(f"/source/{path}").text == text
     assert text in Client().get("/source/library/primary_backup.py").text
