@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from protocols import Run
-from tests.support.campaigns.checks import Finding, is_tolerated
+from tests.support.campaigns.checks import NEW_REQUEST, Finding, is_tolerated
 
 
 class Stall(NamedTuple):
@@ -34,7 +34,28 @@ def was_asked(run, *names):
     return any(e.kind == "request-made" and dict(e.more)["request"] in names for e in run.events)
 
 
+def has_no_copy_in_memory(run):
+    servers = (one for one in run.report()["nodes"].values() if one["role"] == "Server")
+    states = (one["state"] for one in servers if one["up"])
+    return all(one.get("chain") == [] or one.get("duty") == "empty" for one in states)
+
+
+UNSAFE_AFTER_ROLLING_RESTARTS = [
+    Stall(
+        ("chain-replication", "primary-backup"),
+        ("stable", "done", "kept", "answered", NEW_REQUEST),
+        "The servers have no disk, and the last one crashed before it had transferred its state.",
+        lambda run: not is_tolerated(run) and has_no_copy_in_memory(run),
+    ),
+]
 STALLS = [
+    *UNSAFE_AFTER_ROLLING_RESTARTS,
+    Stall(
+        ("two-phase-commit",),
+        ("everybody_learns",),
+        "A participant in doubt gives up after a limited number of questions.",
+        lambda run: run.scenario.values["tries"] and (run.world.dropped or run.world.crashed),
+    ),
     Stall(
         ("multi-paxos",),
         (),
@@ -65,7 +86,7 @@ STALLS = [
         loss_without("keep_asking"),
     ),
     Stall(
-        ("primary-backup", "chain-replication", "swim"),
+        ("swim",),
         (),
         "A node that was declared dead stays out.",
         loss_without("rejoin"),
@@ -78,8 +99,6 @@ STALLS = [
         loss_without("poll"),
     ),
 ]
-
-UNSAFE_AFTER_ROLLING_RESTARTS: list[Stall] = []
 
 
 def reason_for(finding: Finding) -> str | None:
