@@ -98,5 +98,22 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "abd-register/preset/two-writers/random-network",
         ],
     },
-    UNRELEASED: {},
+    UNRELEASED: {
+        "An elected Sentinel selects again if no replica that it may promote has answered.": [
+            "sentinel/preset/min-replicas/random-network",
+            "sentinel/preset/no-majority/random-network",
+            "sentinel/preset/split-brain/random-network",
+        ],
+        "Chain replication's state transfer names the incarnation that has asked for it.": [
+            "chain-replication/free-play/27d0431c/every-fault",
+            "chain-replication/free-play/93925c3b/every-fault",
+            "chain-replication/free-play/f84c88df/every-fault",
+        ],
+        "A stale read of the ABD register violates the added property Linearizability.": [
+            "abd-register/preset/half-is-enough",
+            "abd-register/preset/no-write-back",
+            "abd-register/preset/no-write-back/random-network",
+            "abd-register/preset/overwrites",
+        ],
+    },
 }
