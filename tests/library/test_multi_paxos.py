@@ -6,6 +6,8 @@ import pytest
 
 import protocols
 from tests.support.library.opening import opened, ran, red
+from tests.support.library.reading import inside, state
+from tests.support.library.schedules import changes, played
 from tests.support.library.shown import cells_at, headline, statuses
 
 SLUG = "multi-paxos"
@@ -194,3 +196,52 @@ def test_the_view_shows_a_hole_and_a_chosen_command_that_no_replica_has_learned(
     run = protocols.Run(protocols.preset(SLUG, "hole")).finish()
     assert cells_at(run, 10)["r2"] == ["a final", "missing", "c"]
     assert cells_at(run, 10)["Chosen"] == ["a final", "missing", "c final"]
+
+
+# --- Messages of other ballots -------------------------------------------------------------
+
+# R5 gets a and c chosen with R3 and R4, while R1 waits for the promise of R3.
+OVERTAKEN_CANDIDATE = (
+    "request:r1:submit:command=a@0 request:r1:submit:command=b@1 delay:r3~r1.Promise:14"
+    " cut:r1,r2/r4@0 cut:r1~r5@0 request:r5:take_over@3 cut:r5~r2@3 drop:r5~r1.Prepare"
+    " request:r5:submit:command=a@6 request:r5:submit:command=c@7 lag:r5~r1:40:Accept"
+    " delay:r5~r1.Commit:10 drop:r5~r1.Heartbeat drop:r5~r1.Heartbeat.2 cut:r1~r3@3"
+)
+
+
+def test_a_leader_gives_up_when_it_learns_of_a_rival_command():
+    one = played(
+        SLUG,
+        "request:r1:submit:command=a@0 cut:r1,r2/r3,r4,r5@7 request:r1:submit:command=b@7"
+        " request:r5:take_over@8 request:r5:submit:command=c@10 heal@12 drop:r5~r2.Commit",
+        "n=5 t=8 live=1 until=20",
+    )
+    assert inside(one) and not red(one)
+    assert set(executed(one).values()) == {"a c"}
+    assert changes(one, "r1", "phase") == [(2, "leading"), (13, "idle")]
+
+
+def test_a_new_leader_keeps_a_command_that_it_has_learned_as_a_candidate():
+    one = played(SLUG, OVERTAKEN_CANDIDATE, "n=5 t=20 wait=40 live=1 until=30")
+    assert inside(one) and not red(one)
+    assert {value for _, slot, value in asked(one) if slot == 2} == {"c"}
+
+
+def test_a_new_leader_uses_no_slot_that_was_chosen_since_its_prepare():
+    """R3's promise reports only slot 1, but R2 knows slots 1 and 2 when the promise arrives."""
+    one = played(
+        SLUG,
+        "request:r1:submit:command=a@0 delay:r1~r2.Commit:3 crash:r1@5 request:r2:take_over@6"
+        " request:r2:submit:command=b@7 delay:r3~r2.Promise:10 recover:r1@8 request:r3:take_over@8"
+        " request:r3:submit:command=c@9 drop:r3~r2.Prepare drop:r3~r2.Accept",
+    )
+    assert [(slot, value) for ballot, slot, value in asked(one) if ballot == 2] == [(3, "b")]
+
+
+@pytest.mark.parametrize("cluster", ["n=3", "n=5 t=8 until=30"])
+@pytest.mark.parametrize("fault", ["copy:r1~r2.Prepare", "delay:r1~r3.Prepare:3"])
+def test_the_refusal_of_a_late_or_duplicated_prepare_deposes_no_leader(cluster, fault):
+    one = played(SLUG, f"request:r1:submit:command=a@0 {fault}", f"live=1 {cluster}")
+    assert "Nack" in kinds(one) and not red(one)
+    assert (state(one, "r1")["phase"], state(one, "r1")["ballot"]) == ("leading", 1)
+    assert set(executed(one).values()) == {"a"}

@@ -59,7 +59,8 @@ missed. Only progress depends on these timeouts.
 
 Without a leader timeout, a replica tries to become the leader only when you choose “Take over” or
 submit a command to a replica that knows no leader. In both cases, a leader gives up when another
-replica refuses its ballot, and clients then have to submit the leader's unfinished commands again.
+replica names a higher ballot, or announces a chosen command that the leader has not proposed in
+that slot. Clients then have to submit the leader's unfinished commands again.
 
 ## How this model differs from its source
 
@@ -152,7 +153,9 @@ class MultiPaxos(Protocol, parts=(display, situation)):
     layout = "clique"
     messages = (Prepare, Promise, Accept, Accepted, Commit, Nack, Heartbeat, Missing)
 
-    n: int = param(3, lo=2, hi=7, label="Replicas", help="The number of replicas in the cluster.")
+    n: int = param(
+        3, lo=2, hi=7, varied=(5,), label="Replicas", help="The number of replicas in the cluster."
+    )
     wait: int = param(
         15, lo=4, hi=90, label="Wait for a majority",
         help=

@@ -20,7 +20,7 @@ from protocols.services.paxos_acceptors import (
 )
 
 if TYPE_CHECKING:
-    from .rules import Accept, Replica
+    from .rules import Accept, Commit, Replica
 
 RULE = "Lamport 2001, §3"
 PHASE_1 = f"{RULE}: a new leader runs phase 1 only once, for many slots"
@@ -74,6 +74,11 @@ def why_propose_again(me: Replica, slot: int, value: str) -> Explanation:
     return Explanation(f"{why}, so {me.title} proposes {value} again", FINISH)
 
 
+def why_propose_chosen(me: Replica, slot: int) -> Explanation:
+    knows = why_already_known(me, slot, me.chosen[slot])
+    return Explanation(f"{knows}, so {me.title} proposes {me.chosen[slot]} again", FINISH)
+
+
 def why_fill_gap(me: Replica, slot: int) -> Explanation:
     fills = f"{me.title} fills the slot with a command that does nothing"
     return Explanation(f"no promise reports a command for slot {slot}, so {fills}", FILL)
@@ -125,12 +130,23 @@ def commands_in_words(values: Sequence[str]) -> str:
 
 
 def why_ignore_nack(me: Replica, sender: str, nack: Nack) -> Explanation:
+    if nack.promised == me.ballot:
+        name = me.name_of(sender)
+        why = f"{name} has promised ballot {me.ballot}, which {me.title} has started itself"
+        return Explanation(why, narration=f"{me.title} ignores the refusal of {name}.")
     late = f"a late refusal from {me.name_of(sender)} in ballot {nack.ballot}"
     return Explanation(narration=f"{me.title} ignores {late}.")
 
 
 def why_give_up(me: Replica, sender: str, nack: Nack) -> Explanation:
     return Explanation(why_abandon(me.name_of(sender), nack.promised, me.title, me.ballot), ABANDON)
+
+
+def why_yield_to_choice(me: Replica, commit: Commit) -> Explanation:
+    command, slot = f"command {commit.value}", f"slot {commit.slot}"
+    why = f"{me.title} has not proposed {command} in {slot}, so a higher ballot has chosen it"
+    learns = f"{me.title} learns that {command} is chosen in {slot}"
+    return Explanation(why, ABANDON, f"{learns}, and gives up ballot {me.ballot}.")
 
 
 def why_ask_again(me: Replica, slot: int) -> Explanation:

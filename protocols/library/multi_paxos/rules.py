@@ -201,11 +201,13 @@ class Replica(Node["MultiPaxos"]):
         self.narrate(f"{self.title} becomes the leader with ballot {self.ballot}.")
         self.cancel_timer("retry", why=f"{self.title} has promises from a majority")
         reports = self.promises.values()
-        last = max((slot for votes in reports for slot in votes), default=self.known())
+        last = max(set(self.chosen).union(*reports), default=0)
         if self.mutated("ignores-accepted"):
             last = self.known()
         for slot in range(self.known() + 1, last + 1):
-            if highest := paxos_ballots.reported_vote(votes.get(slot) for votes in reports):
+            if slot in self.chosen:  # perhaps in a higher ballot, which no promise reports
+                self.propose(slot, self.chosen[slot], narration.why_propose_chosen(self, slot))
+            elif highest := paxos_ballots.reported_vote(votes.get(slot) for votes in reports):
                 _ballot, value = highest
                 self.propose(slot, value, narration.why_propose_again(self, slot, value))
             else:
@@ -293,7 +295,12 @@ class Replica(Node["MultiPaxos"]):
     @upon(Commit)
     def on_commit(self, sender: str, commit: Commit) -> None:
         """{self} learns that command {value} is chosen in slot {slot}."""
+        # Phase 1 has found every choice of a lower ballot, so any other choice is of a higher one.
+        expected = self.chosen.get(commit.slot) or self.asking_for.get(commit.slot)
         self.learn(commit.slot, commit.value)
+        if self.phase == LEADING and commit.value != expected:
+            self.because(narration.why_yield_to_choice(self, commit))
+            self.become_follower(sender)
 
     def learn(self, slot: int, value: str) -> None:
         """Executes the chosen commands in the order of their slots, up to the first hole."""
@@ -309,7 +316,11 @@ class Replica(Node["MultiPaxos"]):
         self.because(narration.why_execute(self, slot, ready))
 
     def learn_up_to(self, upto: int, leaders_ballot: int) -> int:
-        """The leader says that these slots are chosen. Returns the first unknown one, or 0."""
+        """The leader says that these slots are chosen. Returns the first unknown one, or 0.
+
+        Relies on an invariant that `become_leader` and `on_commit` keep: in a slot whose command
+        a leader knows, its ballot never proposes another command.
+        """
         for slot in range(self.known() + 1, upto + 1):
             ballot, value = self.accepted.get(slot, (0, ""))
             if slot not in self.chosen and ballot == leaders_ballot:
@@ -317,6 +328,7 @@ class Replica(Node["MultiPaxos"]):
         return self.known() + 1 if self.known() < upto else 0
 
     def send_missed(self, follower: str, first: int) -> None:
+        """By Agreement, a chosen command is final, so these messages may arrive at any time."""
         for slot in range(first, self.known() + 1):
             commit = Commit(slot, self.chosen[slot])
             self.send(follower, commit, narration.why_send_missed(self, follower, first))
@@ -337,7 +349,8 @@ class Replica(Node["MultiPaxos"]):
     def on_nack(self, sender: str, nack: Nack) -> None:
         """{self} gives up its ballot, because {sender} has promised ballot {promised}."""
         self.promised = max(self.promised, nack.promised)
-        if nack.ballot != self.ballot or self.phase == IDLE:
+        # The refusal of a late or duplicated Prepare names this replica's own ballot.
+        if self.phase == IDLE or nack.promised <= self.ballot:
             self.because(narration.why_ignore_nack(self, sender, nack))
             return
         self.because(narration.why_give_up(self, sender, nack))
@@ -350,7 +363,7 @@ class Replica(Node["MultiPaxos"]):
         if self.phase == ASKING:
             self.start_ballot(f"no majority answered {self.title} in ballot {self.ballot}")
             return
-        for slot in self.open_slots():
+        for slot in self.open_slots():  # the same commands, as Ballot uniqueness requires
             silent = [one for one in self.others if one not in self.accepts[slot]]
             self.send_accept(silent, slot, narration.why_ask_again(self, slot))
 
