@@ -246,3 +246,28 @@ def test_the_leadership_moves_only_to_a_running_follower_in_the_isr(schedule, qu
 @pytest.mark.parametrize("bug", ["", "mutation=last-replica-stays"])
 def test_a_restarted_controller_watches_the_brokers_again(bug):
     assert isrs(run("crash:b3@1 crash:c@2 recover:c@3", f"until=20 lag=60 {bug}")) == ["b1 b2"]
+
+
+# --- Late messages of a broker that has shut down ------------------------------------------
+
+LATE_HEARTBEAT = "delay:b2~c.Heartbeat:5 request:b2:shut_down@7"
+
+
+@pytest.mark.parametrize("more", ["", "crash:c@9 recover:c@10"])
+def test_a_late_heartbeat_does_not_bring_a_stopped_broker_back_into_the_isr(more):
+    one = run(f"{LATE_HEARTBEAT} {more}", "live=1 until=25")
+    assert isrs(one) == ["b1 b3"]
+    assert [at for at, _ in changes(one, "c", "fenced")] == [8]
+
+
+def test_a_stopped_broker_rejoins_after_its_next_start():
+    assert isrs(run(f"{LATE_HEARTBEAT} request:b2:start@14")) == ["b1 b3", "b1 b2 b3"]
+
+
+def test_a_registration_that_arrives_after_the_shutdown_elects_no_stopped_broker():
+    one = run(
+        "request:b2:shut_down@1 request:b1:shut_down@3 request:b2:start@5 delay:b2~c.Register:4"
+        " request:b2:shut_down@6",
+        "n=2 live=1 until=25",
+    )
+    assert changes(one, "c", "leader") == [(4, None)]

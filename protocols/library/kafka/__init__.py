@@ -76,10 +76,11 @@ This model follows Vanlightly's description of Kafka's replication protocol with
   reassignments or log retention.
 - The producer learns the leader from the controller instead of a broker. With “Repeat records”, as
   in free play, it sends an unconfirmed record again, so the log may contain the record twice.
-  Kafka's idempotent producer (enable.idempotence), which prevents that, is missing.
+  Kafka's idempotent producer (enable.idempotence), which prevents that, is missing. The producer
+  tells its records apart only by their values.
 - The operating system never flushes the page cache by itself.
 - In a controlled shutdown, a broker stops without waiting for the controller to move the
-  leadership.
+  leadership. The controller then keeps the broker fenced until the broker starts again.
 - If the ISR becomes too small, the leader refuses the records that wait for their confirmation.
   Since Kafka 3.7, these requests keep waiting until they time out. In both cases the records stay
   in the log, and may be committed later.

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from . import Kafka
 
 
-class Controller(Node["Kafka"]):
+class Controller(Node["Kafka"], added=("stopped_epochs",)):
     """Watches the brokers' heartbeats, stores the ISR and elects the leader."""
 
     chips: ClassVar[tuple[str, ...]] = ()
@@ -35,6 +35,7 @@ class Controller(Node["Kafka"]):
     elr: tuple[str, ...] = durable(())
     broker_epochs: dict[str, int] = durable({})
     fenced: set[str] = durable(set())
+    stopped_epochs: dict[str, int] = durable({})  # broker -> the epoch of its latest shutdown
     last_leader: str = durable(FIRST_LEADER)
     expected: dict[str, int] = {}  # broker -> the partition epoch at its previous heartbeat
 
@@ -49,12 +50,18 @@ class Controller(Node["Kafka"]):
     def on_heartbeat(self, sender: str, heartbeat: Heartbeat) -> None:
         """{self} renews the session of {sender}."""
         self.because(narration.why_note_heartbeat(self, sender))
-        if heartbeat.broker_epoch == self.broker_epochs[sender]:
+        if self.has_stopped(sender, heartbeat.broker_epoch):
+            self.because(narration.why_ignore_stopped(self, sender, "heartbeat"))
+        elif heartbeat.broker_epoch == self.broker_epochs[sender]:
             self.renew_session(sender, heartbeat.partition_epoch)
 
     @upon(Register)
     def on_register(self, sender: str, register: Register) -> None:
         """{self} removes the restarted {sender} from the ISR, and from the ELR if it crashed."""
+        if self.has_stopped(sender, register.broker_epoch):
+            # A broker reports an unclean shutdown again until a registration is answered.
+            self.because(narration.why_ignore_stopped(self, sender, "registration"))
+            return
         if register.broker_epoch > self.broker_epochs[sender]:
             self.broker_epochs[sender] = register.broker_epoch
             self.fence(sender)
@@ -68,6 +75,7 @@ class Controller(Node["Kafka"]):
     @upon(ShuttingDown)
     def on_shutting_down(self, sender: str, notice: ShuttingDown) -> None:
         """{self} fences {sender}, which has shut down."""
+        self.stopped_epochs[sender] = max(notice.broker_epoch, self.stopped_epochs.get(sender, 0))
         if notice.broker_epoch == self.broker_epochs[sender]:
             why = f"{self.name_of(sender)} has shut down"
             self.cancel_timer(f"session_{sender}", why=why)
@@ -75,6 +83,10 @@ class Controller(Node["Kafka"]):
             self.publish(why)
         else:
             self.because(narration.why_note_earlier_shutdown(self, sender))
+
+    def has_stopped(self, broker: str, broker_epoch: int) -> bool:
+        """Each start has a higher broker epoch, so a message of a stopped epoch is late."""
+        return broker_epoch <= self.stopped_epochs.get(broker, 0)
 
     def renew_session(self, broker: str, known_epoch: int) -> None:
         self.set_session_timer(broker)
@@ -149,6 +161,7 @@ class Controller(Node["Kafka"]):
         return next((one for one in allowed if one not in self.fenced), None)
 
     def eligible(self) -> tuple[str, ...]:
+        """Relies on an invariant: within the budget, each of them has every confirmed record."""
         return self.isr + self.elr or (self.last_leader,)
 
     def elect(self, broker: str) -> None:

@@ -198,6 +198,12 @@ def why_note_repeated_registration(me: Controller, broker: str) -> Explanation:
     return Explanation(narration=f"{me.title} receives a repeated registration from {name}.")
 
 
+def why_ignore_stopped(me: Controller, broker: str, what: str) -> Explanation:
+    name = me.name_of(broker)
+    ignores = f"{me.title} ignores a late {what} from {name}."
+    return Explanation(f"{name} sent the {what} before its controlled shutdown", narration=ignores)
+
+
 def why_note_earlier_shutdown(me: Controller, broker: str) -> Explanation:
     return Explanation(narration=f"{me.title} learns that {me.name_of(broker)} has shut down.")
 
