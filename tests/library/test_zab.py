@@ -11,6 +11,7 @@ from tests.support.library.effects import is_ignored
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, sent, state
+from tests.support.library.schedules import changes, played
 from tests.support.library.shown import cells_at, headline
 
 run, preset = partial(ran, "zab"), partial(opened, "zab")
@@ -438,3 +439,20 @@ def test_a_leader_without_a_majority_and_without_a_write_does_not_wait():
     assert player.situation["text"] == (
         "Z3 leads epoch 1. A new write would have to wait for a majority."
     )
+
+
+def test_a_former_leader_takes_no_late_ack_for_a_message_of_its_new_leader():
+    """Z1 follows Z2 on the votes of Z3, while an ACK of Z2 from epoch 1 is still on its way."""
+    one = played(
+        "zab",
+        "request:z1:submit:value=a@1 delay:z2~z1.Ack:7 drop:z1~z3.Propose crash:z1@2 recover:z1@3"
+        " crash:z2@3 recover:z2@4 fire:z3.leader@4 request:z2:submit:value=b@12",
+        "start=running live=1 until=40",
+    )
+    assert not red(one)
+    assert [event for event in sends(one, "Commit") if event.sender == "z1"] == []
+
+
+def test_a_follower_that_crashes_at_tick_0_opens_a_new_connection():
+    one = played("zab", "crash:z2@0 recover:z2@1 request:z1:submit:value=a@3", "start=running")
+    assert changes(one, "z2", "role") == [(3, "follower")]

@@ -273,7 +273,8 @@ class Zab(Protocol, parts=(display, situation)):
 
     def _initial(self, server: str) -> dict[str, Any]:
         if self.start == RUNNING:
-            return _restarted(1, (), 0) | {"led": [1] if server == "z1" else []}
+            past: dict[str, Any] = {"led": [1]} if server == "z1" else {"connections_opened": 1}
+            return _restarted(1, (), 0) | past
         disks = DISKS[self.start]
         return _restarted(*disks[self.servers.index(server)]) if disks else {}
 

@@ -326,7 +326,11 @@ class Server(Reads, Connections, Disk, Election):
     @upon(Ack)
     def on_ack(self, sender: str, ack: Ack) -> None:
         """{self} learns that {sender} stores zxid {zxid}."""
-        if self.receive(sender, ack.seq):
+        # Each follower numbers its own connections, so the one that this server has since opened
+        # to its former follower can have the same number.
+        if self.role != LEADER:
+            self.because(narration.why_closed_connection(self, sender))
+        elif self.receive(sender, ack.seq):
             self.acked[sender] = ack.zxid
             self.because(narration.why_note_ack(self, ack))
             self.commit_stored()
@@ -380,7 +384,7 @@ class Server(Reads, Connections, Disk, Election):
                 self.last_zxids[follower] = self.acked[follower] = NO_ZXID
             self.set_ping_timer()
         else:
-            self.role, self.confirmed_leader, self.connections_opened = FOLLOWER, True, 1
+            self.role, self.confirmed_leader = FOLLOWER, True
             self.sent[leader] = self.received[leader] = (1, 0)
             self.reset_leader_timer()
         self.narrate(f"{self.title} starts in epoch 1, as {self.role}.")
