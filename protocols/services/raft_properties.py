@@ -33,7 +33,16 @@ class _InTerm(typing.Protocol):
 S = TypeVar("S", bound=_InTerm)
 
 
-@safety("At most one leader is elected in a term", title="Election safety")
+def _some_server_has(field: str) -> Callable[[Protocol, View], bool]:
+    """A premise. It names no role, because the servers of the protocol “Raft” are no RaftServer."""
+    return lambda _, view: any(getattr(one, field, None) for one in view.nodes.values())
+
+
+@safety(
+    "At most one leader is elected in a term",
+    title="Election safety",
+    premise=_some_server_has("led"),
+)
 def election_safety(_: Protocol, view: View) -> str | None:
     """Covers all terms so far, and crashed servers too."""
     elected: dict[int, AnyServer] = {}
@@ -46,7 +55,11 @@ def election_safety(_: Protocol, view: View) -> str | None:
     return None
 
 
-@safety("A leader never overwrites or deletes entries of its log", title="Leader append-only")
+@safety(
+    "A leader never overwrites or deletes entries of its log",
+    title="Leader append-only",
+    premise=_some_server_has("written"),
+)
 def leader_append_only(_: Protocol, view: View) -> str | None:
     """A leader's log is the log that it was elected with, and what it has appended since."""
     for one in view.up(RaftServer):
@@ -59,6 +72,7 @@ def leader_append_only(_: Protocol, view: View) -> str | None:
 @safety(
     "If two logs have an entry with the same index and term, both logs are equal up to there",
     title="Log matching",
+    premise=_some_server_has("log"),
 )
 def log_matching(_: Protocol, view: View) -> str | None:
     """Compares every two different logs."""
@@ -79,6 +93,7 @@ def log_matching(_: Protocol, view: View) -> str | None:
 @safety(
     "If an entry is committed in a term, the leaders of all higher terms have the entry",
     title="Leader completeness",
+    premise=_some_server_has("applied"),
 )
 def leader_completeness(_: Protocol, view: View) -> str | None:
     """What counts is the term in which the entry was committed, not the term of the entry.
@@ -100,7 +115,9 @@ def leader_completeness(_: Protocol, view: View) -> str | None:
 
 
 @safety(
-    "No two servers apply different entries at the same log index", title="State machine safety"
+    "No two servers apply different entries at the same log index",
+    title="State machine safety",
+    premise=_some_server_has("applied"),
 )
 def state_machine_safety(_: Protocol, view: View) -> str | None:
     """Covers every entry ever applied, also before a crash."""

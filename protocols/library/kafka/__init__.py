@@ -162,6 +162,14 @@ from .producer import Producer
 from .rules import LEADER, STOPPED, Broker
 
 
+def _has_confirmation(_: Kafka, view: View) -> bool:
+    return bool(view.get(PRODUCER, Producer).confirmed)
+
+
+def _has_commit(_: Kafka, view: View) -> bool:
+    return any(one.high_watermark for one in view.honest(Broker))
+
+
 class Kafka(Protocol, parts=(display, situation)):
     """One partition with its brokers, one producer and one controller."""
 
@@ -290,6 +298,7 @@ class Kafka(Protocol, parts=(display, situation)):
     @safety(
         "A confirmed record is never lost: a broker stores it, and so does every later leader",
         title="Durability",
+        premise=_has_confirmation,
         trusts=(Producer,),
     )
     def durability(self, view: View) -> str | None:
@@ -317,7 +326,11 @@ class Kafka(Protocol, parts=(display, situation)):
             f"{confirmed}, but {lacks}.", "p.confirmed", f"{leader.id}.role", cells=cells
         )
 
-    @safety("Two logs are equal below the lower of their high watermarks", title="Log matching")
+    @safety(
+        "Two logs are equal below the lower of their high watermarks",
+        title="Log matching",
+        premise=_has_commit,
+    )
     def log_matching(self, view: View) -> str | None:
         """Covers the logs of crashed brokers too."""
         for one, other in combinations(view.honest(Broker), 2):

@@ -139,6 +139,24 @@ from .rules import (
 LEADER_TIMEOUT_MIN_TICKS: Final = 4  # a heartbeat must arrive before the timeout that it prevents
 
 
+def _has_ballot(_: MultiPaxos, view: View) -> bool:
+    return any(one.ballot for one in view.each(Replica))
+
+
+def _has_proposal(_: MultiPaxos, view: View) -> bool:
+    return any(one.asked for one in view.honest(Replica))
+
+
+def _has_choice(protocol: MultiPaxos, view: View) -> bool:
+    replicas = view.honest(Replica)
+    choices = (_chosen(replicas, slot, protocol.majority) for one in replicas for slot in one.votes)
+    return any(one.learnt for one in replicas) or any(choices)
+
+
+def _has_execution(_: MultiPaxos, view: View) -> bool:
+    return any(one.executed for one in view.honest(Replica))
+
+
 class MultiPaxos(Protocol, parts=(display, situation)):
     """Each replica is proposer, acceptor and learner; a replica sends no messages to itself."""
 
@@ -225,6 +243,7 @@ class MultiPaxos(Protocol, parts=(display, situation)):
     @safety(
         "At most one command is chosen in each slot, and no replica learns another command",
         title="Agreement",
+        premise=_has_choice,
     )
     def agreement(self, view: View) -> str | None:
         """Chosen means: a majority has accepted the value in one ballot."""
@@ -233,19 +252,26 @@ class MultiPaxos(Protocol, parts=(display, situation)):
     @safety(
         "If a command is chosen in a slot, every higher ballot proposes this command there",
         title="Stability",
+        premise=_has_choice,
     )
     def chosen_stays(self, view: View) -> str | None:
         """Agreement follows from this invariant."""
         return _replaced_choice(view.honest(Replica), self.majority)
 
     @safety(
-        "At most one command is proposed for each slot in one ballot", title="Ballot uniqueness"
+        "At most one command is proposed for each slot in one ballot",
+        title="Ballot uniqueness",
+        premise=_has_proposal,
     )
     def one_value_a_ballot(self, view: View) -> str | None:
         """The leader of a ballot uses each slot for one command only."""
         return _ballot_with_two_values(view.honest(Replica))
 
-    @safety("No two replicas execute different commands in the same slot", title="Total order")
+    @safety(
+        "No two replicas execute different commands in the same slot",
+        title="Total order",
+        premise=_has_execution,
+    )
     def same_order(self, view: View) -> str | None:
         """Of any two replicas, one may have executed more commands than the other."""
         return _out_of_order(view.honest(Replica))
@@ -254,6 +280,7 @@ class MultiPaxos(Protocol, parts=(display, situation)):
         "If a replica starts a ballot, eventually a live replica leads and has executed every "
         "command that it proposes",
         title="Termination",
+        premise=_has_ballot,
     )
     def done(self, view: View) -> str | None:
         """The other replicas learn about chosen commands from a Commit or the next Accept."""

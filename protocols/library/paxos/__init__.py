@@ -145,6 +145,24 @@ from .quorum_sizes import ACCEPTORS_MAX, CHOICES, QuorumSizes, size_of
 from .rules import Proposer
 
 
+def _has_choice(protocol: Paxos, view: View) -> bool:
+    return bool(protocol.chosen(view))
+
+
+def _has_choice_of_honest_proposers(protocol: Paxos, view: View) -> bool:
+    return len(view.honest(Proposer)) == protocol.proposers and _has_choice(protocol, view)
+
+
+def _has_phase_2(_: Paxos, view: View) -> bool:
+    return bool(_asked(view)) or any(one.votes for one in view.honest(Acceptor))
+
+
+def _someone_must_learn(protocol: Paxos, view: View) -> bool:
+    if protocol.learners:
+        return protocol.has_proposal(view) and bool(view.up(Learner))
+    return any(one.wish or one.learnt for one in view.up(Proposer))
+
+
 class Paxos(AcceptorProtocol, parts=(display, situation)):
     """Single-decree Paxos, with separate nodes for proposers, acceptors and learners."""
 
@@ -318,7 +336,11 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         ready = [one for one in view.each(Proposer) if one.wish is None]
         return ready or "Every proposer has already proposed a value."
 
-    @safety("At most one value is chosen, and no node learns another value", title="Agreement")
+    @safety(
+        "At most one value is chosen, and no node learns another value",
+        title="Agreement",
+        premise=_has_choice,
+    )
     def agreement(self, view: View) -> str | None:
         """Chosen means: a phase 2 quorum has accepted the value in one ballot."""
         found = {value: f"was chosen in ballot {ballot}" for ballot, value in self.chosen(view)}
@@ -334,6 +356,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
     @safety(
         "If a value is chosen in a ballot, every higher ballot proposes the same value",
         title="Stability",
+        premise=_has_choice,
     )
     def chosen_stays(self, view: View) -> str | None:
         """Agreement follows from this invariant."""
@@ -345,7 +368,11 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             return Violation(said, f"{who}.value", cells=_cells_of(view, [(ballot, value)]))
         return None
 
-    @safety("At most one value is proposed in each ballot", title="Ballot uniqueness")
+    @safety(
+        "At most one value is proposed in each ballot",
+        title="Ballot uniqueness",
+        premise=_has_phase_2,
+    )
     def one_value_a_ballot(self, view: View) -> str | None:
         """Each ballot number belongs to one proposer, which uses the number once."""
         asked = _asked(view)
@@ -356,7 +383,11 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             return Violation(said, cells=_cells_of(view, [(found[0], v) for v in found[1:]]))
         return None
 
-    @safety("Only a value that a proposer has proposed can be chosen", title="Validity")
+    @safety(
+        "Only a value that a proposer has proposed can be chosen",
+        title="Validity",
+        premise=_has_choice_of_honest_proposers,
+    )
     def validity(self, view: View) -> str | None:
         """No node invents a value."""
         if any(one.id in view.traitors for one in view.each(Proposer)):
@@ -369,6 +400,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         "If a value is proposed, every live learner learns a value; without learners, every live "
         "proposer with a value does",
         title="Termination",
+        premise=_someone_must_learn,
     )
     def decided(self, view: View) -> str | None:
         """Not guaranteed: two proposers can interrupt each other for ever."""

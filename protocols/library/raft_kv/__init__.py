@@ -160,6 +160,14 @@ from .presets import PRESETS
 from .rules import Server
 
 
+def _has_confirmation(_: RaftKv, view: View) -> bool:
+    return any(one.confirmed for one in view.honest(Server))
+
+
+def _has_execution(_: RaftKv, view: View) -> bool:
+    return any(one.executed for one in view.honest(Server))
+
+
 class RaftKv(RaftProtocol, parts=(display, situation)):
     """A store with one key on Raft: clients, reads, PreVote, CheckQuorum and leader transfer."""
 
@@ -309,6 +317,7 @@ class RaftKv(RaftProtocol, parts=(display, situation)):
     @safety(
         "A confirmed write is never lost: a server stores it, and so does every later leader",
         title="Durability",
+        premise=_has_confirmation,
     )
     def durability(self, view: View) -> str | None:
         """A later leader that lacks a write deletes it from the logs of its followers."""
@@ -327,7 +336,9 @@ class RaftKv(RaftProtocol, parts=(display, situation)):
                     return Violation(f"{said}has it any more.", f"{one.id}.confirmed")
         return None
 
-    @safety("No server applies a write twice", title="At-most-once execution")
+    @safety(
+        "No server applies a write twice", title="At-most-once execution", premise=_has_execution
+    )
     def at_most_once(self, view: View) -> str | None:
         """The log may contain a write twice, but only its first entry may change the value."""
         for one in view.honest(Server):
@@ -343,6 +354,7 @@ class RaftKv(RaftProtocol, parts=(display, situation)):
     @safety(
         "Servers that have applied the log up to the same index store the same value",
         title="Replica consistency",
+        premise=_has_execution,
     )
     def equal_data(self, view: View) -> str | None:
         """Also reads the disks of crashed servers; skips a server between its two disk writes."""

@@ -138,6 +138,10 @@ from .presets import PRESETS
 from .rules import InstallSnapshot, Server
 
 
+def _has_commit(_: RaftMembership, view: View) -> bool:
+    return any(one.commit for one in view.up(Server))
+
+
 class RaftMembership(RaftProtocol, parts=(display, situation)):
     """Raft with membership changes, learners and snapshots."""
 
@@ -278,7 +282,11 @@ class RaftMembership(RaftProtocol, parts=(display, situation)):
     leader_completeness = among_honest_nodes(raft_properties.leader_completeness)
     state_machine_safety = among_honest_nodes(raft_properties.state_machine_safety)
 
-    @safety("The applied index of a running server never falls", title="Monotonic applied index")
+    @safety(
+        "The applied index of a running server never falls",
+        title="Monotonic applied index",
+        premise=_has_commit,
+    )
     def monotonic_apply(self, view: View) -> str | None:
         """A restart may lower the index, because the server then starts from its snapshot."""
         for one in view.up(Server):
@@ -290,6 +298,7 @@ class RaftMembership(RaftProtocol, parts=(display, situation)):
     @safety(
         "Servers that have applied the log up to the same index have the same data",
         title="Replica consistency",
+        premise=_has_commit,
     )
     def equal_data(self, view: View) -> str | None:
         """It must not matter whether a server got its data from entries or from a snapshot."""

@@ -150,6 +150,10 @@ from .rules import Replica
 from .states import INITIAL_STATES, NORMAL, RECOVERING
 
 
+def _has_execution(_: ViewstampedReplication, view: View) -> bool:
+    return any(one.executed for one in view.honest(Replica))
+
+
 class ViewstampedReplication(Protocol, parts=(display, situation)):
     """Normal operation, view change, recovery and state transfer, without reconfiguration."""
 
@@ -299,7 +303,11 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
         """Only from empty logs, and if no timer fires before the reply."""
         return 3 * self.n - 1 if self.start == "empty" and self.h > 2 else None
 
-    @safety("No two replicas execute different operations at the same op-number", title="Agreement")
+    @safety(
+        "No two replicas execute different operations at the same op-number",
+        title="Agreement",
+        premise=_has_execution,
+    )
     def agreement(self, view: View) -> str | None:
         """Covers everything ever executed, also before a crash."""
         return _different_operations(view.honest(Replica))
@@ -308,6 +316,7 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
         "An executed operation is never lost: a replica has it in its log, and every later primary "
         "has it at the same op-number",
         title="Durability",
+        premise=_has_execution,
     )
     def durability(self, view: View) -> str | None:
         """Includes the correctness condition for view changes in §4.2 of the paper."""
@@ -318,7 +327,11 @@ class ViewstampedReplication(Protocol, parts=(display, situation)):
             return lost
         return _operation_in_no_log(replicas)
 
-    @safety("No replica executes a client's request twice", title="At-most-once execution")
+    @safety(
+        "No replica executes a client's request twice",
+        title="At-most-once execution",
+        premise=_has_execution,
+    )
     def at_most_once(self, view: View) -> str | None:
         """A replica that rebuilds its state after a crash does not count as repeating."""
         return _repeated_request(view.honest(Replica))

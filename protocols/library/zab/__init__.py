@@ -177,6 +177,14 @@ DISKS: Final[dict[str, tuple[tuple[int, tuple[str, ...], int], ...]]] = {
 }
 
 
+def _has_commit(_: Zab, view: View) -> bool:
+    return any(one.ever_committed for one in view.honest(Server))
+
+
+def _has_had_leader(_: Zab, view: View) -> bool:
+    return any(one.led for one in view.honest(Server))
+
+
 class Zab(Protocol, parts=(display, situation)):
     """ZooKeeper's election, discovery, synchronisation and broadcast, with local reads."""
 
@@ -321,6 +329,7 @@ class Zab(Protocol, parts=(display, situation)):
     @safety(
         "A committed transaction is never lost: a server stores it, and so does every later leader",
         title="Durability",
+        premise=_has_commit,
     )
     def durability(self, view: View) -> str | None:
         """The paper's primary integrity. A client reads only committed transactions."""
@@ -332,7 +341,11 @@ class Zab(Protocol, parts=(display, situation)):
         # A traitor may still have the transaction.
         return _lost_by_all(servers, client) if len(servers) == self.n else None
 
-    @safety("All servers commit the same transactions in the same order", title="Total order")
+    @safety(
+        "All servers commit the same transactions in the same order",
+        title="Total order",
+        premise=_has_commit,
+    )
     def total_order(self, view: View) -> str | None:
         """Includes the paper's agreement, and what a server committed before a crash."""
         return _different_commits(view.honest(Server))
@@ -340,6 +353,7 @@ class Zab(Protocol, parts=(display, situation)):
     @safety(
         "A server commits the transactions of an epoch without gaps, and after all earlier epochs",
         title="Primary order",
+        premise=_has_commit,
     )
     def primary_order(self, view: View) -> str | None:
         """The paper's local and global primary order."""
@@ -349,7 +363,11 @@ class Zab(Protocol, parts=(display, situation)):
                 return Violation(said, f"{server.id}.ever_committed")
         return None
 
-    @safety("At most one server finishes discovery for an epoch", title="One leader per epoch")
+    @safety(
+        "At most one server finishes discovery for an epoch",
+        title="One leader per epoch",
+        premise=_has_had_leader,
+    )
     def one_leader(self, view: View) -> str | None:
         """Otherwise two transactions could have the same zxid."""
         for one, other in combinations(view.honest(Server), 2):
@@ -358,7 +376,11 @@ class Zab(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.led", f"{other.id}.led")
         return None
 
-    @safety("A follower has every transaction that it is told to commit", title="Known commits")
+    @safety(
+        "A follower has every transaction that it is told to commit",
+        title="Known commits",
+        premise=_has_commit,
+    )
     def known_commits(self, view: View) -> str | None:
         """Holds because a connection carries each proposal before its commit."""
         for server in view.honest(Server):
