@@ -348,3 +348,13 @@ def test_random_runs_violate_no_safety_property(runs):
         assert violated_safety(run) == [], run.scenario.text
         counts.update(reached(run))
     assert min(counts.values()) >= runs / 15, counts
+
+
+@pytest.mark.parametrize(("again", "voters"), [(65, "s1,s2,s3"), (75, "s1,s2")])
+def test_a_removed_server_can_be_added_again_only_while_its_term_is_not_higher(again, voters):
+    run = run_of(
+        "n=4&t=6&h=3&snapshot_count=5&seed=4&live=1&until=90&do=request:s2:remove:server=s3@20"
+        f"&do=request:s2:add:server=s3@50&do=request:s2:add:server=s3@{again}"
+    )
+    assert since(run, "disruption") == 52
+    assert (state(run, "s2")["configuration"], violated_safety(run)) == (voters, [])

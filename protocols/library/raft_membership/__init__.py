@@ -46,6 +46,10 @@ change is committed. A removed follower receives no more messages, so it never l
 and keeps starting elections. The other servers therefore ignore vote requests while they hear from
 a leader.
 
+Those elections raise the removed server's term. If you add that server again, its first answer
+deposes the leader, and the change is lost. Ask the next leader as soon as it has committed its
+no-op entry, before the term of the removed server is the higher one again.
+
 ## Snapshots
 
 A snapshot contains the data, the configuration, and the index and term of the last entry that it
