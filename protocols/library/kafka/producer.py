@@ -80,6 +80,7 @@ class Producer(Node["Kafka"]):
             self.because(narration.why_keep_leader(self))
 
     def repeat_records(self, why: str) -> None:
+        """Each copy gets its own offset, and Durability covers each confirmed offset."""
         for value in self.waiting:
             self.send(self.leader, Produce(value), why)
         self.await_answer()

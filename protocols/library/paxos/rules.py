@@ -149,6 +149,7 @@ class Proposer(Node["Paxos"]):
     @timeout("retry", title="retry timer", countdown=True)
     def on_retry_timeout(self) -> None:
         """{self} tries again with ballot {ballot}."""
+        # A retry may adopt another value, so Ballot uniqueness requires a new ballot.
         self.start_ballot(narration.why_retry(self, was_refused=self.phase == REFUSED))
 
     @recovered

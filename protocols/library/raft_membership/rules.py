@@ -184,7 +184,10 @@ class Server(RaftServer["RaftMembership"]):
         return self.has_committed_in_own_term()
 
     def learners_have_caught_up(self) -> bool:
-        """Whether each learner has answered, and stores all committed entries."""
+        """Whether each learner has answered, and stores all committed entries.
+
+        Relies on an invariant: within a term, a server keeps the log up to its match index.
+        """
         if self.mutated("no-catch-up"):
             return True
         return all(self.match_index.get(one, 0) >= max(self.commit, 1) for one in self.learners())
@@ -351,6 +354,7 @@ class Server(RaftServer["RaftMembership"]):
             why = narration.why_install(self, sender, snapshot)
             self.install(snapshot)
         self.follow(sender)  # only now, because the snapshot may have made this server a voter
+        # By Leader completeness, the leader has all that this server has committed.
         confirmation = AppendReply(self.term, True, self.commit, self.last_index())
         self.answer(sender, snapshot, confirmation, why)
 

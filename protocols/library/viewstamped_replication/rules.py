@@ -161,6 +161,7 @@ class Replica(Node["ViewstampedReplication"]):
     def on_heartbeat_timeout(self) -> None:
         """{self}, the primary, contacts all backups again."""
         self.because(narration.why_heartbeat(self))
+        # Within a view, every log is a prefix of the primary's, so a Prepare can be repeated.
         for backup, number in self.prepared.items():
             if max(number, self.commit) < len(self.log):
                 self.send(backup, self.last_prepare(), narration.why_repeat_prepare(self, backup))
@@ -310,6 +311,7 @@ class Replica(Node["ViewstampedReplication"]):
     @upon(Recovery)
     def on_recovery(self, sender: str, ask: Recovery) -> None:
         """{self} tells {sender} the current view."""
+        # Durability holds for a view change at any time, so the saved view may start one.
         if self.status != RECOVERING and ask.view > self.latest_view():
             self.start_view_change(ask.view, narration.why_join_saved_view(self, sender, ask))
         elif self.status != NORMAL:
@@ -371,7 +373,7 @@ class Replica(Node["ViewstampedReplication"]):
         if self.ignores(sender, state.view):
             return
         log = [*self.log[: state.after], *state.entries]
-        if state.view == self.last_normal:
+        if state.view == self.last_normal:  # both logs are prefixes of the primary's log
             is_useful = state.after <= len(self.log) < len(log)
         else:  # of an earlier view's log, only the committed part is certain to be kept
             is_useful = state.after <= self.commit

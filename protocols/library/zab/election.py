@@ -117,6 +117,7 @@ class Election(ServerState):
     @upon(Leading)
     def on_leading(self, sender: str, _: Leading) -> None:
         """{self} learns that {sender} leads."""
+        # The answer may be outdated, but no leader broadcasts before it has finished discovery.
         if self.role == LOOKING:
             self.become_follower(sender, narration.why_join(self, sender))
         else:

@@ -229,6 +229,10 @@ class Server(Reads, Connections, Disk, Election):
             self.send_history(follower)
 
     def send_history(self, follower: str) -> None:
+        """Invariant: what the follower keeps and appends is a prefix of the leader's history.
+
+        The last zxid is enough for that, because equal zxids end equal histories.
+        """
         shared = count_up_to(self.history, self.last_zxids[follower])
         keep, missing = last_zxid(self.history[:shared]), tuple(self.history[shared:])
         truncate = keep != self.last_zxids[follower]
