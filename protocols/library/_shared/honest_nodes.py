@@ -29,4 +29,5 @@ def among_honest_nodes(declared: Any) -> Any:
 
 def trusting(role: type[Node[Any]], declared: Any) -> Any:
     """The same property, which is not judged while a node of that role is a traitor."""
-    return safety(declared.sentence, title=declared.title, trusts=(role,))(declared.judge)
+    declare = safety(declared.sentence, title=declared.title, trusts=(role,))
+    return declare(declared.judge)._replace(premise=declared.premise)

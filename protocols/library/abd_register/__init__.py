@@ -100,10 +100,10 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services import quorums
-from protocols.services.linearizability import register
+from protocols.services.linearizability import linearizability, register
 from protocols.services.shared_accidents import accidents_of
 
-from .._shared.linearizable_store import linearizability_for_honest_clients
+from .._shared.honest_nodes import trusting
 from . import display, situation
 from .narration import PAPER, request_in_words, stamp_in_words
 from .presets import PRESETS
@@ -286,7 +286,7 @@ class AbdRegister(Protocol, parts=(display, situation)):
         ]
         return f"{', and '.join(late)}." if late else None
 
-    linearizable = linearizability_for_honest_clients(register(INITIAL))
+    linearizable = trusting(Client, linearizability(register(INITIAL)))
 
     free_play = FreePlay("wait=10&do=request:c1:write:value=a@0")
 

@@ -120,11 +120,11 @@ from protocols.services.client_updates import (
     update_in_words,
     value_of,
 )
-from protocols.services.linearizability import REGISTER
+from protocols.services.linearizability import REGISTER, linearizability
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from .._shared.linearizable_store import linearizability_for_honest_clients
+from .._shared.honest_nodes import trusting
 from .._shared.lost_updates import lost_everywhere
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
@@ -364,7 +364,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
             return f"{with_verb(empty, 'still waits', 'still wait')} for the history."
         return None
 
-    linearizable = linearizability_for_honest_clients(REGISTER)
+    linearizable = trusting(Client, linearizability(REGISTER))
 
     free_play = FreePlay("rejoin=1&do=request:c1:update:value=a@0")
 
