@@ -25,6 +25,8 @@ LENGTHS_TICKS = (12, 25, 45, 70)
 DURATIONS_TICKS = ((1, 1, 2), (1, 2, 5, 12, 25))
 FAULTS_PER_TICK = (0, 0, 0.03, 0.1, 0.25)
 REQUESTS_PER_TICK = (0.03, 0.15, 0.4, 0.8)
+RECOVERY_TICKS = (0, 25, 25)
+"""for which the next of the rolling restarts waits, while a liveness property is open"""
 CLOCK_PERCENTS = (30, 70, 150, 300)
 
 
@@ -80,6 +82,7 @@ class _Faults:
         self.restart_at = rng.randrange(self.length // (4 if is_rolling else 1) or 1)
         if not is_rolling and rng.random() < 0.25:
             self.due_to_restart = []
+        self.patience = rng.choice(RECOVERY_TICKS) if is_rolling else 0
         self.fragile = rng.choice([None, *([] if is_rolling else self.due_to_restart)])
         for node in self.due_to_restart:  # keeps its place in the budget
             self.run.spent = self.run.spent.with_fault(Fault.CRASH, node)
@@ -129,8 +132,14 @@ class _Faults:
             self.repaired_at[node] = max(self.repaired_at[node], at)
 
     def _restart_next(self, tick):
-        due = self.due_to_restart
-        if due and tick >= self.restart_at and tick > self.repaired_at[due[0]]:
+        due, run = self.due_to_restart, self.run
+        verdicts = zip(run.live.machine.natures(), run.world.verdicts, strict=False)
+        is_busy = any(verdict for nature, verdict in verdicts if nature == "liveness")
+        if (
+            due
+            and tick >= self.restart_at + is_busy * self.patience
+            and tick > self.repaired_at[due[0]]
+        ):
             node = due.pop(0)
             self.run.plan(do.Crash(node, tick, ""), do.Recover(node, self._end(node, tick)))
             self.restart_at = self.repaired_at[node] + self.rng.choice(self.durations)

@@ -40,12 +40,41 @@ def has_no_copy_in_memory(run):
     return all(one.get("chain") == [] or one.get("duty") == "empty" for one in states)
 
 
+def states_of(run):
+    return {node: shown["state"] for node, shown in run.report()["nodes"].items()}
+
+
+def needs_a_stopped_broker(run):
+    kafka, states = run.scenario.protocol, states_of(run)
+    running = {one for one in kafka.brokers if states[one]["role"] != "stopped"}
+    eligible = [*states["c"]["isr"], *states["c"]["elr"]] or [states["c"]["last_leader"]]
+    return len(running) < kafka.min_isr or running.isdisjoint(eligible)
+
+
+def has_too_few_logs(run):
+    protocol, states = run.scenario.protocol, states_of(run)
+    running = (one for one in protocol.replicas if one not in run.world.down)
+    return sum(states[one]["status"] != "recovering" for one in running) < protocol.majority
+
+
+def has_unguarded_removal(run):
+    values = run.scenario.values
+    removes = values["logs"] == "left-over" or was_asked(run, "remove", "replace")
+    return removes and not values["sticky"]
+
+
 UNSAFE_AFTER_ROLLING_RESTARTS = [
     Stall(
         ("chain-replication", "primary-backup"),
         ("stable", "done", "kept", "answered", NEW_REQUEST),
         "The servers have no disk, and the last one crashed before it had transferred its state.",
         lambda run: not is_tolerated(run) and has_no_copy_in_memory(run),
+    ),
+    Stall(
+        ("viewstamped-replication",),
+        ("durability",),
+        "The logs are only in memory, and a replica has crashed before another had recovered.",
+        has_too_few_logs,
     ),
 ]
 STALLS = [
@@ -97,6 +126,30 @@ STALLS = [
         (),
         "The customer never asks for a result that it has missed.",
         loss_without("poll"),
+    ),
+    Stall(
+        ("kafka",),
+        ("settled", NEW_REQUEST),
+        "A broker that was shut down stays stopped, also if the partition needs it.",
+        needs_a_stopped_broker,
+    ),
+    Stall(
+        ("paxos",),
+        ("decided", NEW_REQUEST),
+        "A learner that misses or forgets the votes learns the value only in a further ballot.",
+        lambda run: run.scenario.values["learners"] and (run.world.dropped or run.world.crashed),
+    ),
+    Stall(
+        ("raft-membership",),
+        ("settled", NEW_REQUEST),
+        "A removed server deposes every leader, unless the others ignore its vote requests.",
+        has_unguarded_removal,
+    ),
+    Stall(
+        ("viewstamped-replication",),
+        ("settled", NEW_REQUEST),
+        "A replica counts as failed until it has recovered, which it can only from a majority.",
+        has_too_few_logs,
     ),
 ]
 
