@@ -115,5 +115,19 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "abd-register/preset/no-write-back/random-network",
             "abd-register/preset/overwrites",
         ],
+        "A Multi-Paxos leader gives up when it learns that a higher ballot has chosen a command.": [
+            "multi-paxos/preset/deposed/random-network",
+        ],
+        "Kafka's controller remembers a shutdown, so that a late message unfences no broker.": [
+            "kafka/free-play/27d0431c/every-fault",
+            "kafka/free-play/27d0431c/requests",
+            "kafka/free-play/27d0431c/some-faults",
+            "kafka/free-play/93925c3b/every-fault",
+            "kafka/free-play/93925c3b/requests",
+            "kafka/free-play/93925c3b/some-faults",
+            "kafka/free-play/f84c88df/every-fault",
+            "kafka/free-play/f84c88df/requests",
+            "kafka/free-play/f84c88df/some-faults",
+        ],
     },
 }
