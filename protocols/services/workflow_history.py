@@ -248,9 +248,12 @@ def completed(history: History, waiting: History, commands: History) -> Pair:
 
     A workflow must not end before its code has seen every event. If events are waiting, a command
     that ends the workflow is rejected, and the workflow task is repeated with these events.
+    A timer that the commands cancel does not fire, even if it has expired meanwhile.
     """
     told = _told(history)
     ends = any(one.kind is Kind.COMPLETED for one in commands)
+    canceled = [(Kind.TIMER_FIRED, one.name) for one in commands if one.kind is Kind.TIMER_CANCELED]
+    waiting = [one for one in waiting if one[:2] not in canceled]
     if ends and waiting:
         return abandoned(told, waiting, Kind.TASK_FAILED, "UnhandledCommand")
     more = _task() if waiting else []

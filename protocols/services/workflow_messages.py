@@ -15,7 +15,7 @@ from protocols.services import workflow_history
 from protocols.services.plain_names import plain_name
 from protocols.services.workflow_history import HistoryEvent, Kind
 
-ONE_RUN: Final = "Temporal docs, Workflow Id: only one running workflow can have a given ID"
+ONE_RUN: Final = "Temporal docs, Workflow Id: with the policy REJECT_DUPLICATE, an ID runs once"
 REPLAYED: Final = "Temporal docs, Event History: the worker replays the history and continues"
 COMMANDED: Final = "Temporal docs, Event History: the server acts on the commands of the worker"
 RECORDED: Final = "Temporal docs, Event History: the history records how every activity ended"

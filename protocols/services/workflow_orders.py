@@ -49,6 +49,8 @@ class Client(Repeating[Any], workflow_nodes.Client):
         if not self.knows_result():
             self.narrate(f"{self.title} still waits for the result of order {self.instance}.")
             return
+        # The client learns a result only when the money and the goods of its order are settled
+        # (Atomicity), so the services may ignore late tasks of that order.
         self.begin_instance(self.instance + 1)
         self.place()
 

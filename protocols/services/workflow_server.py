@@ -100,7 +100,7 @@ class Server(Node[Any]):
     def give_up_task(self) -> None:
         """{self} sends the workflow task to the worker again."""
         self._end_task(*workflow_history.abandoned(self.history, self.waiting, Kind.TASK_TIMED_OUT))
-        self._send_task(f"the worker has not answered workflow task {self.task} in time")
+        self._send_task(_why_repeat_task(self))
 
     @upon(ActivityCompleted)
     def complete(self, sender: str, done: ActivityCompleted) -> None:
@@ -147,7 +147,7 @@ class Server(Node[Any]):
     def fire_timer(self) -> None:
         """{self} records that a timer of the workflow has fired."""
         fired, self.timer = self.timer or "", None
-        self.narrate(f"{self.title} records that the {fired} timer of the workflow has fired.")
+        self.because(_why_timer_fired(self, fired))
         self._record(HistoryEvent(Kind.TIMER_FIRED, fired))
 
     @timeout("retry", title="retry timer", countdown=True)
@@ -160,7 +160,11 @@ class Server(Node[Any]):
         """{self} restarts and reads the history of the workflow from its disk."""
         if workflow_history.task_open(self.history):
             self.set_timer("task", TASK_TIMEOUT, why=_why_watch_task_again(self))
-        if self.pending:
+        # The disk does not show whether the backoff before a retry had ended. If it had, this task
+        # is a duplicate, and a service runs an activity only once for each idempotency key.
+        if self.pending and self.attempt > 1:
+            self._try()
+        elif self.pending:
             self._watch(self.pending)
         if self.timer:
             started = next(e for e in reversed(self.history) if e.kind is Kind.TIMER_STARTED)
@@ -288,8 +292,24 @@ def _why_confirm_order() -> Explanation:
 def _why_record_commands(me: Server, done: TaskCompleted) -> Explanation:
     if not done.commands:
         return Explanation(narration=f"{me.title} learns that the workflow has no new command.")
+    if done.commands[-1].kind is Kind.COMPLETED and not me.result:
+        unseen = "the worker has not seen the newest events"
+        return Explanation(narration=f"{me.title} rejects the end of the workflow: {unseen}.")
     commands = " and ".join(map(command_in_words, done.commands))
     return Explanation(narration=f"{me.title} records the next step of the workflow: {commands}.")
+
+
+def _why_repeat_task(me: Server) -> str:
+    if me.problem:
+        return "the worker's last replay has failed, and the worker may have other code by now"
+    return f"the worker has not answered workflow task {me.task} in time"
+
+
+def _why_timer_fired(me: Server, timer: str) -> Explanation:
+    fired = f"the {timer} timer of the workflow has fired"
+    if workflow_history.task_open(me.history):
+        return Explanation(narration=f"{me.title} notes that {fired}, and waits for the worker.")
+    return Explanation(narration=f"{me.title} records that {fired}.")
 
 
 def _why_ignore(me: Server, why: str) -> Explanation:

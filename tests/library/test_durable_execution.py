@@ -446,3 +446,21 @@ def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, sa
     player = Player("durable-execution/?live=1&until=30")
     assert player.add(*faults.split()).word == word
     assert said in player.situation["text"]
+
+
+def test_a_server_that_restarts_during_the_backoff_sends_the_attempt():
+    restart = "do=crash:server@9&do=recover:server@10"
+    one = run(f"attempts=2&live=1&do=drop:server~payment.ActivityTask&{restart}")
+    assert handed_out(one)[:2] == [("ProcessPayment", 1, 3), ("ProcessPayment", 2, 10)]
+    assert books(one) == SHIPPED
+
+
+def test_a_failed_replay_is_not_called_a_missing_answer():
+    one = run("until=20&do=request:worker:deploy:code=swapped@6")
+    assert "replay has failed" in sends(one, "WorkflowTask")[-1].why
+
+
+def test_an_email_whose_attempts_are_used_up_is_a_loss_that_the_design_allows():
+    player = Player(f"{SLUG}/?attempts=1&live=1&until=60&do=drop:server~notification.ActivityTask")
+    assert player.word == "Lost" and not player.pending()
+    assert books(player.way_out().run) == SHIPPED

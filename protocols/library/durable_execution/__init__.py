@@ -33,7 +33,9 @@ worker reports an error, and the workflow waits until the worker has the right c
 
 The server asks a service to run an activity and waits for the result. If the result does not arrive
 in time, the server cannot know whether the service has run the activity, and requests the activity
-again. The wait before a retry doubles each time: 1 tick, 2 ticks, 4 ticks and so on.
+again. The wait before a retry doubles each time: 1 tick, 2 ticks, 4 ticks and so on. The server
+ignores the result of an attempt that has timed out, so the timeout must be longer than a round
+trip. The same is true of the 10 ticks that the worker has for a workflow task.
 
 Because of retries, a service may receive the same request several times. All requests for one
 activity carry the same idempotency key. When an activity is finished, the service stores its
@@ -81,6 +83,15 @@ Parley's own example. A Temporal worker usually keeps the running workflow in me
 history only when necessary. Here the worker replays the history for every step, and the services
 run their activities themselves. In Temporal, workers run the activities as well as the code of the
 workflow.
+
+Temporal's workers fetch their tasks from a queue, and the time of an attempt starts only then. Here
+the server sends each task and starts its timeout immediately, so a service that is down uses up
+attempts. Temporal's SDKs do not send every heartbeat, so finished parts may run again there.
+
+This model assumes the Workflow ID reuse policy REJECT_DUPLICATE, which is not Temporal's default.
+By default, an order that is repeated after its end starts a new workflow, and every activity runs
+again, including the payment. Temporal answers a rejected duplicate with an error; here the server
+confirms the order again.
 
 Temporal does not make an activity idempotent: the application must pass a key, and the service must
 check it. A timer of Temporal keeps its deadline when the server restarts; here the timer starts
@@ -277,7 +288,8 @@ class DurableExecution(WorkflowProtocol, parts=(display, situation)):
         return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness(
-        "The workflow eventually ends, and its email is sent unless the order is cancelled",
+        "The workflow eventually ends, and its email is sent unless the order is cancelled or the "
+        "attempts are limited",
         title="Termination",
     )
     @for_each_order
@@ -287,7 +299,7 @@ class DurableExecution(WorkflowProtocol, parts=(display, situation)):
         announced = self.steps < len(STEPS) or mails.mails or result == CANCELLED
         if not result:
             return Violation("The workflow is still running.", "server")
-        if not announced:
+        if not (announced or self.attempts):
             return Violation("No email was sent to the customer.", "notification.mails")
         return None
 

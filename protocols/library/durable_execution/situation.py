@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import workflow_history
 from protocols.services.workflow_orders import Server
-from protocols.services.workflow_situation import order_situation
+from protocols.services.workflow_situation import current_order, order_situation
 
-from .rules import ORIGINAL, SHIP, STEPS, SWAPPED, Coder
+from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, Coder, Notification
 
 if TYPE_CHECKING:
     from . import DurableExecution
@@ -20,14 +20,28 @@ def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Pro
     """How far the current order is, or which node it waits for."""
     stated = order_situation(view, "The workflow of order {order} pauses before shipping.")
     server, code = view.get("server", Server), view.get("worker", Coder).code
-    if isinstance(stated, Problem) or not server.problem:
+    if isinstance(stated, Problem):
         return stated
+    if not server.problem:
+        return _no_email(protocol, view) or stated
     if not workflow_history.replay(protocol.program(code), server.history).problem:
         return stated
     other = ORIGINAL if code == SWAPPED else SWAPPED
     deploy = WayOut(f"Deploy the {other} code", (f"request:worker:deploy:code={other}",))
     said = f"The Worker's code does not match the history, so order {server.instance} cannot go on."
     return Problem("Waiting", said, deploy, "changed code")
+
+
+def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
+    """The workflow does not cancel an order whose email has failed for good."""
+    current = current_order(view)
+    server, mails = current.get("server", Server), current.get("notification", Notification).mails
+    if server.result != SHIPPED or protocol.steps < len(STEPS) or mails or not view.idle:
+        return None
+    if view.get("notification", Notification).refusing:
+        return None  # a refusal is no fault, and the usual sentence names it
+    said = f"Order {server.instance} is shipped, but the Server has given up on the email about it."
+    return Problem("Lost", said, WayOut("Retry without a limit", parameters="attempts=0"))
 
 
 @try_this("Worker crashes after the payment", "situation=Waiting", "situation~cannot continue")
