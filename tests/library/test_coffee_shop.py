@@ -345,3 +345,74 @@ def test_the_crash_scenario_opens_at_the_replay_that_finds_the_payment():
 def test_the_button_names_the_server_with_its_article():
     player = Player("coffee-shop/?live=1&until=20&do=crash:server@15")
     assert player.situation["way_out"]["label"] == "Restart the Server"
+
+
+# --- What the customer is told, and gets ---------------------------------------------------
+
+
+def test_a_late_call_does_not_replace_the_result():
+    player = Player("coffee-shop/?live=1&until=150&do=delay:notifier~customer.Ready:50")
+    assert state(player.run, "customer")["news"] == "expired"
+    assert player.word == "Lost" and player.request()
+
+
+@pytest.mark.parametrize("comes", [4, 6, 30])
+def test_a_collected_coffee_is_served_although_the_report_of_the_call_is_lost(comes):
+    lost = "do=drop:notifier~server.ActivityCompleted"
+    assert books(run(f"attempts=1&comes={comes}&live=1&until=100&{lost}")) == SERVED
+
+
+def test_a_customer_who_may_not_have_been_called_gets_a_refund():
+    one = run("attempts=1&do=drop:server~notifier.ActivityTask")
+    assert books(one) == (1, 1, 1, 1, 4, "refused")
+
+
+def test_a_refund_for_a_collected_coffee_violates_atomicity():
+    """Without keys, the notifier refuses the retry of a call that it has made."""
+    one = run("keys=0&do=drop:notifier~server.ActivityCompleted&do=request:notifier:refuse@29")
+    assert status(one)["settled"] == "violated"
+
+
+def test_a_restarted_customer_still_comes_for_the_coffee():
+    assert books(run("do=crash:customer@30&do=recover:customer@31")) == SERVED
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "do=drop:notifier~customer.Ready",
+        "do=drop:customer~server.Signal",
+        "comes=0",
+        "comes=60",
+        "refund_late=0&do=request:customer:cancel@20",
+    ],
+)
+def test_a_payment_without_a_coffee_is_a_loss(query):
+    player = Player(f"coffee-shop/?live=1&until=100&{query}")
+    assert player.word == "Lost" and "has paid, but gets no coffee" in player.situation["text"]
+    assert player.way_out().word == ""
+
+
+def test_a_query_during_the_last_workflow_task_gets_the_result():
+    assert {e.body.status for e in sends(run("do=request:customer:ask@33"), "Status")} == {"served"}
+
+
+@pytest.mark.parametrize(
+    ("query", "events"), [("comes=0&do=request:customer:cancel@69", 47), ("comes=41", 35)]
+)
+def test_a_cancelled_timer_does_not_fire(query, events):
+    """The timer expires while the worker handles the signal. The counts are Temporal's."""
+    lines = history(run(query))
+    assert "TimerFired pickup" not in lines and len(lines) == events
+
+
+def test_the_server_says_that_it_rejects_the_end_of_the_workflow():
+    one = run("do=request:customer:cancel@33")
+    assert "WorkflowTaskFailed (UnhandledCommand)" in history(one)
+    assert any("rejects the end of the workflow" in text for text in one.texts)
+
+
+def test_a_duplicate_after_the_end_names_the_policy_that_rejects_it():
+    one = run("do=request:customer:order_again@60")
+    assert books(one) == SERVED
+    assert "REJECT_DUPLICATE" in sends(one, "WorkflowStarted")[-1].rule

@@ -39,6 +39,11 @@ payment. If the customer cancels after the start of brewing, the barista finishe
 discards it. For such a late cancellation, the customer gets a refund only if the parameter “Refund
 after brewing” is on.
 
+The customer gets the coffee only if the signal “picked_up” reaches the server in time. Otherwise
+the order expires and the shop keeps the money, even if the network has lost that signal or the call
+“Coffee is ready”. If the server never learns whether the notifier has called the customer, the shop
+still waits for the pickup, but refunds a customer who does not come.
+
 A query asks for the status of the order. The worker replays the history to answer a query, but the
 server does not record a query in the history.
 
@@ -64,7 +69,8 @@ time, and the services are Parley's own example.
 
 The history, signals, queries and heartbeats come from Temporal, with the differences that “Durable
 execution” lists. Temporal also has a request that cancels a workflow; here “cancel” is an ordinary
-signal.
+signal. This model assumes the Workflow ID reuse policy REJECT_DUPLICATE, which is not Temporal's
+default. By default, an order that is repeated after its end runs again, including the payment.
 
 ## What to look for
 
@@ -112,6 +118,7 @@ from protocols.services import workflow_history, workflow_messages
 from protocols.services.repeated_orders import for_each_order
 from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
+from protocols.services.workflow_history import Kind
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_orders import Client, GetResult
 from protocols.services.workflow_situation import next_customer
@@ -121,8 +128,11 @@ from . import display, situation
 from .presets import PRESETS
 from .rules import (
     BREW,
+    CANCEL,
     CANCELLED,
+    DISCARD,
     EXPIRED,
+    PICKED_UP,
     SERVED,
     SERVICES,
     UNDOES,
@@ -140,6 +150,14 @@ from .rules import (
 )
 
 BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
+
+
+def _was_picked_up(history: workflow_history.History) -> bool:
+    """Whether the customer came while the coffee was still on the counter."""
+    for event in history:
+        if event.name in (PICKED_UP, CANCEL, DISCARD) or event.kind is Kind.TIMER_FIRED:
+            return event.name == PICKED_UP
+    return False
 
 
 class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
@@ -241,7 +259,7 @@ class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
 
     @safety(
         "No order ends with a payment but no brewed coffee, with a coffee that is neither paid for "
-        "nor discarded, with a second refund, or with a wrong stock",
+        "nor discarded, with a second refund, with a wrong stock, or unserved after a pickup",
         title="Atomicity",
         trusts=(Counter, Payment, Inventory, Barista),
     )
@@ -253,6 +271,9 @@ class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
         paid, drinks = payment.charged - payment.refunded, barista.brewed - barista.discarded
         late = result == CANCELLED and not self.refund_late and barista.discarded
         good = (1, 1) if result in (SERVED, EXPIRED) else (int(bool(late)), 0)
+        if result not in (None, SERVED) and _was_picked_up(view.get("server", Counter).history):
+            said = f"The result is “{result}”, but the customer has picked up the coffee."
+            return Violation(said, "server.result", *BOOKS, cells={"Coffee": "picked up"})
         right_stock = used in (barista.brewed, min(barista.brewed, 1))
         if result is None or ((min(paid, 1), min(drinks, 1)) == good and right_stock):
             return None

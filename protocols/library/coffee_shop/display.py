@@ -31,7 +31,6 @@ from protocols.services.workflow_situation import current_order, order_ledger
 from .rules import (
     BREW,
     DISCARD,
-    EXPIRED,
     PAY,
     PICKED_UP,
     REFUND,
@@ -67,7 +66,7 @@ def phases(protocol: CoffeeShop, message: Message, sending: Sending) -> Phase | 
 @step_label
 def labels(protocol: CoffeeShop, step: Step) -> Cell | str | None:
     if step.timer == "walk":
-        return "comes too late" if step.before.news == EXPIRED else "comes for the coffee"
+        return "comes too late" if step.before.knows_result() else "comes for the coffee"
     return REQUEST_LABELS.get(step.request) or workflow_label(step, ACTIVITY_LABELS)
 
 

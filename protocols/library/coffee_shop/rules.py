@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from protocols.kernel import Message, durable, quantity, request, timeout, upon
+from protocols.kernel import Message, durable, quantity, recovered, request, timeout, upon
 from protocols.kernel import Status as NodeStatus
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import effect_status, payment_status
@@ -43,13 +43,14 @@ def coffee(patience: int, refund_late: bool) -> workflow_history.Program:
             end = yield Activity(step)
             if end.detail != workflow_messages.REFUSED:  # any other failure may have taken effect
                 begun.append(step)
-            if not end.ok:
+            if not end.ok and SERVE not in begun:  # after an unconfirmed call the customer may come
                 break
         else:
+            if_nobody_comes = EXPIRED if end.ok else REFUSED
             end = yield workflow_history.Timer("pickup", patience, until=(PICKED_UP, CANCEL))
-            if end.name != CANCEL:
-                return SERVED if end.name == PICKED_UP else EXPIRED
-            outcome = CANCELLED
+            outcome = {PICKED_UP: SERVED, CANCEL: CANCELLED}.get(end.name, if_nobody_comes)
+            if outcome in (SERVED, EXPIRED):
+                return outcome
         wasted = False
         if BREW in begun:
             wasted = (yield Activity(DISCARD)).detail != workflow_messages.NEVER_DONE
@@ -114,8 +115,22 @@ class Customer(Client):
     @upon(Ready)
     def hear(self, sender: str, ready: Ready) -> None:
         """{self} hears that the coffee is ready."""
+        if self.knows_result():
+            self.narrate(f"{self.title} ignores the call, because the order has already ended.")
+            return
         self.news = READY
         self.await_result()
+        self.walk_to_counter()
+
+    @recovered
+    def restart(self) -> None:
+        """{self} asks the server to process an order."""
+        super().restart()
+        # The customer may have sent “picked_up” before: only the first signal ends the wait.
+        if self.news == READY:
+            self.walk_to_counter()
+
+    def walk_to_counter(self) -> None:
         if self.protocol.comes:
             why = f"the customer needs {quantity(self.protocol.comes, 'tick')} to reach the counter"
             self.set_timer("walk", self.protocol.comes, why=why)
@@ -155,7 +170,7 @@ class Barkeeper(Worker):
     def tell(self, sender: str, query: QueryStatus) -> None:
         """{self} replays the history to find the status of the order."""
         found = workflow_history.replay(self.protocol.program(self.code), query.history)
-        ended = workflow_history.result(query.history)
+        ended = workflow_history.result((*query.history, *found.commands))
         status = ended or f"waits for {found.waiting}" if query.history else "no order"
         events = quantity_or_no(len(query.history), "event")
         self.send(sender, Status(status), f"the replay of {events} shows the status", QUERIED)

@@ -4,17 +4,39 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, situation, try_this
-from protocols.services.workflow_situation import order_situation
+from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.workflow_situation import current_order, order_situation
+
+from .rules import CANCELLED, EXPIRED, Counter, Payment
 
 if TYPE_CHECKING:
     from . import CoffeeShop
+
+COME_SOONER = WayOut("Come for the coffee", parameters="comes=1")
+REFUND_LATE = WayOut("Refund after brewing", parameters="refund_late=1")
 
 
 @situation
 def how_things_stand(protocol: CoffeeShop, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
-    return order_situation(view, "The coffee of order {order} is ready for pickup.")
+    stated = order_situation(view, "The coffee of order {order} is ready for pickup.")
+    return stated if isinstance(stated, Problem) else _paid_for_nothing(protocol, view) or stated
+
+
+def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None:
+    """The shop keeps the money for an expired order, and may keep it after a late cancellation."""
+    current = current_order(view)
+    server, payment = current.get("server", Counter), current.get("payment", Payment)
+    if payment.charged <= payment.refunded:
+        return None
+    order, loss = f"Order {server.instance}", "The Customer has paid, but gets no coffee."
+    if server.result == EXPIRED:
+        way_out = None if 0 < protocol.comes <= protocol.pickup else COME_SOONER
+        return Problem("Lost", f"{order} has expired without a pickup. {loss}", way_out, EXPIRED)
+    if server.result == CANCELLED and not protocol.refund_late:
+        said = f"{order} was cancelled too late for a refund. {loss}"
+        return Problem("Lost", said, REFUND_LATE, CANCELLED)
+    return None
 
 
 @try_this("Worker crashes after the payment", "situation=Waiting", "situation~cannot continue")
