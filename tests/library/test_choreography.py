@@ -327,3 +327,31 @@ def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, sa
     player = Player("choreography/?redelivery=1&live=1&until=30")
     assert player.add(*faults.split()).word == word
     assert said in player.situation["text"]
+
+
+@pytest.mark.parametrize("tick", [0, 1, 5])
+def test_a_restarted_customer_gets_exactly_one_order(tick):
+    one = run(f"{MENDED}&live=1&do=crash:customer@{tick}&do=recover:customer@{tick + 1}")
+    assert books(one) == DONE
+
+
+def test_without_deduplication_a_restarted_customer_does_not_risk_a_second_order():
+    player = Player(f"{SLUG}/?redelivery=1&live=1&do=crash:customer@0&do=recover:customer@1")
+    assert player.word == "Stuck" and "has not placed order 1" in player.situation["text"]
+    assert books(player.way_out().run) == DONE
+
+
+def test_the_first_order_waits_for_a_crashed_customer():
+    player = Player(f"{SLUG}/?{MENDED}&live=1&until=10&do=crash:customer@0")
+    assert player.word == "Waiting"
+    assert books(player.way_out().wait(20).run) == DONE
+
+
+@pytest.mark.parametrize("message", ["customer~order.PlaceOrder", "broker~payment.OrderCreated"])
+@pytest.mark.parametrize("more", ["", "&do=request:customer:next_order@20"])
+def test_a_cancelled_order_that_a_late_duplicate_ships_is_inconsistent(message, more):
+    declined = "do=request:payment:refuse@0&do=request:payment:accept_orders@15"
+    late = f"do=copy:{message}&do=delay:{message}*2:50"
+    player = Player(f"{SLUG}/?compensation=1&live=1&until=90&{declined}&{late}{more}")
+    assert player.word == "Inconsistent"
+    assert player.way_out().word == ""

@@ -39,6 +39,11 @@ def why_place_order() -> Explanation:
     return Explanation("the customer has clicked the “Order” button", ORDERED)
 
 
+def why_place_order_after_restart(me: Sender) -> Explanation:
+    why = "the customer has no email about the order, and Order Service ignores a duplicate"
+    return Explanation(why, ONCE, f"{me.title} restarts and sends its order.")
+
+
 def why_discard(me: Broker, event: Message) -> Explanation:
     about = subject(event)
     narration = f"{me.title} discards “{about}”, to which no service has subscribed."

@@ -141,12 +141,25 @@ class Customer(Sender):
         """{self} places an order."""
         self.transmit("order", PlaceOrder(), narration.why_place_order())
 
+    @recovered
+    def on_restart(self) -> None:
+        """{self} sends every unacknowledged message again."""
+        # A customer that was down at tick 0 has not placed order 1, and its disk does not show
+        # that. Placing it again relies on deduplication: Order Service accepts each order once.
+        if self.protocol.dedup and self.instance == 1 and not (self.news or self.outbox):
+            why = narration.why_place_order_after_restart(self)
+            self.narrate(why.narration)
+            self.transmit("order", PlaceOrder(), why)
+        else:
+            self.resend_outbox()
+
     @request("Place the next order")
     def next_order(self) -> None:
         """{self} places order {instance}."""
         if not self.news:
             self.narrate(f"{self.title} still waits for an email about order {self.instance}.")
             return
+        # Late events of the previous order change only its own records, which match its email.
         self.begin_instance(self.instance + 1)
         self.transmit("order", PlaceOrder().of_instance(self.instance), narration.why_place_order())
 

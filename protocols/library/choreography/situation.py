@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.repeated_orders import view_of_order
+from protocols.services.repeated_orders import for_each_order, view_of_order
 from protocols.services.side_effect_texts import payment_in_words
 
 from .display import message_name
@@ -18,6 +18,7 @@ from .rules import (
     Mail,
     Order,
     Payment,
+    PlaceOrder,
     Sender,
     Service,
     Shipping,
@@ -61,7 +62,9 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
         if refusing and customer.news == CANCELLED:
             said = f"Order {order} is cancelled; {refusing[0]} refuses all orders."
             said = as_far_as_fits(said, payment_in_words(payment.charged, payment.refunded))
-        return _contradiction(view, records, order) or said
+        if view.idle and (contradiction := _contradiction(protocol, view)):
+            return Problem("Inconsistent", str(contradiction), DEDUPLICATE)
+        return said
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)
     problem = _stopped(protocol, view, records, order)
@@ -94,14 +97,15 @@ def _repeated(view: NetworkView) -> str:
     return ""
 
 
-def _contradiction(view: NetworkView, records: View, order: int) -> Problem | None:
+@for_each_order
+def _contradiction(protocol: Choreography, view: View) -> str | None:
     """Without deduplication, one copy of an event can succeed while another one fails."""
-    payment, shipped = records.get("payment", Payment), records.get("shipping", Shipping).shipped
-    is_cancelled = records.get("order", Order).status == CANCELLED
-    if not is_cancelled or not (shipped or payment.charged > payment.refunded) or not view.idle:
+    payment, shipped = view.get("payment", Payment), view.get("shipping", Shipping).shipped
+    was_cancelled = view.get("order", Order).done - {PlaceOrder.kind}
+    if not was_cancelled or not (shipped or payment.charged > payment.refunded):
         return None
-    said = f"Order {order} is cancelled, but a duplicate event has left the order"
-    return Problem("Inconsistent", f"{said} {'shipped' if shipped else 'paid'}.", DEDUPLICATE)
+    effect = "shipped" if shipped else "paid"
+    return f"The order was cancelled, but a duplicate event has left the order {effect}."
 
 
 def _stopped(
@@ -151,6 +155,14 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
     effect = f"order {order} is paid but never shipped" if is_paid else f"order {order} never ends"
     lost = [one for one in view.lost(Message) if one.message.instance == order]
     lost = [one for one in lost if _is_awaited(protocol, view, records, one[:3])]
+    if order == 1 and "customer" in view.faulty and not records.get("order", Order).done:
+        if protocol.dedup and (problem := view.blocked("order 1 cannot start", "customer", [])):
+            return problem
+        if not (protocol.dedup or lost):
+            said = (
+                "The Customer has not placed order 1, and does not risk a duplicate after a crash."
+            )
+            return Problem("Stuck", said, DEDUPLICATE, "not placed")
     if lost and not protocol.redelivery:
         said = f"“{message_name(lost[-1].message)}” is lost and never repeated, so {effect}."
         return Problem("Stuck", said, REDELIVER, said)
