@@ -130,7 +130,7 @@ class Broker(Node[Any]):
                 if self.protocol.dead_letters:
                     self.dead.append((name, event))
                 self.because(_why_give_up(self, event, attempt))
-        self._serve(name)
+        self._serve(name, first=self.protocol.consumers_of(name).index(consumer) + 1)
 
     def shown_as(self) -> Status:
         """Whether events are queued, and whether one of them is being delivered again."""
@@ -146,9 +146,14 @@ class Broker(Node[Any]):
     def _remove(self, name: str, offset: int) -> None:
         self.queue[name] = [entry for entry in self.queue.get(name, []) if entry[0] != offset]
 
-    def _serve(self, name: str) -> None:
-        """Gives every free consumer the next event that no other consumer is processing."""
-        for consumer in self.protocol.consumers_of(name):
+    def _serve(self, name: str, first: int = 0) -> None:
+        """Gives every free consumer the next event that no other consumer is processing.
+
+        After a timeout, `first` puts the consumer last that may have crashed. All consumers of a
+        subscription share one table of processed events, so an event still takes effect once.
+        """
+        consumers = self.protocol.consumers_of(name)
+        for consumer in (*consumers[first:], *consumers[:first]):
             place = self._next(name)
             if consumer not in self.busy and place is not None:
                 offset, event, attempt = self.queue[name][place]

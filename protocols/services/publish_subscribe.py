@@ -197,6 +197,11 @@ class Publisher(Node[Any]):
             self._call()
 
     @upon(Nack)
+    def _refused(self, sender: str, nack: Nack) -> None:
+        """{self} learns that {sender} cannot process the event {event}."""
+        if self.at_work == [nack.event]:
+            self.give_up(sender, nack)
+
     @timeout("silence", title="call timeout", countdown=True)
     def give_up(self, *_: object) -> None:
         """{self} gives up, because a service that it called has not processed the event."""

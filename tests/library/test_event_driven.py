@@ -363,3 +363,62 @@ def test_the_way_out_restarts_subscribers_that_wait_for_different_events():
     player.do("request:client:sign_up").do("crash:notifier").wait(20)
     assert "Events also wait for the Notifier." in player.situation["text"]
     assert not player.way_out().run.world.down
+
+
+def want(what, user, tick):
+    return f"do=request:client:want:what={what},user={user}@{tick}"
+
+
+@pytest.mark.parametrize("workers", ["consumers=2", "consumers=3&do=crash:worker2@0"])
+def test_another_worker_gets_the_event_of_a_crashed_worker(workers):
+    one = run(f"{workers}&story=user&live=1&until=120&do=crash:worker1@0")
+    assert effects(one, "notes") == [[ANN]] and not state(one, "broker")["dead"]
+
+
+def test_a_rejected_command_that_is_executed_later_is_inconsistent():
+    commands = f"{want('DeleteUser', 'bob', 5)}&{want('CreateUser', 'bob', 6)}"
+    late = "do=delay:client~users.Command.2:60"
+    player = Player(f"{SLUG}/?story=user&think=1&live=1&until=90&{commands}&{late}")
+    assert player.word == "Inconsistent" and "“Delete user: bob”" in player.situation["text"]
+    assert player.way_out().word == ""
+
+
+def test_a_rejected_command_may_succeed_when_the_client_sends_it_again():
+    player = Player(f"{SLUG}/?think=1&live=1&until=40&{want('CreateNote', 'ann', 20)}")
+    assert {word for _, word, _ in player.situations()} == {""}
+
+
+def test_an_old_answer_that_confirms_a_deleted_user_is_inconsistent():
+    commands = f"{want('DeleteUser', 'ann', 10)}&{want('CreateUser', 'ann', 20)}"
+    late = "do=copy:users~client.Answer&do=delay:users~client.Answer*2:21"
+    player = Player(f"{SLUG}/?story=user&live=1&until=40&{commands}&{late}")
+    assert state(player.run, "client")["news"][-1] == "CreateUser ann: ok"
+    assert player.word == "Inconsistent"
+
+
+def test_the_page_says_that_the_client_has_given_up():
+    player = Player(f"{SLUG}/?story=user&live=1&until=150&do=crash:users@0&do=recover:users@90")
+    assert "has given up on “Create user: ann”" in player.situation["text"]
+    settled = next(one for one in player.scenario.protocol.properties if one.name == "settled")
+    assert "or gives up" in settled.sentence
+
+
+def test_nothing_is_guaranteed_without_tombstones():
+    commands = f"{want('DeleteUser', 'ann', 10)}&{want('CreateNote', 'ann', 11)}"
+    one = run(f"story=user&tombstones=0&think=1&live=1&{commands}")
+    assert "no_orphans" in reasons(one) and not inside(one)
+
+
+def test_a_late_refusal_of_an_earlier_call_does_not_fail_the_next_call():
+    one = run("story=null&mode=sync&do=delay:notes~users.Nack:20")
+    assert state(one, "client")["news"] == ["CreateUser null: failed", "CreateUser ann: ok"]
+    assert not reasons(one)
+
+
+def test_a_note_is_deleted_if_its_author_is_deleted_between_publishing_and_storing():
+    """The poison message holds up the deletion, so this needs no fault."""
+    commands = f"{want('CreateUser', 'null', 10)}&{want('DeleteUser', 'ann', 11)}"
+    query = f"story=user&write=publish-first&attempts=2&think=1&{commands}"
+    for tick in range(25, 30):
+        one = run(f"{query}&{want('CreateNote', 'ann', tick)}")
+        assert "created" not in state(one, "notes")["rows"].values(), tick

@@ -46,6 +46,11 @@ late events about them. An event that a subscriber always fails to process block
 it. After several failed deliveries, the broker moves an event to the dead-letter queue, where a
 person can look at it. The same happens if a subscriber is down for too long.
 
+These precautions protect events, but not the client's commands, which carry no idempotency key. A
+service can reject a command and later execute a delayed copy of it. The client can also take an old
+answer for the answer to a new command with the same text. After three requests without an answer,
+the client gives up on a command.
+
 ## How this model differs from its source
 
 This model follows the messaging patterns as Hohpe and Woolf (2003) describe them, and the outbox of
@@ -278,9 +283,11 @@ class EventDriven(Protocol, parts=(display, situation)):
         """With every precaution on, any fault; otherwise none."""
         if not self.dead_letters or self.mode == "forget":
             return Budget(nothing="The broker does not keep every event, so events can be lost.")
+        if self.mode == QUEUE and not self.tombstones:
+            return Budget(nothing="Without tombstones, a late event can undo a deletion.")
         crash, safe = faults(Fault.CRASH), self.write == "outbox" and not self.ack_first
         sure = self.mode == QUEUE and self.write != "publish-first"
-        if sure and self.dedup and self.tombstones:
+        if sure and self.dedup:
             return Budget(len(self.places) if safe else 0, crash, self.faults - crash)
         return Budget(delay=1)
 
@@ -393,7 +400,8 @@ class EventDriven(Protocol, parts=(display, situation)):
         return Violation(said, cells=display.in_view(cells))
 
     @liveness(
-        "The client gets every answer, and every subscriber processes every event",
+        "The client gets an answer to each command or gives up, and every subscriber processes "
+        "every event",
         title="Eventual delivery",
     )
     def settled(self, view: View) -> str | None:

@@ -218,7 +218,7 @@ PRESETS = (
         "story=null&attempts=3",
         "Notes Service fails three times to process a user called null. The broker moves this "
         "event to the dead-letter queue, and only then delivers the next event.",
-        "Set “Workers” to 2: Worker 2 takes the second event while Worker 1 still repeats "
+        "Set “Workers” to 2: one worker takes the second event while the other still has "
         "the first event.",
         action=Action(
             "Set “Workers” to 2",

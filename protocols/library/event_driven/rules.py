@@ -6,6 +6,7 @@ those of the broker in `protocols/services/message_broker.py`.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, Node, durable, recovered, request, started, timeout, upon
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
 
 UNKNOWN, CREATED, DELETED, POISON = "unknown", "created", "deleted", "null"
 TRIES = 3  # requests for one command, until the client gives up
+NO_ANSWER = "no answer"  # the result of a command that the client has given up
 SUBSCRIPTIONS = ("notes", "notifier", "search", "analytics")
 WORKERS = ("worker1", "worker2", "worker3")
 NAMES = ("cem", "dora", "eli", "fay", "gus", "hana", "ivo", "jo")  # of the users who sign up
@@ -81,8 +83,9 @@ class Client(Node["EventDriven"], added=("signed_up",)):
         command = self.todo[0]
         if self.tries == TRIES:
             self.because(narration.why_give_up(self, command))
-            self.finish_command("no answer")
+            self.finish_command(NO_ANSWER)
             return
+        # No command is executed twice, because a row is created once and deleted once.
         self.tries += 1
         why = narration.why_send_command(self, command, TRIES)
         self.narrate(why.narration)
@@ -103,6 +106,12 @@ class Client(Node["EventDriven"], added=("signed_up",)):
         self.cancel_timer("next")
         if self.todo:
             self.set_timer("next", self.protocol.think, why=f"the next command is {self.todo[0]}")
+
+    def results(self) -> Iterator[tuple[str, str]]:
+        """Each finished command with its result, the latest first."""
+        for line in reversed(self.news):
+            command, _, result = line.partition(": ")
+            yield command, result
 
     @request("Sign up a new user")
     def sign_up(self) -> None:
@@ -204,6 +213,13 @@ class Notes(Owner, Subscriber):
 
     def knows_owner_of(self, about: str) -> bool:
         return owner_of(about) in self.known
+
+    def commit(self, event: str, rule: str) -> None:
+        """If the event was sent before this step, the author may have been deleted meanwhile."""
+        super().commit(event, rule)
+        about = event.split()[1]
+        if not self.knows_owner_of(about):
+            self.rows[about] = DELETED
 
     def apply(self, event: str) -> None:
         super().apply(event)

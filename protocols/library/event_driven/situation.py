@@ -9,7 +9,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
 
-from .rules import POISON, Broker, Client, Owner, Subscriber, event_for
+from .rules import NO_ANSWER, POISON, Broker, Client, Owner, Subscriber, event_for
 
 if TYPE_CHECKING:
     from . import EventDriven
@@ -39,12 +39,14 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
     # The kernel repairs all causes at once: the broker gives up on a subscriber that stays away.
     if problem := _event_waits(protocol, view) or _no_answer(protocol, view) or _no_ack(view):
         return problem._replace(way_out=None, kind=problem.sentence)
+    if problem := _wrong_answer(view):
+        return problem
     if poisoned := [event for name, event in dead if _is_poison(name, event)]:
         said = f"Notes Service cannot process {_quoted(poisoned[0])}"
         said += ", which is now in the dead-letter queue."
         return Problem("Stuck", said, NO_POISON, "poison") if protocol.story == POISON else said
     return _under_way(view) or as_far_as_fits(
-        protocol.result_of(view), _next_sign_up(protocol, view)
+        _given_up(view) or protocol.result_of(view), _next_sign_up(protocol, view)
     )
 
 
@@ -149,6 +151,33 @@ def _no_answer(protocol: EventDriven, view: NetworkView) -> Problem | None:
         calls = f"{owner.title} cannot complete its calls for {_quoted(command)}"
         return view.blocked(said, owner, ["client"]) or view.blocked(calls, owner, called)
     return None
+
+
+def _wrong_answer(view: NetworkView) -> Problem | None:
+    """Commands have no idempotency key, so a late copy of one or of its answer looks new."""
+    client = view.get("client", Client)
+    unknown, confirmed, refused = set(client.todo[:1]), set[str](), {}
+    for command, result in client.results():
+        if result == NO_ANSWER:
+            unknown.add(command)
+        elif result != "ok":
+            refused[command] = result
+        elif command.startswith("Delete") and (later := f"Create{command[6:]}") in confirmed:
+            said = f"The Client was told “ok” for {_quoted(later)}, but the row stays deleted."
+            return Problem("Inconsistent", said, kind=later)
+        else:
+            confirmed.add(command)
+    for command in sorted(refused.keys() - confirmed - unknown):
+        if any(event_for(command) in owner.committed for owner in view.each(Owner)):
+            said = f"The Client was told “{refused[command]}” for {_quoted(command)}"
+            return Problem("Inconsistent", f"{said}, but the command was executed.", kind=command)
+    return None
+
+
+def _given_up(view: NetworkView) -> str:
+    """A sentence, if the latest command has got no answer."""
+    command, result = next(view.get("client", Client).results(), ("", ""))
+    return f"The Client has given up on {_quoted(command)}." if result == NO_ANSWER else ""
 
 
 def _next_sign_up(protocol: EventDriven, view: NetworkView) -> str:
