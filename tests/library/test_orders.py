@@ -486,3 +486,24 @@ def test_the_situation_tells_what_was_done_from_what_is_missing(faults, word, sa
     player = Player("orders/?live=1&until=24")
     assert player.add(*faults.split()).word == word
     assert said in player.situation["text"]
+
+
+@pytest.mark.parametrize("more", ["", "&do=request:c1:order@25"])
+def test_a_client_is_told_rejected_but_pays_for_a_duplicate_of_the_order(more):
+    late = "do=copy:c1~gateway.CreateOrder&do=delay:c1~gateway.CreateOrder*2:50"
+    player = Player(f"orders/?key=0&live=1&until=90&do=drop:user~order.Ok&{late}{more}")
+    assert reds(player.run) == {"told_truth"}
+    assert player.way_out().word == ""
+
+
+def test_the_end_of_an_order_leaves_the_timer_to_its_duplicate():
+    one = run("key=0&do=copy:c1~gateway.CreateOrder&do=drop:payment~order.Ok.2")
+    assert statuses(one) == {"c1": "confirmed", "c1.2": "cancelled"}
+    assert list(state(one, "payment")["taken"]) == ["c1"]
+
+
+def test_the_situation_names_test_calls_whose_answers_come_too_late():
+    player = Player("orders/?net=3&live=1&until=1000&do=crash:product@32&do=recover:product@50")
+    assert player.word == "Waiting" and "after the timeout" in player.situation["text"]
+    assert player.situations()[-1][0] < 150
+    assert ends(player.way_out().run)

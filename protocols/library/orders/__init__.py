@@ -35,7 +35,8 @@ earlier steps with compensating transactions, such as a refund.
   for some time. After this pause, one test call decides whether normal calls resume.
 
 A circuit breaker saves time, but does not protect the stock. Compensation, idempotency keys and
-conditional updates keep the stock correct.
+conditional updates keep the stock correct. If a round trip takes longer than the timeout, every
+test call can fail, and an open circuit breaker then never closes.
 
 ## What it costs
 
@@ -364,6 +365,23 @@ class Orders(Protocol, parts=(display, situation)):
         left = [f"{named(order)} is pending" for order, status in status if status == PENDING]
         left += [f"{one.title} has no result" for one in view.each(Client) if not one.told]
         return f"Not finished: {', '.join(left)}." if left else None
+
+    @safety(
+        "An order is confirmed if its client was told “confirmed”, and is not confirmed if its "
+        "client was told “rejected” or “cancelled”",
+        title="Reply integrity",
+        trusts=(Order,),
+    )
+    def told_truth(self, view: View) -> str | None:
+        """Needs idempotency keys: without them, each copy of an order ends in its own way."""
+        good = {key_of(one): one for one in self.confirmed(view)}
+        for client in view.honest(Client):
+            for key, told in client.results.items():
+                if (told == CONFIRMED) != (key in good):
+                    said = f"{client.title} was told “{told}”, but Order Service"
+                    said += f" has confirmed {'a' if key in good else 'no'} copy of the order."
+                    return Violation(said, cells={(f"Order {good.get(key, key)}", "status"): ""})
+        return None
 
     def confirmed(self, view: View) -> list[str]:
         return [one for one, end in view.get("order", Order).status.items() if end == CONFIRMED]

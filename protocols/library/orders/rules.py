@@ -6,10 +6,19 @@ The rules of a saga (the next step, retries and compensation) are in `protocols/
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, Node, durable, recovered, request, started, timeout, upon
+from protocols.kernel import (
+    Message,
+    Node,
+    durable,
+    ghost,
+    recovered,
+    request,
+    started,
+    timeout,
+    upon,
+)
 from protocols.services import saga
 from protocols.services.saga import CONFIRMED, ENDS, FAILED, PENDING, Orchestrator
 
@@ -24,11 +33,6 @@ CENTS = {"A": 1250, "B": 399}  # prices are whole numbers
 GAVE_UP = "gave up"
 CLIENTS = ("c1", "c2", "c3", "c4", "c5")  # the orders of a client share a timer of this name
 DELIVERY = 9  # pieces of an item that a supplier delivers
-
-
-def has_ordered_again(client: str, orders: Iterable[str]) -> bool:
-    """Whether one of the orders is a later order of this client."""
-    return any(client_of(one) == client and key_of(one) != client for one in orders)
 
 
 class OrderMessage(Message):
@@ -135,6 +139,7 @@ class Client(Node["Orders"], added=("number",)):
     asked: int = durable(0)
     told: str = durable("")
     number: int = durable(1)  # of its current order
+    results: dict[str, str] = ghost({}, in_events=False)  # what it was told about each order
 
     @property
     def key(self) -> str:
@@ -177,7 +182,7 @@ class Client(Node["Orders"], added=("number",)):
         if reply.key != self.key:
             self.because(narration.why_ignore_reply(self, reply))
         elif reply.status != FAILED and self.told in ("", GAVE_UP):  # failed: it may try again
-            self.told = reply.status
+            self.told = self.results[self.key] = reply.status
             self.cancel_timer("ask", why=f"the order of {self.title} is {reply.status}")
 
 
@@ -197,6 +202,8 @@ class Order(Orchestrator):
     """Order Service directs every order, and stores each step before it calls a service."""
 
     cents: dict[str, int] = durable({})
+    # order -> the numbers of its last two calls whose answers came after the timeout
+    late_calls: dict[str, list[int]] = ghost({}, in_events=False)
 
     @upon(CreateOrder)
     def on_create_order(self, sender: str, ask: CreateOrder) -> None:
@@ -215,9 +222,20 @@ class Order(Orchestrator):
                 narration.why_repeat_reply(self, ask.key),
             )
 
+    @upon(Ok, Refused)
+    def hear(self, sender: str, answer: saga.Ok | saga.Refused) -> None:
+        """{self} receives the answer “{says}” from {sender}."""
+        order = answer.order
+        if self.status.get(order) == PENDING and answer.step == self.step[order]:
+            earlier = self.late_calls.pop(order, [])
+            if order not in self.calling:
+                self.late_calls[order] = sorted({*earlier, self.tries[order]})[-2:]
+        super().hear(sender, answer)
+
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and continues its unfinished orders."""
+        # Each step was stored before its call, and takes effect once for each idempotency key.
         self.continue_sagas()
 
     @timeout(*CLIENTS, title="answer timeout", countdown=True)
@@ -269,7 +287,7 @@ class Order(Orchestrator):
         # The saga has cancelled a timer that another order of the client may still need.
         client = client_of(order)
         left = [one for one in self.pending_orders() if client_of(one) == client]
-        if left and has_ordered_again(client, self.status):
+        if left:
             self.set_timer(client, self.protocol.timeout, why=f"{named(left[0])} is still pending")
 
     def pending_orders(self) -> list[str]:
@@ -349,6 +367,7 @@ class Product(Node["Orders"], added=("delivered",)):
         self.because(narration.why_receive_confirm(self, ask))
         order = ask.order
         has_items = any(owner == order for owner, _ in self.gone)
+        # An expiry returns all items and closes the order, so an order with any item has them all.
         if has_items:
             self.sold.add(order)
             self.stop_expiry(order, f"the items of {named(order)} are sold")
@@ -406,8 +425,7 @@ class Product(Node["Orders"], added=("delivered",)):
     def stop_expiry(self, order: str, why: str) -> None:
         """The timer goes on if another order of the client still has a reservation."""
         client = client_of(order)
-        left = [one for one in self.unconfirmed_orders() if client_of(one) == client]
-        if not (left and has_ordered_again(client, [order, *left])):
+        if client not in map(client_of, self.unconfirmed_orders()):
             self.cancel_timer(client, why=why)
 
 

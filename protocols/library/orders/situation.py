@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 USE_CONDITION = WayOut("Update conditionally", parameters="conditional=1")
 USE_KEY = WayOut("Use idempotency keys", parameters="key=1")
 COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
+LONG_TIMEOUT = 20
+WAIT_LONGER = WayOut("Use a longer timeout", parameters=f"timeout={LONG_TIMEOUT}")
 NO_PAYMENT = "“Payment” is turned off."
 FEW_CALLS = "A circuit breaker limits calls."
 
@@ -30,6 +32,8 @@ def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
     if view.broken:
         return Problem("Broken", way_out=_missing_precaution(protocol, view))
     if problem := _no_result(protocol, view) or _no_service(protocol, view):
+        return problem
+    if problem := _answers_too_late(protocol, view):
         return problem
     return _running(protocol, view) or as_far_as_fits(
         _settled(protocol, view), _next_order(protocol, view)
@@ -84,6 +88,19 @@ def _no_service(protocol: Orders, view: NetworkView) -> Problem | None:
             if problem := view.blocked(said, orders, [service], kind=said):
                 breaker = "" if orders.breaker_of(service).state == CLOSED else FEW_CALLS
                 return problem._replace(sentence=as_far_as_fits(problem.sentence, breaker))
+    return None
+
+
+def _answers_too_late(protocol: Orders, view: NetworkView) -> Problem | None:
+    """No retry follows a test call, so its late answer finds no call that waits for it."""
+    orders = view.get("order", Order)
+    for order, calls in orders.late_calls.items():
+        service = orders.service(orders.step[order])
+        is_recent = len(calls) > 1 and calls[0] >= orders.tries[order] - 2
+        if is_recent and orders.breaker_of(service).state != CLOSED:
+            said = f"{view.name_of(service)} answers test calls only after the timeout"
+            longer = WAIT_LONGER if protocol.timeout < LONG_TIMEOUT else None
+            return Problem("Waiting", f"{said}, so its circuit breaker cannot close.", longer, said)
     return None
 
 
