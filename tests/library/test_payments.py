@@ -469,3 +469,22 @@ def test_a_payment_waits_for_the_gateway_after_the_client_has_given_up():
     player = Player("payments/?record=1&live=1&until=220&do=crash:p1@2&do=crash:gateway@8")
     assert player.word == "Waiting"
     assert player.situation["text"] == "The Gateway cannot finish the payment for order 1."
+
+
+@pytest.mark.parametrize("dates", [1, 2])
+def test_a_charge_for_a_payment_that_was_reported_as_failed_is_a_violation(dates):
+    late = "do=delay:gateway~p1.Charge:60&do=drop:gateway~p2.Charge"
+    assert "failed_uncharged" in reds(run(f"failover=naive&attempts=1&dates={dates}&{late}"))
+    assert not reds(run(f"attempts=1&dates={dates}&{late}"))
+
+
+def test_the_result_of_an_earlier_payment_is_still_judged():
+    one = run("failover=naive&attempts=1&dates=2&do=delay:gateway~p1.Charge:60")
+    assert "told_truth" in reds(one)
+
+
+def test_a_charge_that_the_gateway_never_learns_of_is_inconsistent():
+    player = Player("payments/?live=1&until=220&do=cut:p1~gateway@0&do=heal@200")
+    assert (book(player.run), charges(player.run)) == (["review"], (1, 0))
+    assert player.word == "Inconsistent"
+    assert player.way_out().word == ""

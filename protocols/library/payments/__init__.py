@@ -116,6 +116,7 @@ from protocols.services.service_calls import ServiceCalls
 
 from . import display, situation
 from .messages import (
+    FAILED,
     REFUND,
     SUCCEEDED,
     Answer,
@@ -248,6 +249,17 @@ class Payments(ServiceCalls, parts=(display, situation)):
         """The keys of all charges and refunds, each as often as it was made."""
         return [key for one in view.each(Provider) for key in Counter(one.taken).elements()]
 
+    def wrong_result(self, view: View, result: str, charges: int) -> Violation | None:
+        """For a payment with this reported result and another number of charges."""
+        p1, p2 = (one.taken for one in view.each(Provider))
+        for one in view.honest(Payer):
+            for key, told in one.results.items():
+                if told == result and (times := p1.get(key, 0) + p2.get(key, 0)) != charges:
+                    said = f"{one.title} was told that the payment {key} has {result}"
+                    said += f", but the card was charged {quantity(times, 'time')}."
+                    return Violation(said, cells={display.CHARGED: ""})
+        return None
+
     @safety("Each payment is charged at most once", title="At-most-once charge", trusts=(Provider,))
     def charged_once(self, view: View) -> str | None:
         charges = self.charges(view)
@@ -263,13 +275,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
         trusts=(Provider,),
     )
     def told_truth(self, view: View) -> str | None:
-        charges = self.charges(view)
-        for one in view.honest(Payer):
-            if one.told == SUCCEEDED and (times := charges.count(one.key)) != 1:
-                said = f"{one.title} was told that the payment {one.key} has succeeded"
-                said += f", but the card was charged {times} times."
-                return Violation(said, cells={display.CHARGED: ""})
-        return None
+        return self.wrong_result(view, SUCCEEDED, 1)
 
     @safety(
         "The final status of a payment never changes, and there are no more receipts than payments",
@@ -325,6 +331,14 @@ class Payments(ServiceCalls, parts=(display, situation)):
         busy = [one.title for one in view.each(Payer) if one.is_busy]
         left += [f"{title} has no result for a request" for title in busy]
         return f"{'; '.join(left)}." if left else None
+
+    @safety(
+        "A payment that is reported as “failed” is never charged",
+        title="No charge after a failure",
+        trusts=(Gateway, Provider),
+    )
+    def failed_uncharged(self, view: View) -> str | None:
+        return self.wrong_result(view, FAILED, 0)
 
     mutations = {
         "short-lived-keys": Mutation(

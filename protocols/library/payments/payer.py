@@ -7,11 +7,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import durable, request, upon
+from protocols.kernel import durable, ghost, request, upon
 from protocols.services.service_calls import RepeatingClient
 
 from . import narration
-from .messages import BUSY, CAPTURED, REFUND, REUSED, SUCCEEDED, Answer, Pay, Refund, Webhook
+from .messages import (
+    BUSY,
+    CAPTURED,
+    FAILED,
+    REFUND,
+    REUSED,
+    SUCCEEDED,
+    Answer,
+    Pay,
+    Refund,
+    Webhook,
+)
 
 if TYPE_CHECKING:
     from . import Payments
@@ -21,6 +32,7 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     """A client or scheduler that requests one payment after the other from the gateway."""
 
     extra: int = durable(0)  # payments that it has started after the planned ones
+    results: dict[str, str] = ghost({}, in_events=False)  # what it was told about each key
 
     @property
     def payments(self) -> int:
@@ -57,6 +69,8 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
     def on_answer(self, sender: str, answer: Answer) -> None:
         """{self} receives the answer “{status}” to its request {key}."""
         self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
+        if self.told in (SUCCEEDED, FAILED):
+            self.results[self.key] = self.told
 
     @request("Ask for a refund")
     def refund(self) -> None:

@@ -112,6 +112,7 @@ class Gateway(NodeWithBreakers["Payments"]):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and looks for unfinished payments in its records."""
+        # Only the recorded provider can have charged: the gateway records P2 after P1's void.
         unfinished = {key: at for key, at in self.book.items() if at.startswith(AT)}
         self.open = {key: (at.removeprefix(AT), RESOLVE) for key, at in unfinished.items()}
         self.start_next_payment()

@@ -33,6 +33,7 @@ def how_things_stand(protocol: Payments, view: NetworkView) -> str | Problem:
     return (
         problem
         or _running(protocol, view)
+        or _unrecorded_charge(view)
         or as_far_as_fits(_settled(protocol, view), _next_payment(protocol, view))
     )
 
@@ -111,6 +112,19 @@ def _no_provider(protocol: Payments, view: NetworkView) -> Problem | None:
         return view.blocked(said, gateway, [], kind=said)
     said = f"the Gateway cannot learn whether {view.name_of(gateway.provider)} has charged the card"
     return view.blocked(said, gateway, _providers(protocol, gateway), 1, kind=said)
+
+
+def _unrecorded_charge(view: NetworkView) -> Problem | None:
+    """The customer has paid and gets no receipt, until a person checks the payment."""
+    in_review = [key for key, at in view.get("gateway", Gateway).book.items() if at == REVIEW]
+    for key in reversed(in_review):
+        for one in view.each(Provider):
+            if one.charges.get(key) == CAPTURED and not _will_report(view, one.id):
+                said = f"{one.title} has charged the card for {payment_of(key)}"
+                return Problem(
+                    "Inconsistent", f"{said}, but the payment stays in review.", kind=key
+                )
+    return None
 
 
 def _next_payment(protocol: Payments, view: NetworkView) -> str:
