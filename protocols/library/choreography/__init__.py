@@ -139,6 +139,10 @@ from .rules import (
 from .subscriptions import COMPENSATORS, LISTENERS, subject
 
 
+def _has_charged(_: Choreography, view: View) -> bool:
+    return view.get("payment", Payment).charged > 0
+
+
 class Choreography(Protocol, parts=(display, situation)):
     """Orders that pass through several services, with three precautions to turn on."""
 
@@ -193,6 +197,7 @@ class Choreography(Protocol, parts=(display, situation)):
         "The customer is charged and refunded at most once, and at most one parcel is shipped",
         title="At-most-once execution",
         trusts=(Payment, Shipping),
+        premise=_has_charged,
     )
     @for_each_order
     def at_most_once(self, view: View) -> str | None:

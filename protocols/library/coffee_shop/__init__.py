@@ -160,6 +160,14 @@ def _was_picked_up(history: workflow_history.History) -> bool:
     return False
 
 
+def _has_charged(_: CoffeeShop, view: View) -> bool:
+    return view.get("payment", Payment).charged > 0
+
+
+def _has_ended(_: CoffeeShop, view: View) -> bool:
+    return view.get("server", Counter).result is not None
+
+
 class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
     """Coffee orders, each of which a workflow with four activities processes."""
 
@@ -246,6 +254,7 @@ class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
         "The customer is charged at most once, and at most one coffee is brewed",
         title="At-most-once execution",
         trusts=(Payment, Barista),
+        premise=_has_charged,
     )
     @for_each_order
     def at_most_once(self, view: View) -> str | None:
@@ -262,6 +271,7 @@ class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
         "nor discarded, with a second refund, with a wrong stock, or unserved after a pickup",
         title="Atomicity",
         trusts=(Counter, Payment, Inventory, Barista),
+        premise=_has_ended,
     )
     @for_each_order
     def settled(self, view: View) -> str | None:

@@ -171,6 +171,14 @@ from .rules import (
 BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
 
 
+def _has_charged(_: DurableExecution, view: View) -> bool:
+    return view.get("payment", Payment).charged > 0
+
+
+def _has_ended(_: DurableExecution, view: View) -> bool:
+    return view.get("server", Server).result is not None
+
+
 class DurableExecution(WorkflowProtocol, parts=(display, situation)):
     """Orders, each of which a workflow with four activities processes."""
 
@@ -252,6 +260,7 @@ class DurableExecution(WorkflowProtocol, parts=(display, situation)):
         "The customer is charged at most once, and at most one parcel is shipped",
         title="At-most-once execution",
         trusts=(Payment, Shipping),
+        premise=_has_charged,
     )
     @for_each_order
     def at_most_once(self, view: View) -> str | None:
@@ -273,6 +282,7 @@ class DurableExecution(WorkflowProtocol, parts=(display, situation)):
         "the shipment have all taken effect or are each compensated once",
         title="Atomicity",
         trusts=(Server, Payment, Inventory, Shipping),
+        premise=_has_ended,
     )
     @for_each_order
     def settled(self, view: View) -> str | None:

@@ -107,6 +107,7 @@ from .presets import PRESETS
 from .rules import (
     CREATED,
     DELETED,
+    NO_ANSWER,
     SUBSCRIPTIONS,
     WORKERS,
     Answer,
@@ -131,6 +132,32 @@ STORIES = {
 
 def _creation_of(about: str) -> str:
     return f"{'Note' if '/' in about else 'User'}Created {about}"
+
+
+def _has_applied(_: EventDriven, view: View) -> bool:
+    return any(one.applied for one in view.honest(Subscriber))
+
+
+def _has_deleted_user(_: EventDriven, view: View) -> bool:
+    return DELETED in view.get("users", Users).rows.values()
+
+
+def _is_idle_after_commit(_: EventDriven, view: View) -> bool:
+    return view.idle and any(one.committed for one in view.honest(Owner))
+
+
+def _has_copies_to_compare(protocol: EventDriven, view: View) -> bool:
+    return protocol.fully_recovered(view) and _is_idle_after_commit(protocol, view)
+
+
+def _may_have_orphans(protocol: EventDriven, view: View) -> bool:
+    return protocol.fully_recovered(view) and _has_deleted_user(protocol, view)
+
+
+def _has_answer_or_work(_: EventDriven, view: View) -> bool:
+    client = view.get("client", Client)
+    has_answer = any(result != NO_ANSWER for _, result in client.results())
+    return has_answer or bool(client.todo or view.get("users", Users).committed)
 
 
 class EventDriven(Protocol, parts=(display, situation)):
@@ -299,6 +326,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "An event takes effect only if a service has committed it or is still working on it",
         title="Integrity",
         trusts=(Owner,),
+        premise=_has_applied,
     )
     def no_phantom(self, view: View) -> str | None:
         told = set[str]().union(*(one.applied for one in view.honest(Subscriber)))
@@ -315,6 +343,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "Once the system is idle, no committed event is lost",
         title="At-least-once processing",
         trusts=(Broker,),
+        premise=_is_idle_after_commit,
     )
     def nothing_lost(self, view: View) -> str | None:
         if not view.idle:
@@ -329,7 +358,11 @@ class EventDriven(Protocol, parts=(display, situation)):
         cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "The event is lost"}
         return Violation(said, cells=display.in_view(cells))
 
-    @safety("Each event takes effect at most once in each service", title="At-most-once processing")
+    @safety(
+        "Each event takes effect at most once in each service",
+        title="At-most-once processing",
+        premise=_has_applied,
+    )
     def once(self, view: View) -> str | None:
         for one in view.honest(Subscriber):
             for event in one.applied if len(set(one.applied)) < len(one.applied) else ():
@@ -340,7 +373,9 @@ class EventDriven(Protocol, parts=(display, situation)):
         return None
 
     @safety(
-        "No event about a user takes effect after the user's deletion", title="Order of effects"
+        "No event about a user takes effect after the user's deletion",
+        title="Order of effects",
+        premise=_has_deleted_user,
     )
     def in_order(self, view: View) -> str | None:
         for one in view.honest(Subscriber):
@@ -363,6 +398,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "service knows which users and notes exist",
         title="Eventual consistency",
         trusts=(Owner,),
+        premise=_has_copies_to_compare,
     )
     def copies_agree(self, view: View) -> str | None:
         if not self.fully_recovered(view):
@@ -384,6 +420,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "deleted user exists",
         title="Referential integrity",
         trusts=(Owner,),
+        premise=_may_have_orphans,
     )
     def no_orphans(self, view: View) -> str | None:
         if not self.fully_recovered(view):
@@ -403,6 +440,7 @@ class EventDriven(Protocol, parts=(display, situation)):
         "The client gets an answer to each command or gives up, and every subscriber processes "
         "every event",
         title="Eventual delivery",
+        premise=_has_answer_or_work,
     )
     def settled(self, view: View) -> str | None:
         if open_ := view.get("client", Client).todo:

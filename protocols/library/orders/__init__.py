@@ -122,6 +122,19 @@ from .rules import (
 )
 
 
+def _has_confirmed(_: Orders, view: View) -> bool:
+    return CONFIRMED in view.get("order", Order).status.values()
+
+
+def _is_settled(_: Orders, view: View) -> bool:
+    statuses = view.get("order", Order).status.values()
+    return view.idle and bool(statuses) and PENDING not in statuses
+
+
+def _has_result(_: Orders, view: View) -> bool:
+    return any(one.results for one in view.honest(Client))
+
+
 class Orders(Protocol, parts=(display, situation)):
     """Orders that several services fill together; each precaution can be switched off."""
 
@@ -316,6 +329,7 @@ class Orders(Protocol, parts=(display, situation)):
         "ordered",
         title="At-most-once order",
         trusts=(Order, Product),
+        premise=_has_confirmed,
     )
     def once(self, view: View) -> str | None:
         good, gone = self.confirmed(view), view.get("product", Product).gone
@@ -339,6 +353,7 @@ class Orders(Protocol, parts=(display, situation)):
         "or money, and no order has taken another amount than its price",
         title="Atomicity",
         trusts=(Order, Product),
+        premise=_is_settled,
     )
     def belongs(self, view: View) -> str | None:
         order, good = view.get("order", Order), self.confirmed(view)
@@ -371,6 +386,7 @@ class Orders(Protocol, parts=(display, situation)):
         "client was told “rejected” or “cancelled”",
         title="Reply integrity",
         trusts=(Order,),
+        premise=_has_result,
     )
     def told_truth(self, view: View) -> str | None:
         """Needs idempotency keys: without them, each copy of an order ends in its own way."""

@@ -118,6 +118,7 @@ from . import display, situation
 from .messages import (
     FAILED,
     REFUND,
+    REFUNDED,
     SUCCEEDED,
     Answer,
     Charge,
@@ -140,6 +141,32 @@ def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
     """The cells of a violation: each time that a provider has made this charge or refund."""
     providers = view.each(Provider)
     return {(one.id, key, n): "" for one in providers for n in range(one.taken.get(key, 0))}
+
+
+def _has_charged(_: Payments, view: View) -> bool:
+    return any(one.taken for one in view.each(Provider))
+
+
+def _has_refunded(_: Payments, view: View) -> bool:
+    return any(REFUNDED in one.charges.values() for one in view.each(Provider))
+
+
+def _was_told_succeeded(_: Payments, view: View) -> bool:
+    return any(SUCCEEDED in one.results.values() for one in view.honest(Payer))
+
+
+def _was_told_failed(_: Payments, view: View) -> bool:
+    return any(FAILED in one.results.values() for one in view.honest(Payer))
+
+
+def _has_final_status(_: Payments, view: View) -> bool:
+    return any(one in ENDED for one in view.get("gateway", Gateway).book.values())
+
+
+def _can_reconcile(protocol: Payments, view: View) -> bool:
+    book = view.get("gateway", Gateway).book
+    is_settled = view.idle and "gateway" not in view.down and set(book.values()) <= set(ENDED)
+    return is_settled and (bool(book) or _has_charged(protocol, view))
 
 
 class Payments(ServiceCalls, parts=(display, situation)):
@@ -260,7 +287,12 @@ class Payments(ServiceCalls, parts=(display, situation)):
                     return Violation(said, cells={display.CHARGED: ""})
         return None
 
-    @safety("Each payment is charged at most once", title="At-most-once charge", trusts=(Provider,))
+    @safety(
+        "Each payment is charged at most once",
+        title="At-most-once charge",
+        trusts=(Provider,),
+        premise=_has_charged,
+    )
     def charged_once(self, view: View) -> str | None:
         charges = self.charges(view)
         twice = [key for key, times in Counter(charges).items() if times > 1]
@@ -273,6 +305,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
         "A payment that is reported as “succeeded” has been charged exactly once",
         title="Exactly-once charge",
         trusts=(Provider,),
+        premise=_was_told_succeeded,
     )
     def told_truth(self, view: View) -> str | None:
         return self.wrong_result(view, SUCCEEDED, 1)
@@ -281,6 +314,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
         "The final status of a payment never changes, and there are no more receipts than payments",
         title="One result per payment",
         trusts=(Gateway, Payer),
+        premise=_has_final_status,
     )
     def settled(self, view: View) -> str | None:
         one = view.get("gateway", Gateway)
@@ -295,18 +329,23 @@ class Payments(ServiceCalls, parts=(display, situation)):
         "gateway and the providers have recorded the same number of charges",
         title="Reconciliation",
         trusts=(Gateway, Provider),
+        premise=_can_reconcile,
     )
     def books_agree(self, view: View) -> str | None:
         book, taken = view.get("gateway", Gateway).book, len(self.charges(view))
         booked = list(book.values()).count(SUCCEEDED)
-        rest = view.idle and "gateway" not in view.down and set(book.values()) <= set(ENDED)
         charges = quantity(taken, "charge")
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
-        if not rest or booked == taken:
+        if booked == taken or not _can_reconcile(self, view):
             return None
         return Violation(said, cells={display.CHARGED: "", display.RECORDED: ""})
 
-    @safety("No refund is paid more than once", title="At-most-once refund", trusts=(Provider,))
+    @safety(
+        "No refund is paid more than once",
+        title="At-most-once refund",
+        trusts=(Provider,),
+        premise=_has_refunded,
+    )
     def refunded_once(self, view: View) -> str | None:
         refunds = [key for key in self.made(view) if key.startswith(REFUND)]
         twice = [key for key, times in Counter(refunds).items() if times > 1]
@@ -336,6 +375,7 @@ class Payments(ServiceCalls, parts=(display, situation)):
         "A payment that is reported as “failed” is never charged",
         title="No charge after a failure",
         trusts=(Gateway, Provider),
+        premise=_was_told_failed,
     )
     def failed_uncharged(self, view: View) -> str | None:
         return self.wrong_result(view, FAILED, 0)
