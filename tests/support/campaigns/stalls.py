@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from protocols import Run
 from tests.support.campaigns.checks import NEW_REQUEST, Finding, is_tolerated
+from tests.support.library.reading import state, status
 
 
 class Stall(NamedTuple):
@@ -61,6 +62,19 @@ def has_unguarded_removal(run):
     values = run.scenario.values
     removes = values["logs"] == "left-over" or was_asked(run, "remove", "replace")
     return removes and not values["sticky"]
+
+
+def has_only_dead_letters_left(run):
+    broker = state(run, "broker")
+    return broker["dead"] and not any(broker["queue"].values()) and not state(run, "client")["todo"]
+
+
+def much_later(run):
+    return run.branch(run.scenario.extended(run.scenario.until + 4000))[0].finish()
+
+
+def has_ended_or_is_blocked(run):
+    return state(run, "server")["result"] or state(run, "server")["problem"]
 
 
 UNSAFE_AFTER_ROLLING_RESTARTS = [
@@ -150,6 +164,55 @@ STALLS = [
         ("settled", NEW_REQUEST),
         "A replica counts as failed until it has recovered, which it can only from a majority.",
         has_too_few_logs,
+    ),
+    Stall(
+        ("coffee-shop", "durable-execution"),
+        ("ends_well", NEW_REQUEST),
+        "After many failed attempts, each retry waits 100 ticks or more: the order ends later.",
+        lambda run: (
+            was_asked(run, "break_down")
+            and not state(run, "server")["result"]
+            and has_ended_or_is_blocked(much_later(run))
+        ),
+    ),
+    Stall(
+        ("event-driven",),
+        ("settled", NEW_REQUEST),
+        "The client pauses after each command, so a long list of commands ends later.",
+        lambda run: (
+            len(state(run, "client")["news"]) >= 10
+            and status(run)["settled"] == "pending"
+            and (
+                status(later := much_later(run))["settled"] == "holds"
+                or has_only_dead_letters_left(later)
+            )
+        ),
+    ),
+    Stall(
+        ("durable-execution",),
+        ("ends_well", NEW_REQUEST),
+        "A workflow waits as long as the worker's code does not match its history.",
+        lambda run: state(run, "server")["problem"],
+    ),
+    Stall(
+        ("durable-execution",),
+        ("ends_well",),
+        "A refused email is not retried, and the order stays shipped.",
+        lambda run: (
+            state(run, "server")["result"] and "request:notification:refuse" in run.scenario.text
+        ),
+    ),
+    Stall(
+        ("choreography",),
+        ("ends_well", NEW_REQUEST),
+        "Without compensation, no service reacts to a refused step.",
+        lambda run: not run.scenario.protocol.compensation and was_asked(run, "refuse"),
+    ),
+    Stall(
+        ("event-driven",),
+        ("settled",),
+        "An event stays in the dead-letter queue until a person has it delivered again.",
+        has_only_dead_letters_left,
     ),
 ]
 
