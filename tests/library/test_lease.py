@@ -146,3 +146,53 @@ def test_the_situation_says_what_became_of_the_change(faults, word, ending):
     player = Player("lease").add("request:c2:change:value=b@7", *faults.split()).wait(40)
     assert player.word == word
     assert player.situation["text"].endswith(ending)
+
+
+OLD_GRANT = (
+    "live=1&do=request:c1:change:value=a@0&do=copy:lock~c1.Granted&do=delay:lock~c1.Granted*2:7"
+    "&do=request:c1:change:value=b@8"
+)
+OLD_WRITE = "do=copy:c1~storage.Write&do=delay:c1~storage.Write*2:12"
+OLD_CONFIRMATION = (
+    "do=copy:storage~c1.Written&do=delay:storage~c1.Written*2:7&do=drop:c1~storage.Write.2"
+)
+
+
+@pytest.mark.parametrize("restart", ["", "&do=crash:c1@7&do=recover:c1@8"])
+def test_a_late_copy_of_a_grant_gives_the_next_change_no_token(restart):
+    one = ran(SLUG, f"{OLD_GRANT}&{OLD_WRITE}{restart}")
+    assert state(one, "storage")["writes"] == [[1, "a"], [2, "b"]]
+    assert inside(one) and not red(one)
+
+
+def test_a_late_copy_of_a_confirmation_does_not_confirm_the_next_change():
+    one = ran(SLUG, f"retry=15&{OLD_GRANT}&{OLD_CONFIRMATION}")
+    assert state(one, "storage")["value"] == "b" and not red(one)
+
+
+@pytest.mark.parametrize(
+    ("late", "broken"), [(OLD_WRITE, "in_order"), (OLD_CONFIRMATION, "confirmed_is_stored")]
+)
+def test_a_confirmed_change_that_a_reused_token_loses_is_a_violation(late, broken):
+    changes = "do=request:c1:change:value=a@0&do=request:c1:change:value=b@8"
+    restart = "do=crash:lock@3&do=recover:lock@4"
+    assert set(red(ran(SLUG, f"mutation=forgets-token&{changes}&{restart}&{late}"))) == {broken}
+
+
+def test_a_retry_that_crosses_its_grant_does_not_end_the_lease():
+    more = "do=request:c3:change:value=c@0&do=request:c4:change:value=d@0"
+    one = ran(SLUG, f"n=4&retry=15&live=1&{BOTH}&{more}")
+    assert status(one)["two_holders"] == "pending"
+    assert [token for token, _ in state(one, "storage")["writes"]] == [1, 2, 3, 4]
+
+
+def test_a_holder_that_keeps_asking_does_not_extend_its_lease():
+    changes = "do=request:c1:change:value=a@0&do=request:c2:change:value=b@1"
+    one = ran(SLUG, f"retry=3&until=20&do=cut:lock~c1@0&{changes}")
+    assert state(one, "storage")["writes"] == [[2, "b"]]
+
+
+def test_the_next_change_of_a_holder_whose_release_is_lost_gets_a_new_token():
+    changes = "do=request:c1:change:value=a@0&do=request:c1:change:value=b@8"
+    one = ran(SLUG, f"{changes}&do=drop:c1~lock.Release")
+    assert state(one, "storage")["writes"] == [[1, "a"], [2, "b"]]

@@ -34,7 +34,12 @@ same token to two clients, the storage cannot distinguish their leases.
 
 A message can be lost, and a restarted lock service has forgotten which clients wait. With a “Client
 timeout”, a client that gets no answer repeats its lock request or its write. A repeated write
-carries the same fencing token, so the storage rejects it if another client has written since.
+carries the same fencing token, so the storage rejects it if another client has written since. If
+the lock holder repeats its request, the lock service repeats its answer, but keeps the expiry.
+
+A client numbers its changes, and each lease names the change for which it was granted. Otherwise a
+late copy of an old answer could give two changes the same fencing token, and the storage could not
+tell which change is newer.
 
 ## How this model differs from its source
 
@@ -44,7 +49,7 @@ reads, or a late write between its read and its write is lost.
 
 The lock service is one node, not a replicated service such as ZooKeeper. After a restart it grants
 a new lease immediately, whereas the server of Gray and Cheriton (1989) waits until all old leases
-have expired. Parley adds the queue of waiting clients and the retries.
+have expired. Parley adds the queue of waiting clients, the retries and the numbers of the changes.
 
 ## What to look for
 
@@ -188,10 +193,14 @@ class Lease(Protocol, parts=(display, situation)):
         trusts=(Storage,),
     )
     def in_order(self, view: View) -> str | None:
-        """The storage has accepted writes in the order of their fencing tokens."""
+        """The storage has accepted writes in the order of their fencing tokens.
+
+        If two changes share a token, the one that was stored first must not be stored again.
+        """
         writes = view.get(STORAGE, Storage).writes
         for at, ((one, kept), (two, value)) in enumerate(pairwise(writes), 1):
-            if two < one:
+            is_stored_again = two == one and value != kept and writes[at] in writes[:at]
+            if two < one or is_stored_again:
                 late, lost = f"{value} (fencing token {two})", f"{kept} (fencing token {one})"
                 said = f"The value {late} has overwritten the value {lost}."
                 cells = {
@@ -246,6 +255,21 @@ class Lease(Protocol, parts=(display, situation)):
             if len(holding) > 1
             else None
         )
+
+    @safety(
+        "The storage has stored every change that a client considers confirmed",
+        title="Reply integrity",
+        trusts=(Storage,),
+    )
+    def confirmed_is_stored(self, view: View) -> str | None:
+        """A confirmation names only a fencing token, so two changes must not share one."""
+        writes = view.get(STORAGE, Storage).writes
+        for one in view.honest(Client):
+            if one.confirmed and one.confirmed not in reversed(writes):
+                believes = f"{one.title} considers the value {one.confirmed[1]} confirmed"
+                said = f"{believes}, but the Storage has not stored this change."
+                return Violation(said, one.id, "storage.value")
+        return None
 
     free_play = FreePlay("retry=15&do=request:c1:change:value=a@0")
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, Reason, quantity
 
 if TYPE_CHECKING:
-    from .rules import Client, LockService, Refused, Storage, Write
+    from .rules import Client, Granted, LockService, Refused, Storage, Write
 
 LOCKING = "Kleppmann 2016: write only with the lock, and release the lock afterwards"
 GRANT = "Kleppmann 2016: the lock service gives the lock to only one client at a time"
@@ -28,6 +28,12 @@ def why_acquire(me: Client) -> Explanation:
 
 def why_hold_lease(me: Client) -> Explanation:
     return Explanation(f"{me.title} now has a lease, with fencing token {me.token}", TOKEN)
+
+
+def why_ignore_old_grant(me: Client, granted: Granted) -> Explanation:
+    why = f"this lease was granted for an earlier change of {me.title}"
+    ignores = f"{me.title} ignores the old lease with fencing token {granted.token}."
+    return Explanation(why, narration=ignores)
 
 
 def why_set_work_timer(me: Client) -> str:
@@ -70,6 +76,12 @@ def why_next_token(me: LockService) -> Explanation:
 
 def why_grant_on_request(me: LockService) -> Explanation:
     return Explanation(narration=_grant_in_words(me))
+
+
+def why_repeat_grant(me: LockService, client: str) -> Explanation:
+    name = me.name_of(client)
+    why = f"{name} already has the lease, but may not have received the answer"
+    return Explanation(why, GRANT, f"{me.title} sends {name} fencing token {me.last} again.")
 
 
 def why_wait_in_queue(me: LockService, client: str, holder: str) -> Explanation:

@@ -25,8 +25,10 @@ LOCK, STORAGE = "lock", "storage"
 IDLE, ASKING, HOLDING, WRITING = "idle", "asking", "holding", "writing"
 
 
-class Acquire(Message, says="May I have the lock?"):
-    """A client asks the lock service for the lock."""
+class Acquire(Message, says="May I have the lock?", added=("number",)):
+    """A client asks the lock service for the lock, and sends the number of its change."""
+
+    number: int
 
 
 class Granted(
@@ -35,10 +37,12 @@ class Granted(
     tint="token",
     says="You have the lock for a limited time; your fencing token is {token}",
     reply=True,
+    added=("number",),
 ):
-    """The lock service grants a client a lease and sends the fencing token of the lease."""
+    """The lock service grants a lease for one change and sends the fencing token of the lease."""
 
     token: int
+    number: int
 
 
 class Write(
@@ -78,13 +82,20 @@ class Release(Message, tint="token", says="I have finished my change and release
     token: int
 
 
-class Client(Node["Lease"]):
+class Client(Node["Lease"], added=("number",)):
     """A client that acquires the lock, works on a change, writes it and releases the lock."""
 
     chips: ClassVar[tuple[str, ...]] = ("token",)
     phase: str = IDLE
     wish: str = ""
     token: int | None = None
+    number: int = durable(0)  # of its change; no two changes of this client have the same
+    confirmed: tuple[int, str] | None = ghost(None, in_events=False)  # its latest confirmed write
+
+    @recovered
+    def on_restart(self) -> None:
+        """{self} restarts and will ignore every lease that it has requested before the crash."""
+        self.number += 1
 
     @request("Change the file", value=tuple("abcdefghijklmnopqrstuvwxyz"))
     def change(self, value: str) -> None:
@@ -92,12 +103,14 @@ class Client(Node["Lease"]):
         if self.phase != IDLE:
             self.because(narration.why_still_busy(self))
             return
+        if self.wish:  # the previous change has used the number
+            self.number += 1
         self.wish = value
         self.acquire(narration.why_acquire(self))
 
     def acquire(self, why: Explanation) -> None:
         self.phase, self.token = ASKING, None
-        self.send(LOCK, Acquire(), why)
+        self.send(LOCK, Acquire(self.number), why)
         self.set_retry_timer()
 
     @upon(Granted)
@@ -105,6 +118,11 @@ class Client(Node["Lease"]):
         """{self} receives the lock and works on its change."""
         if self.phase != ASKING:
             self.narrate(f"{self.title} does not need the lock any more.")
+            return
+        # Invariant: a token belongs to one change. Otherwise a late Write or Written of an earlier
+        # change would count for this one.
+        if granted.number != self.number:
+            self.because(narration.why_ignore_old_grant(self, granted))
             return
         self.phase, self.token = HOLDING, granted.token
         self.because(narration.why_hold_lease(self))
@@ -127,6 +145,7 @@ class Client(Node["Lease"]):
         """{self} learns that the value {wish} is stored and releases the lock."""
         if self.phase == WRITING and written.token == self.token:
             self.phase, self.token = IDLE, None
+            self.confirmed = written.token, self.wish
             self.send(LOCK, Release(written.token), narration.why_release(self))
             self.cancel_timer("retry", why=f"the storage has confirmed the write of {self.title}")
 
@@ -147,18 +166,20 @@ class Client(Node["Lease"]):
             why = narration.why_repeat_acquire(self)
             self.acquire(why)
         else:
+            # A token belongs to one change, so the storage rejects this or stores the same value.
             why = narration.why_repeat_write(self)
             self.write(why)
         self.because(why)
 
 
-class LockService(Node["Lease"]):
+class LockService(Node["Lease"], added=("numbers",)):
     """The lock service, which grants leases to one client after the other."""
 
     chips: ClassVar[tuple[str, ...]] = ("holder",)
     display: ClassVar[dict[str, str]] = {"queue": "list"}
     holder: str | None = None
     queue: list[str] = []
+    numbers: dict[str, int] = {}  # of the latest change of each client, unless that is 0
     last: int = durable(0)
     given: list[tuple[int, str]] = ghost([])
 
@@ -172,8 +193,17 @@ class LockService(Node["Lease"]):
     @upon(Acquire)
     def on_acquire(self, sender: str, acquire: Acquire) -> None:
         """{self} grants the next lease unless another client has the lock."""
+        if acquire.number > self.numbers.get(sender, 0):
+            self.numbers[sender] = acquire.number
+        elif sender == self.holder:
+            # The holder may be using its lease, so neither the token nor the expiry changes.
+            why = narration.why_repeat_grant(self, sender)
+            self.because(why)
+            self.send_grant(sender, why)
+            return
         if sender not in self.queue:
             self.queue.append(sender)
+        # A holder that has begun another change does not use its lease any more.
         if self.holder is None or self.holder == sender:
             self.grant_next_lease()
             self.because(narration.why_grant_on_request(self))
@@ -207,7 +237,10 @@ class LockService(Node["Lease"]):
         self.given.append((self.last, self.holder))
         if not self.mutated("no-lease"):
             self.set_timer("expiry", self.protocol.lease, why=narration.why_set_lease_timer(self))
-        self.send(self.holder, Granted(self.last), narration.why_grant(self, self.holder))
+        self.send_grant(self.holder, narration.why_grant(self, self.holder))
+
+    def send_grant(self, client: str, why: Explanation) -> None:
+        self.send(client, Granted(self.last, self.numbers.get(client, 0)), why)
 
 
 class Storage(Node["Lease"]):
