@@ -530,3 +530,14 @@ def test_no_node_waits_for_a_resource_that_is_down():
     player = Player(SLUG).wait(15).do("crash:resource")
     assert player.word == ""
     assert player.situation["text"].endswith("circulates. New writes do not get through.")
+
+
+@pytest.mark.parametrize("tick", [2, 3, 4])
+def test_a_node_that_restarts_around_the_acknowledgement_timeout_gets_the_token_again(tick):
+    one = run(f"ack=1&live=1&until=150&do=crash:1@1&do=recover:1@{tick}&do=request:1:want@10")
+    assert inside(one) and status(one)["everyone_enters"] == "holds"
+
+
+def test_a_node_that_announces_itself_and_crashes_again_is_declared_dead_in_the_next_round():
+    one = run("ack=1&live=1&until=30&do=crash:1@1&do=recover:1@2&do=crash:1@4")
+    assert one.report()["nodes"]["0"]["state"]["dead"] == ["1"]

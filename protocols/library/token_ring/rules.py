@@ -82,7 +82,7 @@ def number_after(number: str, steps: int) -> str:
     return f"{generation}.{int(seq) + steps}"
 
 
-class Station(Node["TokenRing"]):
+class Station(Node["TokenRing"], added=("announced",)):
     """A node in the ring that enters with the token and passes the token on."""
 
     chips = ("section",)
@@ -93,6 +93,7 @@ class Station(Node["TokenRing"]):
     entries: list[str] = []
     unacked: list[tuple[str, str]] = []  # (token number as sent, receiver)
     dead: list[str] = []
+    announced: set[str] = set()  # those whose Member arrived while their Ack was missing
     destroyed: int = 0
 
     # Passing the token and entering with it
@@ -201,6 +202,7 @@ class Station(Node["TokenRing"]):
         self.send(target, Token(generation, int(seq)), why)
         if self.protocol.ack:
             self.unacked.append((sent, target))
+            self.announced.discard(target)
             self.set_timer("ack", self.protocol.t_ack, why=narration.why_wait_for_ack(self, target))
 
     def successor(self, node: str) -> str:
@@ -222,15 +224,20 @@ class Station(Node["TokenRing"]):
         self.dead = [one for one in self.dead if one != sender]
         if isinstance(message, Ack):
             self.unacked = [one for one in self.unacked if one != (message.number, sender)]
+        elif any(receiver == sender for _, receiver in self.unacked):
+            self.announced.add(sender)
         if not self.unacked:
             self.cancel_timer("ack", why=f"{self.title} waits for no other acknowledgement")
 
     @timeout("ack", title="acknowledgement timeout", countdown=True)
     def on_ack_timeout(self) -> None:
         """{self} receives no acknowledgement in time and skips the silent node."""
+        # Invariant: at most one node holds a token. It holds while every Ack arrives in time,
+        # because a silent node has then not received the token.
         pending, self.unacked = self.unacked, []
         for sent, silent in pending:
-            if self.protocol.remember:
+            # A restarted node announces itself only once, so it would stay dead for ever.
+            if self.protocol.remember and silent not in self.announced:
                 self.dead.append(silent)
             number_before_sending = number_after(sent, -self.distance_to(silent))
             self.send_token(
@@ -261,6 +268,7 @@ class Station(Node["TokenRing"]):
     @timeout("silence", title="token timeout", countdown=True)
     def on_token_timeout(self) -> None:
         """{self} has waited too long for the token and creates a new token."""
+        # The old token may still exist. Write order relies only on fencing with the higher number.
         generation = number_parts(self.seen)[0] + 1
         number = f"{generation}.{self.id}.0"
         self.because(narration.why_regenerate(self, number))
