@@ -528,3 +528,23 @@ def test_each_node_that_elected_itself_is_explained():
 def test_no_node_waits_if_all_are_down():
     player = Player(SLUG).do(*(f"crash:{node}" for node in "12345"))
     assert (player.word, player.situation["text"]) == ("", "All nodes are down.")
+
+
+def test_a_restart_is_not_tolerated_if_an_announcement_can_take_three_ticks():
+    """Node 4 misses the Election of Node 3, restarts, and follows the crashed Node 5."""
+    one = run(
+        "t_ok=6&t_coord=12&live=1&do=crash:4@0&do=crash:5@0&do=recover:5@1&do=crash:5@2"
+        "&do=delay:5~4.Coordinator:2&do=request:3:elect@2&do=recover:4@4"
+    )
+    assert status(one)["highest_leads"] == "violated"
+    assert not inside(one)
+
+
+@pytest.mark.parametrize("restart", [2, 3, 4])
+@pytest.mark.parametrize("election", [1, 2, 3])
+def test_an_announcement_that_takes_two_ticks_makes_no_restart_unsafe(election, restart):
+    one = run(
+        "t_ok=4&t_coord=12&do=crash:4@0&do=crash:5@0&do=recover:5@1&do=crash:5@2"
+        f"&do=delay:5~4.Coordinator:1&do=request:3:elect@{election}&do=recover:4@{restart}"
+    )
+    assert inside(one) and status(one)["highest_leads"] == "holds"

@@ -21,13 +21,15 @@ def troubles(draw):
     t_ok = draw(st.sampled_from((3, 3, 4, 5, 7)))
     delay = (t_ok - 1) // 2
     t_coord = 2 * delay + t_ok - 1 + draw(st.integers(0, 4))
+    budget = protocols.parse(f"bully/?t_ok={t_ok}&t_coord={t_coord}").protocol.tolerates()
+    may_restart = protocols.Fault.RECOVER in budget.free
     nodes, ticks = st.integers(1, n), st.integers(0, 30)
     channel = st.tuples(nodes, nodes).filter(lambda pair: pair[0] != pair[1])
     kinds = st.sampled_from(("Election", "Ok", "Coordinator", "Election.2", "Coordinator.2"))
     names = st.builds(lambda pair, kind: (pair[0], f"{pair[0]}~{pair[1]}.{kind}"), channel, kinds)
     one = st.one_of(
         st.builds("crash:{}@{}".format, nodes, ticks),
-        st.builds("recover:{}@{}".format, nodes, ticks),
+        st.builds("recover:{}@{}".format, nodes, ticks) if may_restart else st.nothing(),
         st.builds("request:{}:elect@{}".format, nodes, ticks),
         names.map(lambda name: f"crash:{name[0]}@{name[1]}"),
         names.map(lambda name: f"copy:{name[1]}"),

@@ -27,7 +27,7 @@ a lower id, even if the leader works well.
 The Ok timeout must be at least the time that an Election message and its Ok need together. If no
 Ok arrives before the timeout, the waiting node concludes that all nodes with higher ids have
 crashed. If all messages arrive in time, only the live node with the highest id receives no Ok, so
-only this node becomes the leader.
+only this node becomes the leader, unless a node restarts during the election.
 
 The Coordinator timeout handles a winner that answers Ok and then crashes. Without the Coordinator
 timeout, the nodes that have received the Ok would wait forever for a new leader.
@@ -56,6 +56,15 @@ The bully algorithm does not ask for a majority of votes. During a network parti
 each side therefore elect a leader of their own. Both leaders keep leading after the partition
 heals, until a node starts a new election. In protocols such as Raft, a leader needs a majority, so
 at most one side can make decisions.
+
+A restart during an election can do harm even if every message arrives in time. The restarted node
+and the winner can announce themselves at the same time. A node that receives the announcement of
+the lower node last then follows the wrong leader.
+
+A restarted node can also receive the announcement of a leader that has crashed since, and end its
+own election. A lower node whose Election arrived before the restart gets no Ok and leads, although
+the restarted node is alive. For this, the announcement must take at least 3 ticks. Restarts
+therefore count as tolerated only if the timeouts allow no message to take that long.
 
 ## How this model differs from its source
 
@@ -116,6 +125,9 @@ from .narration import SOURCE
 from .presets import PRESETS
 from .rules import NOTHING, AreYouThere, Coordinator, Election, Here, Ok, Peer
 
+# One tick each: an announcement reaches a low node, that node's next Election misses a crashed
+# node, and that node restarts. If the announcement arrives there only then, the low node wins.
+STALE_ANNOUNCEMENT_TICKS = 3
 SKIPPING_IS_UNSAFE = (
     "A node that skips the suspected leader relies on its suspicion. If that leader is running, "
     "two nodes can lead."
@@ -201,7 +213,9 @@ class Bully(Protocol, parts=(display, situation)):
 
     def tolerates(self) -> Budget:
         """Any crashes; no loss, no partition, no early timeout and no delay above the bound."""
-        free = faults(Fault.RECOVER, Fault.DUPLICATE)
+        free = faults(Fault.DUPLICATE)
+        if self.delay < STALE_ANNOUNCEMENT_TICKS:
+            free |= faults(Fault.RECOVER)
         nothing = SKIPPING_IS_UNSAFE if self.skips else ""
         return Budget(self.n, faults(Fault.CRASH), free, self.delay, nothing)
 

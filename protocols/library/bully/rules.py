@@ -149,6 +149,7 @@ class Peer(Node["Bully"], added=("is_settled",)):
             self.hold_election(narration.why_replace_lower_leader(self, sender))
 
     # Noticing a crash: with the parameter `checks`, each follower checks on its leader.
+    # A check only starts an election, which any node may do at any time.
 
     def schedule_check(self) -> None:
         if self.protocol.checks:
