@@ -253,3 +253,13 @@ def test_a_member_that_was_wrongly_declared_dead_is_shown_as_dead_after_its_cras
         return run.views_at(len(run.events) - 1)["membership"].rows["a"].cells["b"].colour
 
     assert (colour(99), colour(100)) == ("declared dead, but up", DEAD)
+
+
+def test_a_member_refutes_a_suspicion_of_its_earlier_incarnation():
+    """A has forgotten in its own restart that B has restarted."""
+    one = run(
+        "n=3&k=0&patience=5&order=round-robin&live=1&until=170&do=crash:b@2&do=recover:b@3"
+        "&do=crash:a@60&do=recover:a@61&do=drop:a~b.Ping.4"
+    )
+    assert status(one)["suspicion"] == "witnessed"
+    assert views(one)["a"]["b"] == views(one)["c"]["b"] == "alive 1"

@@ -65,7 +65,8 @@ This model follows Das, Gupta and Motivala (2002). In the paper, a member also e
 the suspected member answers its ping. Here only a higher incarnation number ends a suspicion. The
 paper limits the number of updates in one message; here a message carries all recent updates. No
 member joins or leaves the group. A member persists its incarnation number and increments it at a
-restart. “Members can rejoin” comes from memberlist and Serf, not from the paper.
+restart. A member that hears a suspicion of an earlier incarnation announces its incarnation again.
+“Members can rejoin” comes from memberlist and Serf, not from the paper.
 
 ## What to look for
 

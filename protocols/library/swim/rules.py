@@ -229,7 +229,12 @@ class Member(Node["Swim"]):
         """Only the suspected member itself can refute the suspicion."""
         if update.status == DEAD and not self.protocol.rejoin:
             return [narration.why_cannot_refute(self)]
-        if update.status == ALIVE or update.incarnation < self.incarnation:
+        is_outdated = update.incarnation < self.incarnation
+        if update.status == SUSPECT and is_outdated and self.id not in self.tell:
+            # The suspecting member has missed the newer incarnation, or forgotten it in a crash.
+            self.spread(self.id)
+            return [narration.why_refute(self, update)]
+        if update.status == ALIVE or is_outdated:
             return []
         self.incarnation = update.incarnation + 1
         self.spread(self.id)
@@ -254,7 +259,8 @@ class Member(Node["Swim"]):
         """The members that this member has declared dead."""
         return {one for one, standing in self.view.items() if standing.status == DEAD}
 
-    # Rejoining, as in memberlist and Serf; the paper has none.
+    # Rejoining, as in memberlist and Serf; the paper has none. It relies on “Own incarnation”: a
+    # higher incarnation than the one declared dead can only come from the member itself.
 
     def reconnect(self) -> None:
         """Contacts one dead member in each period; the dead members take turns."""
