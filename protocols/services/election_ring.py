@@ -116,6 +116,8 @@ class RingMember(Repeating[_P], added=("skipped", "unconfirmed", "is_linked", "h
     @timeout("ack", title="Ack timeout")
     def on_ack_timeout(self) -> None:
         """{self} has received no Ack and skips the next node."""
+        # Invariant: only a crashed node is skipped, as long as every Ack arrives in time. A number
+        # that returns has then passed all other nodes of this election.
         why = f"{self.name_of(self.after)} has sent no Ack before the timeout"
         self.because(why)
         self.narrate(f"{self.title} has received no Ack and skips {self.name_of(self.after)}.")
