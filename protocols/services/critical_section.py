@@ -171,7 +171,15 @@ class Requester(Node[P]):
         )
 
 
-@safety("At most one node is in the critical section", title="Mutual exclusion")
+def _has_entry(_: object, view: View) -> bool:
+    return any(one.section == INSIDE for one in view.honest(Requester))
+
+
+def _has_entry_with_timestamp(_: object, view: View) -> bool:
+    return any(one.section == INSIDE and one.place() for one in view.honest(Requester))
+
+
+@safety("At most one node is in the critical section", title="Mutual exclusion", premise=_has_entry)
 def mutual_exclusion(_: Any, view: View) -> str | None:
     """A node that is paused in the critical section counts as well."""
     inside = [one for one in view.each(Requester) if one.section == INSIDE]
@@ -188,6 +196,7 @@ def mutual_exclusion(_: Any, view: View) -> str | None:
 @safety(
     "No waiting node has an earlier timestamp than the node in the critical section",
     title="Timestamp order",
+    premise=_has_entry_with_timestamp,
 )
 def in_order(_: Any, view: View) -> str | None:
     """Of two equal timestamps, that of the lower index is the earlier one."""

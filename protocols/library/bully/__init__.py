@@ -134,6 +134,14 @@ SKIPPING_IS_UNSAFE = (
 )
 
 
+def _has_settled_leader(protocol: Bully, view: View) -> bool:
+    return bool(protocol.live_leaders(view)) and protocol.elections_have_ended(view)
+
+
+def _has_live_node(_: object, view: View) -> bool:
+    return bool(view.up(Peer))
+
+
 class Bully(Protocol, parts=(display, situation)):
     """The textbook form with three kinds of message: Election, Ok and Coordinator."""
 
@@ -249,7 +257,11 @@ class Bully(Protocol, parts=(display, situation)):
             return all(peer.is_settled for peer in view.up(Peer))
         return view.idle
 
-    @safety("Once all elections have ended, at most one live node leads", title="Unique leader")
+    @safety(
+        "Once all elections have ended, at most one live node leads",
+        title="Unique leader",
+        premise=_has_settled_leader,
+    )
     def one_leader(self, view: View) -> str | None:
         """Two leaders are allowed while the Coordinator message to one of them is on its way."""
         leaders = self.live_leaders(view)
@@ -262,6 +274,7 @@ class Bully(Protocol, parts=(display, situation)):
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",
         title="Highest-id rule",
+        premise=_has_settled_leader,
     )
     def highest_leads(self, view: View) -> str | None:
         """Compares the lowest leader with the highest live node."""
@@ -273,7 +286,9 @@ class Bully(Protocol, parts=(display, situation)):
         return Violation(said, f"{leaders[0].id}.leader", cells=cells)
 
     @liveness(
-        "Every live node eventually follows the live node with the highest id", title="Termination"
+        "Every live node eventually follows the live node with the highest id",
+        title="Termination",
+        premise=_has_live_node,
     )
     def all_follow(self, view: View) -> str | None:
         """Holds only if some node suspects a crashed leader, by a check or on request."""

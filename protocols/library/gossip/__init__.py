@@ -167,6 +167,12 @@ def rounds_of(mode: str) -> Formula:
     return declared(lambda one, loss: mean_rounds(one.n, mode, loss) if loss < 1 else None)
 
 
+def _has_spread(_: object, view: View) -> bool:
+    """Whether a node knows a secret or a version of another node."""
+    knows = _knowledge(view)
+    return any(str(age(item)[1]) != node for node in knows for item in knows[node])
+
+
 class Gossip(Protocol, parts=(display, situation)):
     """Telephone calls in a fixed order, and rounds with random contacts."""
 
@@ -282,6 +288,7 @@ class Gossip(Protocol, parts=(display, situation)):
         "No node forgets its own secret, or a version that it has written, while another node "
         "knows it",
         title="Integrity",
+        premise=_has_spread,
     )
     def only_grows(self, view: View) -> str | None:
         """Fails if a node forgets its own secret or version, or if a node invents one."""

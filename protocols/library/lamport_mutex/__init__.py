@@ -78,6 +78,7 @@ from protocols.kernel import Budget, Fault, FreePlay, Mutation, Network, faults,
 from protocols.services import critical_section
 from protocols.services.critical_section import MutualExclusionWithN
 
+from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
 from . import display, situation
 from .presets import PRESETS
@@ -109,7 +110,7 @@ class LamportMutex(MutualExclusionWithN, parts=(display, situation)):
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE, Fault.TIMER))
 
     mutual_exclusion = among_honest_nodes(critical_section.mutual_exclusion)
-    everyone_enters = critical_section.everyone_enters
+    everyone_enters = starvation_freedom("has_requested")
     cost = critical_section.cost(
         "3(n−1)", "Lamport 1978", lambda one: None if one.spare else 3 * (one.n - 1)
     )

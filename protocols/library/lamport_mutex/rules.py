@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import Explanation, upon
+from protocols.kernel import Explanation, ghost, upon
 from protocols.services.critical_section import (
     WAITING,
     FromRequester,
@@ -58,11 +58,13 @@ class Peer(Requester["LamportMutex"]):
     queue: list[tuple[int, str]] = []
     heard: dict[str, int] = {}
     told: dict[str, int] = {}
+    has_requested: bool = ghost(False, in_events=False)
 
     # Requesting (rules 1 and 2)
 
     def ask(self) -> None:
         """Adds the request to the own queue and sends it to all other nodes."""
+        self.has_requested = True
         stamp = self.tick()
         self.enqueue((stamp, self.id))
         why = narration.why_request(self, stamp)

@@ -113,6 +113,22 @@ from .rules import (
 )
 
 
+def _has_write(_: object, view: View) -> bool:
+    return bool(view.get(STORAGE, Storage).writes)
+
+
+def _has_grant(_: object, view: View) -> bool:
+    return bool(view.get(LOCK, LockService).given) or any(one.token for one in view.honest(Client))
+
+
+def _has_confirmation(_: object, view: View) -> bool:
+    return any(one.confirmed for one in view.honest(Client))
+
+
+def _must_finish(_: object, view: View) -> bool:
+    return not view.faulty & {LOCK, STORAGE} and any(one.wish for one in view.up(Client))
+
+
 class Lease(Protocol, parts=(display, situation)):
     """A lock service that grants leases, and a storage that checks their fencing tokens."""
 
@@ -190,6 +206,7 @@ class Lease(Protocol, parts=(display, situation)):
     @safety(
         "No client overwrites a change that was made under a newer lease than its own",
         title="Write order",
+        premise=_has_write,
         trusts=(Storage,),
     )
     def in_order(self, view: View) -> str | None:
@@ -210,7 +227,11 @@ class Lease(Protocol, parts=(display, situation)):
                 return Violation(said, "storage.value", cells=cells)
         return None
 
-    @safety("No two clients receive the same fencing token", title="Token uniqueness")
+    @safety(
+        "No two clients receive the same fencing token",
+        title="Token uniqueness",
+        premise=_has_grant,
+    )
     def one_holder(self, view: View) -> str | None:
         """Otherwise the storage could not distinguish the leases of two clients."""
         if LOCK in view.traitors:
@@ -232,6 +253,7 @@ class Lease(Protocol, parts=(display, situation)):
     @liveness(
         "Every live client finishes its change if the lock service and the storage never crash",
         title="Termination",
+        premise=_must_finish,
     )
     def everyone_writes(self, view: View) -> str | None:
         """A restarted lock service has forgotten its queue, so a client may have to ask again."""
@@ -259,6 +281,7 @@ class Lease(Protocol, parts=(display, situation)):
     @safety(
         "The storage has stored every change that a client considers confirmed",
         title="Reply integrity",
+        premise=_has_confirmation,
         trusts=(Storage,),
     )
     def confirmed_is_stored(self, view: View) -> str | None:

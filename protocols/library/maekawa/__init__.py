@@ -101,11 +101,16 @@ from protocols.services import critical_section
 from protocols.services.critical_section import MutualExclusionProtocol, entered_in_turn
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
 from . import display, situation
 from .narration import PAPER
 from .presets import PRESETS
 from .rules import Fail, Inquire, Locked, Peer, Release, Request, Yield
+
+
+def _has_grant(_: object, view: View) -> bool:
+    return any(one.locks for one in view.honest(Peer))
 
 
 class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
@@ -146,7 +151,7 @@ class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
         return Budget(0, free=faults(Fault.DELAY, Fault.PAUSE, Fault.TIMER))
 
     mutual_exclusion = among_honest_nodes(critical_section.mutual_exclusion)
-    everyone_enters = critical_section.everyone_enters
+    everyone_enters = starvation_freedom("stamp")
 
     @formula(
         "messages sent", "3(K−1)", source=PAPER, over="k", given="do=request:1:want@0",
@@ -156,7 +161,11 @@ class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
         """A Request, a Locked and a Release for each other member of the quorum."""
         return 3 * (self.k - 1)
 
-    @safety("No lock is granted to two nodes at the same time", title="Exclusive locks")
+    @safety(
+        "No lock is granted to two nodes at the same time",
+        title="Exclusive locks",
+        premise=_has_grant,
+    )
     def one_borrower(self, view: View) -> str | None:
         """Mutual exclusion follows, because any two quorums share a node."""
         holders: dict[str, Peer] = {}

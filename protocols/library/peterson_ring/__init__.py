@@ -117,6 +117,14 @@ from .rules import LEADER, Elected, Member, Number
 RISING, FALLING, ALTERNATING = "rising", "falling", "alternating"
 
 
+def _has_winner(_: object, view: View) -> bool:
+    return any(one.is_elected() for one in view.honest(Member))
+
+
+def _has_live_node(_: object, view: View) -> bool:
+    return bool(view.up(Member))
+
+
 class PetersonRing(ElectionRing, parts=(display, situation)):
     """The first version of Peterson's algorithm, with an announcement of the leader."""
 
@@ -170,7 +178,7 @@ class PetersonRing(ElectionRing, parts=(display, situation)):
         is_known = phases.is_integer() and not self.skips()
         return 2 * self.n * phases + self.n / 2 + 2 if is_known else None
 
-    @safety("At most one node is elected", title="Unique leader")
+    @safety("At most one node is elected", title="Unique leader", premise=_has_winner)
     def one_leader(self, view: View) -> Violation | None:
         """Two numbers cannot both return: active nodes replace the lower one by the higher one."""
         leaders = self.elected_together(without_traitors(view))
@@ -180,7 +188,9 @@ class PetersonRing(ElectionRing, parts=(display, situation)):
         cells = {one.id: "elected" for one in leaders}
         return Violation(f"{names} have been elected.", *cells, cells=cells)
 
-    @safety("Only the node with the highest number is elected", title="Validity")
+    @safety(
+        "Only the node with the highest number is elected", title="Validity", premise=_has_winner
+    )
     def highest(self, view: View) -> Violation | None:
         """A node that the others have skipped does not count."""
         for one in (one for one in view.honest(Member) if one.mode == LEADER):
@@ -190,7 +200,9 @@ class PetersonRing(ElectionRing, parts=(display, situation)):
                 return Violation(said, one.id, cells={one.id: "elected, but not the highest"})
         return None
 
-    @liveness("Every live node eventually learns the leader", title="Termination")
+    @liveness(
+        "Every live node eventually learns the leader", title="Termination", premise=_has_live_node
+    )
     def known(self, view: View) -> str | None:
         """A crashed node need not learn the leader."""
         return without_leader(view)

@@ -78,6 +78,7 @@ from protocols.kernel import Budget, Fault, FreePlay, Mutation, View, faults, sw
 from protocols.services import critical_section
 from protocols.services.critical_section import MutualExclusionWithN, entered_in_turn
 
+from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
 from . import display, situation
 from .presets import PRESETS
@@ -121,7 +122,7 @@ class RicartAgrawala(MutualExclusionWithN, parts=(display, situation)):
         return Budget(0, free=slow | faults(Fault.TIMER))
 
     mutual_exclusion = among_honest_nodes(critical_section.mutual_exclusion)
-    everyone_enters = critical_section.everyone_enters
+    everyone_enters = starvation_freedom("stamp")
     cost = critical_section.cost(
         "2(n−1)", "Ricart, Agrawala 1981", lambda one: None if one.keep else 2 * (one.n - 1)
     )

@@ -146,6 +146,14 @@ FIGURE = (3, 17, 24, 1, 28, 15, 9, 4)  # Coulouris et al., figure 15.7
 STRIDE = 2_654_435_761  # a prime, so that each `deal` gives a different order of up to 8 numbers
 
 
+def _has_winner(_: object, view: View) -> bool:
+    return any(one.leader for one in view.honest(Member))
+
+
+def _has_started(_: object, view: View) -> bool:
+    return bool(view.up(Member)) and any(one.is_participant() for one in view.each(Member))
+
+
 class RingElection(ElectionRing, parts=(display, situation)):
     """The algorithm of Chang and Roberts, and that of Hirschberg and Sinclair as a variant."""
 
@@ -266,7 +274,7 @@ class RingElection(ElectionRing, parts=(display, situation)):
         """All numbers but the highest make one step; the announcement makes n steps."""
         return 3 * self.n - 1 if self.sends_as_in_the_paper() else None
 
-    @safety("At most one node is elected", title="Unique leader")
+    @safety("At most one node is elected", title="Unique leader", premise=_has_winner)
     def one_leader(self, view: View) -> str | None:
         """Two numbers cannot both return: the node with the higher number discards the lower."""
         leaders = self.elected_together(without_traitors(view))
@@ -276,7 +284,9 @@ class RingElection(ElectionRing, parts=(display, situation)):
         cells = {one.id: "elected" for one in leaders}
         return Violation(said, *cells, cells=cells)
 
-    @safety("Only the node with the highest number is elected", title="Validity")
+    @safety(
+        "Only the node with the highest number is elected", title="Validity", premise=_has_winner
+    )
     def highest(self, view: View) -> str | None:
         """Holds also if few nodes start: the others take part when a lower number arrives."""
         for one in view.honest(Member):
@@ -293,11 +303,11 @@ class RingElection(ElectionRing, parts=(display, situation)):
     @liveness(
         "Once an election has started, every live node eventually learns the leader",
         title="Termination",
+        premise=_has_started,
     )
     def known(self, view: View) -> str | None:
         """Only required after some node has started an election."""
-        started = any(one.candidate or one.beaten for one in view.each(Member))
-        return without_leader(view) if started else None
+        return without_leader(view) if _has_started(self, view) else None
 
     mutations = {
         "forwards-lower": Mutation(

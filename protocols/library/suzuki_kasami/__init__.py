@@ -80,10 +80,19 @@ from protocols.services import critical_section
 from protocols.services.critical_section import INSIDE, MutualExclusionWithN
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
 from . import display, situation
 from .presets import PRESETS
 from .rules import ASCENDING, CYCLIC, Peer, Request, Token
+
+
+def _has_holder(_: object, view: View) -> bool:
+    return any(one.token for one in view.up(Peer))
+
+
+def _has_entry(_: object, view: View) -> bool:
+    return any(one.section == INSIDE for one in view.honest(Peer))
 
 
 class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
@@ -130,7 +139,7 @@ class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
         return Budget(0, free=slow)
 
     mutual_exclusion = among_honest_nodes(critical_section.mutual_exclusion)
-    everyone_enters = critical_section.everyone_enters
+    everyone_enters = starvation_freedom("has_requested")
 
     @formula(
         "messages sent", "n", source="Suzuki, Kasami 1985",
@@ -140,7 +149,7 @@ class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
         """A request to each other node, and the token; the node with the token needs no message."""
         return self.n
 
-    @safety("At most one node has the token", title="Token uniqueness")
+    @safety("At most one node has the token", title="Token uniqueness", premise=_has_holder)
     def one_token(self, view: View) -> str | None:
         """A token on its way does not count, nor the initial one of a node that is down."""
         holders = [one for one in view.up(Peer) if one.token]
@@ -150,7 +159,11 @@ class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
         cells = {("Token", one.id): f"{one.title} has a token" for one in holders}
         return Violation(said, *(one.id for one in holders), cells=cells)
 
-    @safety("Every node in the critical section has the token", title="Token possession")
+    @safety(
+        "Every node in the critical section has the token",
+        title="Token possession",
+        premise=_has_entry,
+    )
     def with_token(self, view: View) -> str | None:
         """With one token, mutual exclusion follows."""
         odd = (one for one in view.honest(Peer) if one.section == INSIDE and not one.token)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import Explanation, recovered, upon
+from protocols.kernel import Explanation, ghost, recovered, upon
 from protocols.services.critical_section import (
     OUTSIDE,
     WAITING,
@@ -46,9 +46,11 @@ class Peer(Requester["SuzukiKasami"]):
     requested: list[int] = []  # the paper's RN
     served: list[int] = []  # the paper's LN, which travels with the token
     queue: list[str] = []
+    has_requested: bool = ghost(False, in_events=False)
 
     def ask(self) -> None:
         """Enters with the token, or requests the token from all other nodes."""
+        self.has_requested = True
         if self.token:
             self.enter("has the token", f"{self.title} already has the token", narration.ENTER)
             return

@@ -119,6 +119,27 @@ ONE_PERIOD = "period=12&until=12&do=choose:a.target:f"  # A pings F, the others 
 ONE_PERIOD += "".join(f"&do=choose:{one}.target:a" for one in "bcde")
 
 
+def _has_pinged_correct_member(_: object, view: View) -> bool:
+    return any(one.target and one.target not in view.faulty for one in view.honest(Member))
+
+
+def _has_update(_: object, view: View) -> bool:
+    return any(one.view for one in view.honest(Member))
+
+
+def _has_final_verdict(protocol: Swim, view: View) -> bool:
+    is_final = not protocol.rejoin or protocol.mutated("resurrects")
+    return is_final and any(one.buried for one in view.up(Member))
+
+
+def _has_answer(_: object, view: View) -> bool:
+    return any(one.answer for one in view.honest(Member))
+
+
+def _has_crash_to_detect(_: object, view: View) -> bool:
+    return bool(view.down and view.up(Member))
+
+
 class Swim(Protocol, parts=(display, situation)):
     """SWIM with suspicion; members ping random members or all members in turn."""
 
@@ -212,7 +233,11 @@ class Swim(Protocol, parts=(display, situation)):
             for who, standing in one.view.items():
                 yield one, view.get(who, Member), standing
 
-    @safety("A member that has never crashed is never declared dead", title="Accuracy")
+    @safety(
+        "A member that has never crashed is never declared dead",
+        title="Accuracy",
+        premise=_has_pinged_correct_member,
+    )
     def accuracy(self, view: View) -> str | None:
         """No failure detector can guarantee this if messages are lost or late."""
         for one, other, standing in self.statuses(view):
@@ -222,7 +247,11 @@ class Swim(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.view", other.id, cells=cells)
         return None
 
-    @safety("Only a member itself increments its incarnation number", title="Own incarnation")
+    @safety(
+        "Only a member itself increments its incarnation number",
+        title="Own incarnation",
+        premise=_has_update,
+    )
     def own_incarnation(self, view: View) -> str | None:
         """No member may know a higher incarnation than the member itself has reached."""
         for one, other, standing in self.statuses(view):
@@ -238,6 +267,7 @@ class Swim(Protocol, parts=(display, situation)):
         "A live member that has declared another member dead never takes that back, unless "
         "members can rejoin",
         title="Stability",
+        premise=_has_final_verdict,
     )
     def stays_dead(self, view: View) -> str | None:
         """Other parts of a system may already have acted on the declared death."""
@@ -249,7 +279,11 @@ class Swim(Protocol, parts=(display, situation)):
                 return Violation(said, f"{one.id}.view", cells=cells)
         return None
 
-    @safety("A member accepts only the Ack to its latest ping", title="Matching Acks")
+    @safety(
+        "A member accepts only the Ack to its latest ping",
+        title="Matching Acks",
+        premise=_has_answer,
+    )
     def answered(self, view: View) -> str | None:
         """The Ack must come from the pinged member and name the number of the latest ping."""
         for one in view.honest(Member):
@@ -267,6 +301,7 @@ class Swim(Protocol, parts=(display, situation)):
     @liveness(
         "Every live member eventually declares each member dead that has crashed and stays down",
         title="Completeness",
+        premise=_has_crash_to_detect,
     )
     def completeness(self, view: View) -> str | None:
         """The strong completeness of the literature on failure detectors."""

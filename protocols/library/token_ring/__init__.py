@@ -115,6 +115,18 @@ from .rules import (
 )
 
 
+def _has_entry(_: object, view: View) -> bool:
+    return any(one.section == INSIDE for one in view.honest(Station))
+
+
+def _has_write(_: object, view: View) -> bool:
+    return bool(view.get("resource", Resource).ledger)
+
+
+def _has_request(_: object, view: View) -> bool:
+    return any(one.section == WAITING or one.entries for one in view.up(Station))
+
+
 class TokenRing(Protocol, parts=(display, situation)):
     """A token ring with a switch for each precaution."""
 
@@ -214,7 +226,9 @@ class TokenRing(Protocol, parts=(display, situation)):
         """One round, after which the run ends, and the first message of the next round."""
         return None if self.ack else self.n + 1
 
-    @safety("At most one node is in the critical section", title="Mutual exclusion")
+    @safety(
+        "At most one node is in the critical section", title="Mutual exclusion", premise=_has_entry
+    )
     def mutual_exclusion(self, view: View) -> str | None:
         """A node that is paused in the critical section counts as well."""
         inside = [s for s in view.honest(Station) if s.section == INSIDE]
@@ -227,6 +241,7 @@ class TokenRing(Protocol, parts=(display, situation)):
     @safety(
         "The resource accepts writes only in the order of their token numbers",
         title="Write order",
+        premise=_has_write,
         trusts=(Resource,),
     )
     def in_order(self, view: View) -> str | None:
@@ -244,7 +259,9 @@ class TokenRing(Protocol, parts=(display, situation)):
         return None
 
     @liveness(
-        "Every live node that requests the critical section enters it", title="Starvation freedom"
+        "Every live node that requests the critical section enters it",
+        title="Starvation freedom",
+        premise=_has_request,
     )
     def everyone_enters(self, view: View) -> str | None:
         return still_waiting([s for s in view.up(Station) if s.section == WAITING])
