@@ -30,6 +30,12 @@ def why_hold_lease(me: Client) -> Explanation:
     return Explanation(f"{me.title} now has a lease, with fencing token {me.token}", TOKEN)
 
 
+def why_ignore_needless_grant(me: Client) -> Explanation:
+    if me.token is None:
+        return Explanation(narration=f"{me.title} does not need the lock any more.")
+    return Explanation(narration=f"{me.title} already has fencing token {me.token} and keeps it.")
+
+
 def why_ignore_old_grant(me: Client, granted: Granted) -> Explanation:
     why = f"this lease was granted for an earlier change of {me.title}"
     ignores = f"{me.title} ignores the old lease with fencing token {granted.token}."

@@ -117,7 +117,7 @@ class Client(Node["Lease"], added=("number",)):
     def on_granted(self, sender: str, granted: Granted) -> None:
         """{self} receives the lock and works on its change."""
         if self.phase != ASKING:
-            self.narrate(f"{self.title} does not need the lock any more.")
+            self.because(narration.why_ignore_needless_grant(self))
             return
         # Invariant: a token belongs to one change. Otherwise a late Write or Written of an earlier
         # change would count for this one.

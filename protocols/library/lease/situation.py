@@ -121,7 +121,9 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     if lock.holder in view.down:
         said.append(f"{view.name_of(lock.holder)} is down, and its lease has not expired.")
     elif lock.holder and view.get(lock.holder, Client).phase == ASKING:
-        said.append(f"{view.name_of(lock.holder)} is granted token {lock.last}.")
+        is_old = view.get(lock.holder, Client).number != lock.numbers.get(lock.holder, 0)
+        state = "asks for a new lease" if is_old else f"is granted token {lock.last}"
+        said.append(f"{view.name_of(lock.holder)} {state}.")
     elif lock.holder and (busy or said):
         held = "" if said else "the lock with fencing "
         said.append(f"{view.name_of(lock.holder)} has {held}token {lock.last}.")
