@@ -77,6 +77,12 @@ def has_ended_or_is_blocked(run):
     return state(run, "server")["result"] or state(run, "server")["problem"]
 
 
+def has_lost_its_token(run):
+    """A token that exists keeps moving, so a message is in flight or a timer is set."""
+    is_idle = not (run.world.flights or run.world.timers)
+    return is_idle and loss_without("regeneration")(run)
+
+
 UNSAFE_AFTER_ROLLING_RESTARTS = [
     Stall(
         ("chain-replication", "primary-backup"),
@@ -213,6 +219,18 @@ STALLS = [
         ("settled",),
         "An event stays in the dead-letter queue until a person has it delivered again.",
         has_only_dead_letters_left,
+    ),
+    Stall(
+        ("token-ring",),
+        ("everyone_enters", "comes_round"),
+        "Without regeneration, no node replaces a token that was dropped or whose holder crashed.",
+        has_lost_its_token,
+    ),
+    Stall(
+        ("gossip",),
+        ("everybody",),
+        "With pull, a peer that knows one version never asks for a later one.",
+        lambda run: run.scenario.protocol.mode == "pull" and was_asked(run, "write"),
     ),
 ]
 
