@@ -263,3 +263,15 @@ def test_a_stale_read_beside_a_twin_violates_linearizability():
     faults = "do=twin:s2:c1,s1/c2,s3@0&do=cut:c1,s1/c2,s3@0"
     one = run(f"wait=10&live=1&{faults}&{A}&do=request:c2:read@5")
     assert red(one) == {"linearizable": 9}
+
+
+def test_a_fast_read_writes_back_if_a_late_answer_has_replaced_a_newer_one():
+    """S1 answers the retry with a, and then its answer v0 to the first Read arrives."""
+    one = run(
+        "fast=1&wait=3&live=1&until=30&do=request:c2:read@0&do=delay:s1~c2.Value:4"
+        "&do=delay:s2~c2.Value:5&do=drop:c2~s3.Read&do=drop:c2~s2.Read.2&do=drop:c2~s3.Read.2"
+        "&do=request:c1:write:value=a@1&do=crash:c1@c1~s1.Write&do=cut:s1/s2,s3,c1,c2@9"
+        "&do=request:c2:read@10"
+    )
+    assert not red(one) and one.report()["budget"]["inside"]
+    assert [value for *_, value in operations(one)] == ["a", "a"]

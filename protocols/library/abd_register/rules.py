@@ -124,7 +124,8 @@ class Client(RecordingClient["AbdRegister"]):
             self.write_with_next_number()
 
     def write_back(self) -> None:
-        all_agree = len(set(self.answers.values())) == 1
+        # A server's late answer may have replaced its newer one, from which `stamp` came.
+        all_agree = set(self.answers.values()) == {self.stamp}
         if self.protocol.fast and all_agree:
             self.because(f"a majority already has value {self.value}")
             self.finish()
