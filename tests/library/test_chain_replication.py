@@ -257,6 +257,17 @@ def test_a_restarted_server_ignores_a_state_transfer_for_its_earlier_life():
     assert told(one)[-1][1] == "a@c1.1" and histories(one) == ["a@c1.1"] * 3
 
 
+def test_a_restarted_server_ignores_an_update_that_was_forwarded_to_its_earlier_life():
+    """When update a arrives, S1 is the predecessor of S2 again, but has lost the update."""
+    one = run(
+        f"n=4&rejoin=1&patience=40&live=1&until=60&{A}&do=crash:c1@1&do=delay:s1~s2.Forward:25"
+        "&do=crash:s1@2&do=recover:s1@3&do=crash:s4@6&do=recover:s4@7&do=crash:s2@10"
+        "&do=recover:s2@11&do=crash:s4@16&do=recover:s4@17"
+    )
+    assert not red(one) and one.report()["budget"]["inside"]
+    assert histories(one) == [""] * 4
+
+
 def test_a_late_duplicate_of_a_join_moves_no_server():
     player = Player(f"{SLUG}/?rejoin=1&fifo=0&live=1&until=40&do=crash:s1@1&do=recover:s1@2")
     player.add("crash:s2@8", "recover:s2@9", "copy:s1~m.Join", "delay:s1~m.Join*2:20")

@@ -87,11 +87,18 @@ class Chain(Message, label="Chain {servers}"):
 # The remaining messages are sent only with “Rejoin”.
 
 
-class Forward(AboutUpdate, label="Update {entry}", tint="entry", says="Please apply {update}"):
+class Forward(
+    AboutUpdate,
+    label="Update {entry}",
+    tint="entry",
+    says="Please apply {update}",
+    added=("number",),
+):
     """A server forwards an update to its successor, with the update's position in the history."""
 
     entry: str
     position: int
+    number: int  # of the sender's chain
 
 
 class Heartbeat(Message, says="I am alive and know chain number {number}"):
@@ -239,7 +246,7 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
             self.watch(server)
 
 
-class Server(Node["ChainReplication"], added=("incarnation",)):
+class Server(Node["ChainReplication"], added=("incarnation", "first_number")):
     """Applies updates and forwards them along the chain."""
 
     chips: ClassVar[tuple[str, ...]] = ("sent", "chain")
@@ -248,6 +255,7 @@ class Server(Node["ChainReplication"], added=("incarnation",)):
     sent: list[str] = []  # the paper's Sent: the forwarded updates that have no Ack yet
     chain: list[str] = []  # empty while a restarted or removed server has no history
     number: int = 0  # of `chain`; the master counts its changes
+    first_number: int = 0  # of the first chain that this incarnation has known
     incarnation: int = durable(0)  # with “Rejoin”: how often it has lost or discarded its history
     # The servers to which it has sent its history, each with its incarnation.
     transfers: dict[str, int] = ghost({}, in_events=False)
@@ -297,7 +305,7 @@ class Server(Node["ChainReplication"], added=("incarnation",)):
         if not self.protocol.rejoin:
             self.send(self.successor(), Update(entry), why)
             return
-        self.send(self.successor(), Forward(entry, self.history.index(entry)), why)
+        self.send(self.successor(), Forward(entry, self.history.index(entry), self.number), why)
         if entry == self.sent[0]:
             self.set_timer(
                 "resend", self.protocol.patience, why="the update or its Ack may be lost"
@@ -444,6 +452,7 @@ class Server(Node["ChainReplication"], added=("incarnation",)):
             self.because(narration.why_ignore_old_state(self))
             return
         self.number, self.chain = state.number, list(state.servers)
+        self.first_number = state.number
         self.history, self.sent = list(state.history), list(state.sent)
         self.because(narration.why_adopt_state(self, sender))
         if self.is_tail():
@@ -461,6 +470,10 @@ class Server(Node["ChainReplication"], added=("incarnation",)):
             self.because(
                 narration.why_ignore_forward(self, f"{self.name_of(sender)} is not its predecessor")
             )
+        # “Update propagation” holds only among the servers of one chain. An update from before the
+        # state transfer may have been lost with all servers that had applied it.
+        elif forward.number < self.first_number:
+            self.because(narration.why_ignore_forward(self, "it was sent in an older chain"))
         elif forward.position > len(self.history):
             self.because(narration.why_ignore_forward(self, "an earlier update is missing"))
         else:
