@@ -302,3 +302,9 @@ def test_an_update_is_not_lost_while_a_state_transfer_carries_it():
     faults = "do=crash:s2@7&do=recover:s2@8&do=crash:s1@s1~s2.State"
     one = run(f"n=2&rejoin=1&live=1&until=40&{A}&{faults}")
     assert not red(one) and histories(one) == ["a@c1.1"]
+
+
+@pytest.mark.parametrize(("crash", "violated"), [("12", {"stable"}), ("s1~s2.State.2", set())])
+def test_a_lost_state_transfer_saves_no_update_but_its_repetition_does(crash, violated):
+    faults = f"do=crash:s2@7&do=recover:s2@8&do=drop:s1~s2.State&do=crash:s1@{crash}"
+    assert set(red(run(f"n=2&rejoin=1&live=1&until=40&{A}&{faults}"))) == violated

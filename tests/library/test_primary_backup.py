@@ -168,3 +168,10 @@ def test_a_backup_adopts_the_longer_log_that_answers_its_repeated_join():
     updates = "do=request:c1:update:value=a@2&do=request:c1:update:value=b@10"
     one = ran(SLUG, f"rejoin=1&{faults}&{updates}")
     assert not red(one) and state(one, "b")["log"] == ["a@c1.1", "b@c1.2"]
+
+
+@pytest.mark.parametrize(("crash", "violated"), [("12", {"kept"}), ("p~b.State.2", set())])
+def test_a_lost_state_transfer_saves_no_update_but_its_repetition_does(crash, violated):
+    faults = f"do=crash:b@7&do=recover:b@8&do=drop:p~b.State&do=crash:p@{crash}"
+    one = ran(SLUG, f"rejoin=1&live=1&until=40&do=request:c1:update:value=a@0&{faults}")
+    assert set(red(one)) == violated

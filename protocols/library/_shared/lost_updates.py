@@ -2,11 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Hashable, Mapping, Sequence
+from typing import Any, Final
 
-from protocols.kernel import View, Violation
+from protocols.kernel import Recorder, View, Violation
 from protocols.services.client_updates import CONFIRMED, column_of, value_of
+
+ASKED: Final = "asked"  # the record of a server that asks for a state transfer
+
+
+def may_still_arrive(
+    view: View, transfer: Hashable, receiver: Recorder[Any], asks_max: int
+) -> bool:
+    """Whether a state transfer, which its sender records as `transfer`, is sent and not overdue.
+
+    A property sees neither messages nor ticks, so the receiver's repeated requests measure the
+    time. It makes at most `asks_max` of them during the longest tolerated delay.
+    """
+    servers = view.each(type(receiver))
+    sent = [at for one in servers for at, entry in one.records if entry == transfer]
+    if not sent:
+        return False
+    last_sent = max(sent)
+    return sum(at > last_sent and entry == ASKED for at, entry in receiver.records) <= asks_max
 
 
 def lost_everywhere(

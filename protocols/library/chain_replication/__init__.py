@@ -125,7 +125,7 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.honest_nodes import trusting
-from .._shared.lost_updates import lost_everywhere
+from .._shared.lost_updates import lost_everywhere, may_still_arrive
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .narration import PAPER, awaited_in_words
@@ -262,9 +262,12 @@ class ChainReplication(Protocol, parts=(display, situation)):
         return [one for one in up if one.chain and one.id not in view.traitors]
 
     def is_transferring(self, view: View) -> bool:
-        """Whether a live server waits for a state transfer that has been sent."""
-        waiting = {(one.id, one.incarnation) for one in view.up(Server) if not one.chain}
-        return any(waiting.intersection(one.transfers.items()) for one in view.each(Server))
+        """Whether a live server waits for a state transfer that may be on its way."""
+        asks_max = self.delay // self.beat + 1
+        waiting = (one for one in view.up(Server) if not one.chain)
+        return any(
+            may_still_arrive(view, (one.id, one.incarnation), one, asks_max) for one in waiting
+        )
 
     @usual_request("update", "Send an update", "from {node}")
     def idle_clients(self, view: View) -> list[Client] | str:

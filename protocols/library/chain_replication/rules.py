@@ -8,6 +8,7 @@ from protocols.kernel import (
     Explanation,
     Message,
     Node,
+    Recorder,
     durable,
     ghost,
     recovered,
@@ -19,6 +20,7 @@ from protocols.kernel import (
 from protocols.services.client_updates import AboutUpdate, client_of, value_of
 from protocols.services.linearizability import RecordingClient
 
+from .._shared.lost_updates import ASKED
 from . import narration
 
 if TYPE_CHECKING:
@@ -246,7 +248,7 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
             self.watch(server)
 
 
-class Server(Node["ChainReplication"], added=("incarnation", "first_number")):
+class Server(Recorder["ChainReplication"], added=("incarnation", "first_number")):
     """Applies updates and forwards them along the chain."""
 
     chips: ClassVar[tuple[str, ...]] = ("sent", "chain")
@@ -257,8 +259,8 @@ class Server(Node["ChainReplication"], added=("incarnation", "first_number")):
     number: int = 0  # of `chain`; the master counts its changes
     first_number: int = 0  # of the first chain that this incarnation has known
     incarnation: int = durable(0)  # with “Rejoin”: how often it has lost or discarded its history
-    # The servers to which it has sent its history, each with its incarnation.
-    transfers: dict[str, int] = ghost({}, in_events=False)
+    # ASKED for each Join, and the receiver with its incarnation for each state transfer.
+    records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @started
     def on_start(self) -> None:
@@ -363,6 +365,7 @@ class Server(Node["ChainReplication"], added=("incarnation", "first_number")):
             self.send(MASTER, Heartbeat(self.number), why, narration.MASTER_RULE)
         else:
             self.send(MASTER, Join(self.incarnation), narration.why_join(self))
+            self.record(ASKED)
         self.set_timer("alive", self.protocol.beat, why=why)
 
     @upon(Chain)
@@ -439,7 +442,7 @@ class Server(Node["ChainReplication"], added=("incarnation", "first_number")):
         chain, history, sent = tuple(self.chain), tuple(self.history), tuple(self.sent)
         state = State(self.number, chain, history, sent, extend.incarnation)
         self.send(self.successor(), state, why)
-        self.transfers[self.successor()] = extend.incarnation
+        self.record((self.successor(), extend.incarnation))
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:

@@ -105,7 +105,7 @@ from protocols.kernel import (
 from protocols.services.client_updates import lost_update_cells
 from protocols.services.shared_accidents import accidents_of
 
-from .._shared.lost_updates import lost_everywhere
+from .._shared.lost_updates import lost_everywhere, may_still_arrive
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .presets import PRESETS
@@ -126,7 +126,7 @@ def _has_started(_protocol: PrimaryBackup, view: View) -> bool:
 
 def _is_transferring(view: View) -> bool:
     """Whether a state transfer may be on its way to a live server."""
-    return any(one.logs_received < view.get(one.peer, Server).logs_sent for one in view.up(Server))
+    return any(may_still_arrive(view, one.id, one, asks_max=1) for one in view.up(Server))
 
 
 class PrimaryBackup(Protocol, parts=(display, situation)):

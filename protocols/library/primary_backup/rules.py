@@ -2,12 +2,23 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
-from protocols.kernel import Explanation, Message, Node, durable, ghost, recovered, timeout, upon
+from protocols.kernel import (
+    Explanation,
+    Message,
+    Node,
+    Recorder,
+    durable,
+    ghost,
+    recovered,
+    timeout,
+    upon,
+)
 from protocols.kernel import request as asked_for
 from protocols.services.client_updates import AboutUpdate, client_of
 
+from .._shared.lost_updates import ASKED
 from . import narration
 
 if TYPE_CHECKING:
@@ -109,7 +120,7 @@ class Client(Node["PrimaryBackup"]):
         self.send_update(narration.why_ask_other_server(self, silent_server))
 
 
-class Server(Node["PrimaryBackup"], added=("forwarded",)):
+class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     """Applies updates; the primary also copies each update to the backup."""
 
     chips: ClassVar[tuple[str, ...]] = ("duty", "log")
@@ -118,8 +129,8 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
     log: list[str] = []
     waiting: list[str] = []
     forwarded: list[str] = []  # by the backup; the primary has not copied them yet
-    logs_sent: int = ghost(0, in_events=False)
-    logs_received: int = ghost(0, in_events=False)
+    # ASKED for each Join, and the receiver for each state transfer.
+    records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @property
     def peer(self) -> str:
@@ -263,6 +274,7 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
     def ask_for_log(self) -> None:
         """{self} has received no log and asks again."""
         self.send(self.peer, Join(), narration.why_join(self))
+        self.record(ASKED)
         self.set_timer("join", self.protocol.patience, why=f"{self.title} asks until it has a log")
 
     @upon(Join)
@@ -277,12 +289,11 @@ class Server(Node["PrimaryBackup"], added=("forwarded",)):
         why = narration.why_transfer(self)
         self.because(why)
         self.send(sender, State(tuple(self.log)), why)
-        self.logs_sent += 1
+        self.record(sender)
 
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} adopts the log of {sender} and becomes the backup."""
-        self.logs_received += 1
         # The primary may have served alone between its answers to a Join and to the repetition.
         is_behind = self.duty == BACKUP and len(state.log) > len(self.log)
         if self.duty != EMPTY and not is_behind:
