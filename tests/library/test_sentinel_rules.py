@@ -92,6 +92,18 @@ def test_a_late_full_copy_of_the_former_master_is_ignored():
     assert data_of(one, "r2") == data_of(one, "r3") == ["a"]
 
 
+def test_a_late_full_copy_deletes_no_newer_write():
+    """R1 has copied b from R2, and is the only server with b after the crash of R2."""
+    one = run(
+        f"{A} cut:c1,r1,s1/r2,s2,r3,s3,c2@3 heal@30 deliver:r2~r1.FullCopy@80 cut:r2/r3@55 "
+        "request:c2:write:value=b@60 crash:r2@80",
+        110,
+        "clients=2",
+    )
+    assert one.report()["budget"]["inside"]
+    assert data_of(one, "r1") == ["a", "", "b"]
+
+
 def test_a_replica_sends_no_writes_to_a_server_that_takes_it_for_the_master():
     one = run("cut:r3/s1,s2,s3@0 crash:r1@3 recover:r1@25 request:c1:write:value=a@45", 60)
     assert (state(one, "r3")["master"], state(one, "r1")["replicas"]) == ("r1", [])

@@ -78,9 +78,10 @@ class Offset(Message, label="offset {offset}", says="My offset is {offset}", qui
 
 
 class FullCopy(Message):
-    """The master sends all its data to a replica whose data does not fit."""
+    """The master sends all its data to a replica whose last write, `replaces`, it lacks."""
 
     writes: tuple[str, ...]
+    replaces: str
 
 
 # Monitoring and failover

@@ -103,6 +103,11 @@ def why_ignore_full_copy(me: Server, sender: str) -> Explanation:
     return Explanation(_not_its_master(me, sender), narration=said)
 
 
+def why_ignore_late_full_copy(me: Server, sender: str) -> Explanation:
+    why = f"the data of {me.title} has changed since the report that this copy answers"
+    return Explanation(why, narration=f"{me.title} ignores a full copy from {me.name_of(sender)}.")
+
+
 def _receives_writes(me: Server, sender: str) -> str:
     return f"{me.title} receives writes from {me.name_of(sender)}."
 

@@ -103,7 +103,7 @@ class Server(Node["RedisSentinel"]):
         if not is_prefix:
             self.send(
                 sender,
-                FullCopy(tuple(self.data)),
+                FullCopy(tuple(self.data), report.last),
                 narration.why_send_everything(self, sender, report),
             )
         elif missing := tuple(self.data[report.offset :]):
@@ -153,6 +153,10 @@ class Server(Node["RedisSentinel"]):
         """{self} replaces its data with the data of its master, {sender}."""
         if sender != self.master:
             self.because(narration.why_ignore_full_copy(self, sender))
+        elif copy.replaces != self.last_write:
+            # Redis sends both kinds of copies in order, on one connection. Here a late FullCopy
+            # would delete the writes that the master has sent after it.
+            self.because(narration.why_ignore_late_full_copy(self, sender))
         else:
             self.because(narration.why_replace_data(self, copy))
             self.data = list(copy.writes)
