@@ -331,3 +331,9 @@ def test_a_site_answers_a_question_before_it_leaves_an_undecided_transaction(mor
         "&do=recover:c@10&do=recover:p2@10"
     )
     assert fine(one)
+
+
+def test_a_duplicate_of_a_state_does_not_count_as_an_ack():
+    one = run("do=crash:c@c~p1.PreCommit&do=copy:p2~p1.State&do=delay:p1~p2.PreCommit:3")
+    assert one.report()["budget"]["inside"]
+    assert one.report()["nodes"]["p2"]["state"]["log"] == ["prepared", "pre", "committed"]

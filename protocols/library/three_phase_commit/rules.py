@@ -356,6 +356,8 @@ class Participant(Leader):
         self.because(narration.why_note_state(self, sender, state))
         if sender not in self.awaited or self.decided:
             return
+        if sender in self.heard:  # a duplicate must not count as the Ack that this node awaits
+            return
         self.heard[sender] = state.what
         self.stop_awaiting(sender)
         if self.awaited:
