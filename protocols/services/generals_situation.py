@@ -36,7 +36,9 @@ def situation_of_generals(
     if said := _violation(protocol, view):  # properties are checked only at the end of the tick
         return said
     result = _decisions(view) or protocol.result_of(view)
-    if COMMANDER in view.traitors and len(view.faulty) <= protocol.budget().nodes:
+    honest: list[Any] = view.honest(Node)
+    do_all_agree = len({one.decision for one in honest if one.decision}) <= 1
+    if COMMANDER in view.traitors and do_all_agree and len(view.faulty) <= protocol.budget().nodes:
         others = [one for one in view.each(Node) if one.id in view.traitors - {COMMANDER}]
         are = f"and {named_or_counted(others)} are traitors" if others else "is a traitor"
         return f"{result.removesuffix('.')}, although the commander {are}."
