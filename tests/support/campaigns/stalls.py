@@ -127,12 +127,12 @@ STALLS = [
     Stall(
         ("lease", "quorum-store"), (), "The client sends each request once.", loss_without("retry")
     ),
-    Stall(("kafka", "sentinel"), (), "The client sends each write once.", loss_without("retries")),
+    Stall(("kafka",), (), "The client sends each write once.", loss_without("retries")),
     Stall(
         ("three-phase-commit",),
         (),
-        "A restarted node asks for the outcome once.",
-        loss_without("keep_asking"),
+        "A restarted node asks for the outcome once, and every node has crashed.",
+        lambda run: not run.scenario.values["keep_asking"] and not is_tolerated(run),
     ),
     Stall(
         ("swim",),
