@@ -70,10 +70,13 @@ replicas may never answer. Two such quorums may share only traitors, so nothing 
 ## How the replicas keep running
 
 With “Go on and catch up”, a replica forwards each command to all replicas. Leaders add empty
-blocks, such as 3*, until the last command is executed, and then the replicas rest.
+blocks, such as 3*, until the last command is executed, and then the replicas rest. Letters may
+repeat, so a replica numbers the requests for each letter. If it has missed a request, it uses that
+number again: the new request then counts as a repeat, and the command is executed only once.
 
 A replica that receives no blocks tells all replicas its view and its newest block (Status). They
-answer with the blocks that it has missed, and with the certificates as proof. A replica joins a
+answer with the blocks that it has missed, and with the certificates as proof. A replica that waits
+for a commit and has executed fewer blocks answers with its own Status instead. A replica joins a
 later view when f + 1 replicas have reached that view. It leaves a view by timeout only if it has
 voted in the previous view, knows that view's certificate, or knows that n − f replicas have reached
 its view. Each replica persists its last vote, its lock and the last view that it has led, so it

@@ -45,6 +45,7 @@ PHASES = ("Prepare", "Pre-commit", "Commit", "Decide")
 TREE_TURNS = 2  # of each leader, whose proposals the tree shows
 TREE_BLOCKS = 8  # of each chain, in the tree of a run without a last view
 KEY_BLOCKS = 12  # the last ones of its chain are a block's key in that tree
+FOLDED = "…"  # in place of the blocks that the tree leaves out
 Rows = dict[Chain, tuple[Chain | None, Cell, tuple[()]]]
 
 
@@ -259,7 +260,8 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
                 rows.setdefault(block, (under, _block_cell(block, state), ()))
     abandoned = [(under, key[-1]) for key, (under, cell, _) in rows.items() if cell.state == GONE]
     names = f"1a means view 1, command a. Empty blocks ({EMPTY}) follow until it is committed."
-    if max(map(view_of, rows)) > view_of(newest) + 1:  # a later view has timed out since
+    latest = max(view_of(key) for key in rows if FOLDED not in key)
+    if latest > view_of(newest) + 1:  # a later view has timed out since
         return Tree(rows, caption=names)
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
 
@@ -274,8 +276,8 @@ def _certified_rows(chain: Chain, first: int, final: int) -> Rows:
         state = FINAL if height <= final else HELD
         note = f"command {key[-1][-1]}" if 0 < height == command else ""
         if rows and height - 1 not in heights:
-            rows[*key, "…"] = (parent, Cell("…", state=state), ())
-            parent = (*key, "…")
+            rows[*key, FOLDED] = (parent, Cell(FOLDED, state=state), ())
+            parent = (*key, FOLDED)
         cell = Cell(_last_block(key), _colour(key) if key else None, state, note)
         rows[key] = (parent, cell, ())
         parent = key

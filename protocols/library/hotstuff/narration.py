@@ -99,6 +99,11 @@ def why_set_view_timer(me: Replica) -> str:
     return f"{me.name_of(leader)}, the leader of view {me.now_in}, may be faulty"
 
 
+def why_repeat(me: Replica, command: str, times: int) -> str:
+    known = f"{me.title} already knows request {times} for command {command}"
+    return f"{known}, so this one counts as a repeat"
+
+
 def why_ask_for_blocks(me: Replica, sender: str, message: Message) -> Explanation:
     why = f"the {message.kind} extends blocks that {me.title} does not have"
     return Explanation(why, "", f"{me.title} asks {me.name_of(sender)} for missing blocks.")

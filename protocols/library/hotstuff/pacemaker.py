@@ -5,9 +5,12 @@ The paper leaves these to the implementation. None of them changes when a replic
 
 from __future__ import annotations
 
+from bisect import bisect_right
+
 from protocols.kernel import (
     Message,
     durable,
+    ghost,
     recovered,
     request,
     signed,
@@ -17,12 +20,13 @@ from protocols.kernel import (
     whole,
 )
 from protocols.services.replicated_log import last_term as view_of
+from protocols.services.replicated_log import term_of
 
 from . import narration
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote
 
 RECENT_BLOCKS = 6  # that a proposal, a vote or a NewView names; they stand for the whole chain
-BATCH_BLOCKS = 24  # in one message to a replica that is behind
+BATCH_BLOCKS = 24  # in one message to a replica that is behind, from views after its newest block
 DOUBLINGS_MAX = 3  # of the view timeout, without `backoff`
 BUSY_TIMEOUTS, IDLE_TIMEOUTS = 2, 5  # view timeouts between two Status messages
 IDLE, WAITING = -1, -2  # values of `timed` while the status timer runs
@@ -68,6 +72,7 @@ class EndlessReplica(Replica):
     commands: str = durable("")  # the letters of the executed ones
     last_executed: str = durable("")
     views: dict[str, int] = {}  # what the other replicas have reported
+    submitted: dict[str, int] = ghost({}, in_events=False)  # how often, by clients to this replica
 
     @started
     def on_start(self) -> None:
@@ -88,12 +93,15 @@ class EndlessReplica(Replica):
         """{self} receives command {command} from a client, and forwards it to all replicas."""
         times = max(self.requested.get(command, 0), self.commands.count(command)) + 1
         self.requested[command] = times
+        self.submitted[command] = self.submitted.get(command, 0) + 1
         self.broadcast(Command(command, times), "any replica may lead the next view")
         self.end_event(self.propose_if_leader())
 
     @upon(Command)
     def on_command(self, sender: str, message: Command) -> None:
         """{self} learns of command {command}."""
+        if message.times <= self.requested.get(message.command, 0):
+            self.because(narration.why_repeat(self, message.command, message.times))
         self.note_commands({message.command: message.times})
         self.end_event(self.propose_if_leader())
 
@@ -169,7 +177,8 @@ class EndlessReplica(Replica):
             self.send(sender, self.status(), why)
         return chain
 
-    # Catching up
+    # Catching up. It relies on the invariant that `high` extends `executed`, so that a number of
+    # blocks says which blocks of `high` are committed.
 
     def status(self) -> Status:
         newest, pending = "".join(self.high[-1:]), self.missing_from(self.commands)
@@ -188,6 +197,9 @@ class EndlessReplica(Replica):
         self.note_commands(dict(status.pending))
         self.views[sender] = max(status.view, self.views.get(sender, 0))
         self.send_missing_blocks(sender, status)
+        if status.executed > len(self.executed) and self.is_busy():
+            # The status timer does not run while views go on, and the sender may propose no more.
+            self.send(sender, self.status(), f"{self.name_of(sender)} has executed more blocks")
         actions = self.join_later_view()
         if not actions and sender == self.protocol.leader(self.now_in) and self.is_busy():
             new_view = NewView(self.now_in, self.proof_of(self.high))
@@ -202,7 +214,9 @@ class EndlessReplica(Replica):
         shared = status.executed
         if status.newest in self.high:
             shared = self.high.index(status.newest) + 1
-        after, blocks = "".join(self.high[:shared][-1:]), self.high[shared : shared + BATCH_BLOCKS]
+        # The receiver keeps only a chain that is newer than its own, so older blocks do not count.
+        end = bisect_right(self.high, view_of(newest), shared, key=term_of) + BATCH_BLOCKS
+        after, blocks = "".join(self.high[:shared][-1:]), self.high[shared:end]
         self.send(
             receiver,
             Blocks(after, blocks, len(self.executed)),
@@ -219,13 +233,25 @@ class EndlessReplica(Replica):
         self.high = max(self.high, chain, key=view_of)
         self.lock = max(self.lock, chain[:-1], key=view_of)
         actions = []
-        if new := self.execute(chain[: message.committed]):
+        if new := self.execute(self.proven_part(chain, message.committed)):
             why, action = narration.why_catch_up(self, sender, new)
             self.because(why)
             actions.append(action)
-        if len(message.blocks) == BATCH_BLOCKS and self.status() != before:
+        if len(message.blocks) >= BATCH_BLOCKS and self.status() != before:
             self.send(sender, self.status(), f"{self.name_of(sender)} may have more blocks")
         self.end_event(actions + self.propose_if_leader())
+
+    def proven_part(self, chain: Chain, committed: int) -> Chain:
+        """The blocks to execute. If the batch ends before the sender's commit, its own last commit.
+
+        Only a block that meets the commit rule itself is extended by all newer certified blocks.
+        An ancestor of that block may have a newer rival, which could become `high`.
+        """
+        if committed <= len(chain):
+            return chain[:committed]
+        heights = reversed(range(len(self.executed), len(chain)))
+        commits = (self.committed_blocks(term_of(chain[at]), chain[:at]) for at in heights)
+        return next(filter(None, commits), ())
 
     # Synchronising the views
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
@@ -14,7 +15,7 @@ from protocols.services.shortened_lists import listed_or_counted, named_or_count
 from .._shared import too_few_nodes
 from .display import after_gap, result_of
 from .pacemaker import EndlessReplica
-from .rules import RELAXED, SAME, Proposal, Replica
+from .rules import COMMANDS, RELAXED, SAME, Proposal, Replica
 
 if TYPE_CHECKING:
     from . import HotStuff
@@ -75,10 +76,21 @@ def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, comma
 
 def _at_rest(protocol: HotStuff, view: NetworkView, ahead: Replica) -> str:
     executed = result_of(protocol, view)
+    if command := _counted_as_repeat(view):
+        return as_far_as_fits(executed, f"A request for {command} counted as a repeat.")
     failed = view_of(after_gap(ahead.high)) - 1
     if failed > 0 and protocol.leader(failed) in view.down:
         return as_far_as_fits(executed, f"On the way, view {failed} timed out.")
     return executed
+
+
+def _counted_as_repeat(view: NetworkView) -> str | None:
+    """A command for which two replicas have given the same number to a request."""
+    requests, numbers = Counter(COMMANDS[0]), Counter[str]()
+    for one in view.each(EndlessReplica):
+        requests += Counter(one.submitted)
+        numbers |= Counter(one.requested)
+    return max(requests - numbers, default=None)
 
 
 def _who_leads(protocol: HotStuff, view: NetworkView, number: int) -> str:
@@ -169,6 +181,9 @@ def _stopped_by_traitors(
     are_too_many = len(view.traitors) > protocol.f and (is_blocked or failed >= STALLED_VIEWS)
     if not (busy and (is_hopeless or has_stalled or are_too_many)):
         return None
+    if not (is_hopeless or are_too_many):
+        needs = f"Without a traitor's help, a commit needs {needed} honest leaders in a row."
+        return Problem("Waiting", f"Several views have failed. {needs}")
     if _in_a_row(protocol, needed, view.traitors):
         return Problem("Stuck", "No further block is committed: too few replicas vote honestly.")
     return Problem("Stuck", _needs_leaders(needed, "honest"))
