@@ -71,6 +71,9 @@ together with the proposal. A validator that has decided sends the deciding vote
 that has already started another round. Without “Go on and catch up”, an extra timeout ends a round
 whose votes were lost, and the validators give up after “Last round”.
 
+A transaction has no content here: it only asks for the next height that its validator knows of. If
+that validator is behind, the transaction counts as a repeat and adds no height.
+
 ## What to look for
 
 - In a good round, n validators send (n - 1)(2n + 1) messages: 27 messages among four validators.

@@ -100,7 +100,7 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
             self.set_timeout(PROPOSE, narration.why_wait_for_proposal(self))
         self.apply_rules()
 
-    # Heights
+    # Heights. A validator drops its lock only for a height whose decision is in `chain`.
 
     @request("Decide the next block")
     def submit(self) -> None:
@@ -112,6 +112,8 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
     @upon(Transaction)
     def on_transaction(self, sender: str, transaction: Transaction) -> None:
         """{self} stores a transaction for height {height}."""
+        if transaction.height <= len(self.chain):
+            self.because(narration.why_repeat(self, transaction.height))
         self.wanted = max(self.wanted, transaction.height)
         self.start_next_height()
 
@@ -145,7 +147,8 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
         self.because(narration.why_ignore_later_height(self, sender, message))
         self.start_next_height()
 
-    # Gossip
+    # Gossip. Forwarded blocks rely on Agreement. Forwarded votes rely on the invariant that a
+    # validator stores only votes that their voters have cast at its own height.
 
     def set_timeout(self, timer: str, why: str, times: int = 1) -> None:
         """As in the paper, only votes end a round. Gossip repeats those that were lost."""

@@ -192,6 +192,11 @@ def why_stop_timeouts(me: Validator) -> str:
     return f"{me.title} has decided value {me.decision}"
 
 
+def why_repeat(me: Validator, height: int) -> Explanation:
+    why = f"{me.title} has already decided height {height}, so the transaction counts as a repeat"
+    return Explanation(why, narration=f"{me.title} ignores the transaction for height {height}.")
+
+
 def why_next_height(me: Validator) -> Explanation:
     why = f"height {me.height - 1} is decided, and a transaction is waiting"
     return Explanation(why, _line(52))
