@@ -179,3 +179,16 @@ def test_messages_do_not_grow_in_a_long_run(slug):
     run = play(slug, 460, [*requests, "crash:0@300", "recover:0@400"])
     sizes = [len(json.dumps(e.body.body())) for e in run.events if e.kind == "message-sent"]
     assert progress_of(slug).has_served(run, 360) and max(sizes) < 400
+
+
+def test_the_only_pbft_replica_that_has_executed_learns_of_a_view_change_that_it_missed():
+    lost = ["drop:0~1.Commit", "drop:0~2.Commit", "drop:1~0.ViewChange", "drop:2~0.ViewChange"]
+    run = play("pbft", 120, ["crash:3@0", *lost])
+    assert inside(run) and state(run, "client")["results"] == {"a": 1}
+
+
+def test_tendermint_says_that_the_request_of_a_lagging_validator_adds_no_height():
+    requests = [request("tendermint", 10), "recover:3@30", request("tendermint", 30, "3")]
+    run = play("tendermint", 50, ["crash:3@9", *requests])
+    assert len(state(run, "3")["chain"]) == 2
+    assert {one.at for one in run.events if "counts as a repeat" in (one.why or "")} == {31}

@@ -223,7 +223,9 @@ class RecoveringReplica(Replica):
         last = last_checkpoint(self.view_proof) + len(proposals(self.view_proof))
         return message.number <= min(last, len(self.executed))
 
-    # Status messages and state transfer
+    # Status messages and state transfer. A repeated ViewChange stays true, because a replica that
+    # has left its view prepares nothing. Reports rely on Total order, and on the invariant that
+    # f + 1 honest replicas have executed each stable checkpoint.
 
     def set_status_timer(self) -> None:
         """A replica with an open operation asks the others before it suspects the primary."""
@@ -249,7 +251,9 @@ class RecoveringReplica(Replica):
         if status.entered < self.entered and status.view <= self.entered:
             new_view = NewView(self.entered, self.view_proof, proposals(self.view_proof))
             self.send(sender, new_view, f"{lacks} entered view {self.entered}")
-        if not self.is_active_in(self.view) and status.is_waiting and status.entered < self.view:
+        # A replica that has executed the operation waits for nothing, but the quorum may need it.
+        is_needed = status.is_waiting or status.executed > len(self.executed)
+        if not self.is_active_in(self.view) and is_needed and status.entered < self.view:
             self.send(sender, self.view_change(), f"{lacks} entered view {self.view}")
         if ops := self.executed[status.executed : status.executed + BATCH_OPERATIONS]:
             first = status.executed + 1
