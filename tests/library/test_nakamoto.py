@@ -213,3 +213,12 @@ def test_a_fork_that_other_miners_bridge_is_no_cause_of_a_lasting_split():
     player.add("cut:a,b,d,shop/c@20").wait(65 - player.now)
     assert player.word == "Inconsistent"
     assert player.causes.startswith("Cause: a partition separates")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("next_payment", ["", "&do=request:shop:pay@223"])
+def test_a_discarded_later_payment_is_inconsistent_until_it_is_mined_again(next_payment):
+    faults = f"do=cut:shop,a/b,c,d@20&do=request:shop:pay@21&do=heal@200{next_payment}"
+    player = Player(f"nakamoto/?n=4&interval=10&fetch=1&seed=743&live=1&until=223&{faults}")
+    assert player.word == "Inconsistent" and "Payment 2 was in a block" in player.situation["text"]
+    assert player.wait(60).word == ""

@@ -49,7 +49,8 @@ rewards. As in Rosenfeld's analysis, the attacker of a double spend starts with 
 gives up when it is far behind. The shop's first payment is always in the first block of the public
 chain. A block with a later payment shows the payment in its name: b3+p2 is the third block of Miner
 b, and contains payment 2. The shop sends a payment again if a new block or a reorganisation leaves
-the payment out.
+the payment out. This can happen even after the shop has delivered, such as after a long partition.
+The attacker spends only the first payment twice, so a later payment can always be mined again.
 
 A miner sends its block directly to all nodes, and no node relays it. Each message contains a block
 with all earlier blocks. With “Fetch missing blocks”, a block names only its parent, and a node asks
@@ -254,7 +255,7 @@ class Nakamoto(Protocol, parts=(display, situation)):
         return list(view.each(Shop))
 
     @safety(
-        "A shop that has delivered the goods keeps the payment",
+        "A shop that has delivered the goods for its first payment keeps that payment",
         title="Payment finality",
         trusts=(Shop,),
     )

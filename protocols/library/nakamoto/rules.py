@@ -86,6 +86,7 @@ class Follower(Node["Nakamoto"], added=("parents", "archive")):
         """{self} adopts the chain of block {block} if that chain has more work than its own."""
         mine = self.whole_chain()
         if self.protocol.fetch:
+            # A name stands for a hash and has one parent, so answers may arrive in any order.
             self.parents |= _parents_in(block.blocks)
             start, *chain = self.known_chain(block.block)
             if start != GENESIS:

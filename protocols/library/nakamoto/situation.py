@@ -24,6 +24,7 @@ from .rules import (
     GetBlocks,
     Miner,
     Shop,
+    last_payment,
 )
 
 if TYPE_CHECKING:
@@ -38,6 +39,9 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     shop = view.get(SHOP, Shop)
     if "paid" in view.broken and protocol.mutation not in protocol.mutations:
         return Problem("Broken", way_out=NO_ATTACK)
+    if shop.served > 1 and last_payment(shop.whole_chain()) < shop.served:
+        said = f"Payment {shop.served} was in a block that is now discarded"
+        return Problem("Inconsistent", f"{said}, but the shop has delivered.", kind="payment")
     honest = [one for one in view.up(Follower) if one.id != ATTACKER]
     forks = [(one, two) for one, two in combinations(honest, 2) if _have_forked(one, two)]
     for one, two in forks:
@@ -57,7 +61,7 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
     if forks:
         return _fork(protocol, view, forks[-1])
     news = _attack(protocol, view)
-    if not news and shop.served == shop.payments and not _has_lost_payment(shop):
+    if not news and shop.served == shop.payments:
         news = _reorganisation(protocol, view)
     if not news and len(miners) > 1 and len(running := view.up(Miner)) == 1:
         return as_far_as_fits(_payments(protocol, view, shop), f"{running[0].title} mines alone.")
@@ -127,16 +131,10 @@ def _attack(protocol: Nakamoto, view: NetworkView) -> str:
     return ""
 
 
-def _has_lost_payment(shop: Shop) -> bool:
-    return 1 < shop.payments == shop.served and not shop.confirmations_of(shop.payments)
-
-
 def _payments(protocol: Nakamoto, view: NetworkView, shop: Shop) -> str:
     if shop.payments == 1:
         return result_of(protocol, view)
     payment, count = f"Payment {shop.payments}", shop.confirmations_of(shop.payments)
-    if _has_lost_payment(shop):
-        return f"{payment} was in a block that is now discarded, but the shop has delivered."
     if not count:
         return f"{payment} is in no block of the shop's chain yet."
     if count < protocol.enough:
