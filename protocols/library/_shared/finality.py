@@ -13,6 +13,8 @@ P = TypeVar("P")
 PAGE_BLOCKS: Final = 32
 STALLED_TURNS: Final = 4
 """of each honest proposer without a final block, after which the situation expects none"""
+RECENT_TURNS: Final = 2
+"""of each proposer, after which Progress needs a newer final block in a run without an end"""
 CACHED_NAMES: Final = 1024
 """blocks or cells whose results a pure function keeps"""
 CACHED_VIEWS: Final = 64

@@ -131,8 +131,9 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
+from protocols.services.shortened_lists import still_missing
 
-from .._shared.finality import conflict, nothing_final
+from .._shared.finality import RECENT_TURNS, conflict, nothing_final
 from . import display, situation
 from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height
 from .narration import SOURCE, offence, who_can_be_slashed
@@ -313,9 +314,17 @@ class CasperFfg(Protocol, parts=(display, situation)):
                 return Violation(said, voter, cells=cells)
         return None
 
-    @liveness("Every honest validator that does not crash finalises a checkpoint after genesis")
+    @liveness(
+        "Every honest validator that does not crash finalises a checkpoint after genesis, "
+        "and ever new ones in a run without an end"
+    )
     def progress(self, view: View) -> str | None:
-        return nothing_final(view, "checkpoint")
+        """With a last epoch, one checkpoint after genesis is enough."""
+        if (missing := nothing_final(view, "checkpoint")) or not self.endless:
+            return missing
+        recent = RECENT_TURNS * self.n
+        stalled = [one for one in view.correct(Validator) if one.epoch - one.final_count > recent]
+        return still_missing(stalled, f"finalised a checkpoint of the last {recent} epochs")
 
     @witness("The votes that honest validators have prove a validator guilty")
     def slashable(self, view: View) -> str | None:

@@ -220,7 +220,8 @@ class Validator(InEpochs["CasperFfg"], Finaliser["CasperFfg"]):
             self.because(narration.why_leak(self, absent))
             self.follow_links()
 
-    # With “Go on and catch up”
+    # With “Go on and catch up”. Fetched final checkpoints rely on Finality. The highest justified
+    # checkpoint is never forgotten, so no vote surrounds an earlier one (Fair slashing).
 
     def fetch_if_behind(self, sender: str, vote: Vote) -> None:
         """Once in an epoch, and not always the same validator: a traitor may not answer."""

@@ -108,6 +108,7 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
+from protocols.services.shortened_lists import still_missing
 
 from .._shared import finality
 from . import display, situation
@@ -115,7 +116,7 @@ from .blocks import AUTHORS, round_of, shown
 from .messages import Ancestors, Block, Fetch, Snapshot
 from .narration import SOURCE
 from .presets import PRESETS
-from .rules import Validator
+from .rules import STALLED_REPEATS, Validator
 
 
 @strategy
@@ -239,9 +240,21 @@ class Mysticeti(Protocol, parts=(display, situation)):
     def total_order(self, view: View) -> str | None:
         return _different_outputs(view) or _different_leaders(view)
 
-    @liveness("Every honest validator that does not crash orders a block")
+    @liveness(
+        "Every honest validator that does not crash orders a block, "
+        "and ever new ones in a run without an end"
+    )
     def progress(self, view: View) -> str | None:
-        return finality.nothing_final(view, verb="ordered")
+        """With a last round, one block is enough. Without a quorum, the rounds stop too."""
+        if (missing := finality.nothing_final(view, verb="ordered")) or not self.endless:
+            return missing
+        stalled = [
+            one
+            for one in view.correct(Validator)
+            if one.round - one.next_slot > finality.RECENT_TURNS * self.n
+            or one.repeats == STALLED_REPEATS
+        ]
+        return still_missing(stalled, "ordered a block recently")
 
     @witness("An honest validator decides a slot through its anchor", title="Indirect decision")
     def indirect(self, view: View) -> str | None:

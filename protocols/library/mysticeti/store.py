@@ -84,7 +84,8 @@ class BlockStore(Finaliser["Mysticeti"]):
         else:
             self.because(narration.why_not_needed(self, sender))
 
-    # With “Go on and catch up”
+    # With “Go on and catch up”. A snapshot relies on Agreement and Total order. Deleting relies on
+    # the invariant that the DAG has all ancestors of its blocks back to `oldest_round`.
 
     def snapshot(self, final_start: int) -> Snapshot:
         return Snapshot(

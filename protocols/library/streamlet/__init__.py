@@ -89,6 +89,7 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
+from protocols.services.shortened_lists import still_missing
 
 from .._shared import finality
 from . import display, situation
@@ -179,9 +180,17 @@ class Streamlet(Protocol, parts=(display, situation)):
                     return Violation(said, f"{one.id}.notarised")
         return None
 
-    @liveness("Every honest validator that does not crash finalises a block")
+    @liveness(
+        "Every honest validator that does not crash finalises a block, "
+        "and ever new ones in a run without an end"
+    )
     def progress(self, view: View) -> str | None:
-        return finality.nothing_final(view)
+        """With a last epoch, one block is enough."""
+        if (missing := finality.nothing_final(view)) or not self.endless:
+            return missing
+        recent = finality.RECENT_TURNS * self.n
+        stalled = [one for one in view.correct(Validator) if one.epoch - one.final_epoch > recent]
+        return still_missing(stalled, f"finalised a block of the last {recent} epochs")
 
     @witness("An honest validator knows two notarised blocks of the same height")
     def fork(self, view: View) -> str | None:

@@ -182,7 +182,8 @@ class Validator(InEpochs["Streamlet"], Finaliser["Streamlet"]):
             return chain
         return chain[:-1]
 
-    # With “Go on and catch up”
+    # With “Go on and catch up”. A fetched chain adds only what late votes could add.
+    # Forgetting relies on the invariant that every longest chain contains the last final block.
 
     def has_missed(self, block: str) -> bool:
         return block not in self.notarised and epoch_of(block) > self.final_epoch
