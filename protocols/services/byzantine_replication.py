@@ -257,9 +257,22 @@ def executed_in_words(view: View) -> str:
     return f"{who} executed {listed_or_counted(most, unit)}."
 
 
+def _has_executed(_: Any, view: View) -> bool:
+    return any(one.executed for one in view.honest(Executor))
+
+
+def _has_result(_: Any, view: View) -> bool:
+    return any(one.results for one in view.honest(Client))
+
+
+def _has_requested(_: Any, view: View) -> bool:
+    return any(one.asking or one.results for one in view.up(Client))
+
+
 @safety(
     "No two honest replicas execute different operations at the same position",
     title="Total order",
+    premise=_has_executed,
 )
 def same_order(_: Any, view: View) -> str | None:
     """One replica may have executed fewer operations than another, but no different ones."""
@@ -284,7 +297,11 @@ def same_order(_: Any, view: View) -> str | None:
     return None
 
 
-@safety("An honest replica computed every result that the client accepts", title="Reply integrity")
+@safety(
+    "An honest replica computed every result that the client accepts",
+    title="Reply integrity",
+    premise=_has_result,
+)
 def believed(_: Any, view: View) -> str | None:
     """Of f + 1 replicas that report the same result, at least one is honest."""
     for client in view.honest(Client):
@@ -313,6 +330,7 @@ def _is_invented(view: View, op: str, result: int, f: int) -> bool:
 @liveness(
     "A live client gets a result for every operation that it has requested since its last start",
     title="Termination",
+    premise=_has_requested,
 )
 def answered(protocol: Any, view: View) -> str | None:
     """Needs a quorum of honest replicas and messages that arrive in time.

@@ -61,6 +61,14 @@ class Finaliser(Node[P]):
         self.turns_since_final[proposer] = sorted(turns)[:STALLED_TURNS]
 
 
+def has_final_block(_: object, view: View) -> bool:
+    return any(one.final for one in view.honest(Finaliser))
+
+
+def has_correct_validator(_: object, view: View) -> bool:
+    return bool(view.correct(Finaliser))
+
+
 def differences(one: Finaliser[P], two: Finaliser[P]) -> list[tuple[str, str]]:
     """The different blocks that the two have at the same position."""
     if one.final == two.final and one.archive == two.archive:

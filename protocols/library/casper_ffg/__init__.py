@@ -133,7 +133,13 @@ from protocols.kernel import (
 from protocols.services import quorums
 from protocols.services.shortened_lists import still_missing
 
-from .._shared.finality import RECENT_TURNS, conflict, nothing_final
+from .._shared.finality import (
+    RECENT_TURNS,
+    conflict,
+    has_correct_validator,
+    has_final_block,
+    nothing_final,
+)
 from . import display, situation
 from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height
 from .narration import SOURCE, offence, who_can_be_slashed
@@ -186,6 +192,14 @@ def _has_all_links_since(view: View, fork: Violation) -> bool:
     """A run without a last epoch forgets old links, and with them the evidence."""
     epoch = min(map(height, fork.cells))
     return all(min(map(height, one.justified)) < epoch for one in view.honest(Validator))
+
+
+def _has_votes(_: CasperFfg, view: View) -> bool:
+    return any(one.votes for one in view.honest(Validator))
+
+
+def _has_conflict_with_links(_: CasperFfg, view: View) -> bool:
+    return (fork := _conflict(view)) is not None and _has_all_links_since(view, fork)
 
 
 class CasperFfg(Protocol, parts=(display, situation)):
@@ -282,7 +296,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
         """One block and n votes, each to all other validators."""
         return None if self.endless else (self.n**2 - 1) * self.epochs
 
-    @safety("Honest validators finalise no two conflicting checkpoints")
+    @safety("Honest validators finalise no two conflicting checkpoints", premise=has_final_block)
     def finality(self, view: View) -> str | None:
         if not (fork := _conflict(view)):
             return None
@@ -294,7 +308,10 @@ class CasperFfg(Protocol, parts=(display, situation)):
         said = f"{fork} {leak if has_leaked else who_can_be_slashed(self, guilty)}"
         return Violation(said, *fork.subjects, cells=fork.cells)
 
-    @safety("If conflicting checkpoints are finalised, a third of the stake or more can be slashed")
+    @safety(
+        "If conflicting checkpoints are finalised, a third of the stake or more can be slashed",
+        premise=_has_conflict_with_links,
+    )
     def accountable_safety(self, view: View) -> str | None:
         if not (fork := _conflict(view)) or not _has_all_links_since(view, fork):
             return None
@@ -304,7 +321,9 @@ class CasperFfg(Protocol, parts=(display, situation)):
         who = f"Only a stake of {stake} of {self.total_deposit}" if stake else "Nobody"
         return Violation(f"{fork} {who} can be slashed.", *fork.subjects, cells=fork.cells)
 
-    @safety("No honest validator breaks a slashing condition", title="Fair slashing")
+    @safety(
+        "No honest validator breaks a slashing condition", title="Fair slashing", premise=_has_votes
+    )
     def no_honest_slashed(self, view: View) -> str | None:
         for voter, proof in convicted(self, view.honest(Validator)).items():
             if voter not in view.traitors:
@@ -316,7 +335,8 @@ class CasperFfg(Protocol, parts=(display, situation)):
 
     @liveness(
         "Every honest validator that does not crash finalises a checkpoint after genesis, "
-        "and ever new ones in a run without an end"
+        "and ever new ones in a run without an end",
+        premise=has_correct_validator,
     )
     def progress(self, view: View) -> str | None:
         """With a last epoch, one checkpoint after genesis is enough."""

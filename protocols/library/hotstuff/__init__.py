@@ -179,6 +179,18 @@ def _another(command: str, among: str) -> str:
     return next(one for one in among if one != command)
 
 
+def _has_certificate(_: HotStuff, view: View) -> bool:
+    return any(one.high for one in view.honest(Replica))
+
+
+def _has_executed(_: HotStuff, view: View) -> bool:
+    return any(one.executed for one in view.honest(Replica))
+
+
+def _has_correct_replica(_: HotStuff, view: View) -> bool:
+    return bool(view.correct(Replica))
+
+
 class HotStuff(Protocol, parts=(display, situation)):
     """Chained HotStuff; the replicas take turns as the leader."""
 
@@ -277,7 +289,7 @@ class HotStuff(Protocol, parts=(display, situation)):
         """The replicas start with command a."""
         return view.up(Replica) or "No honest replica is running."
 
-    @safety(byzantine_replication.same_order.sentence, title="Total order")
+    @safety(byzantine_replication.same_order.sentence, title="Total order", premise=_has_executed)
     def same_order(self, view: View) -> str | None:
         """One replica may have executed fewer blocks than another, but no different ones."""
         found = byzantine_replication.same_order.judge(self, view)
@@ -288,6 +300,7 @@ class HotStuff(Protocol, parts=(display, situation)):
     @safety(
         "No honest replica collects quorum certificates for two blocks of one view",
         title="Certificate uniqueness",
+        premise=_has_certificate,
     )
     def one_certificate(self, view: View) -> str | None:
         """Two quorums share an honest replica, which votes once in a view."""
@@ -304,6 +317,7 @@ class HotStuff(Protocol, parts=(display, situation)):
         "Once a block is executed, all blocks of later views for which an honest replica collects "
         "a quorum certificate extend the executed block",
         title="Finality",
+        premise=_has_executed,
     )
     def kept(self, view: View) -> str | None:
         """Otherwise replicas could execute conflicting blocks."""
@@ -326,6 +340,7 @@ class HotStuff(Protocol, parts=(display, situation)):
     @liveness(
         "Every honest replica that does not crash executes a block, and each command that it knows",
         title="Progress",
+        premise=_has_correct_replica,
     )
     def progress(self, view: View) -> str | None:
         """Needs four live leaders in a row, and messages that arrive in time."""

@@ -164,6 +164,14 @@ def _different_leaders(view: View) -> Violation | None:
     return None
 
 
+def _has_decided(_: Mysticeti, view: View) -> bool:
+    return any(one.decided for one in view.honest(Validator))
+
+
+def _has_committed(_: Mysticeti, view: View) -> bool:
+    return any(block for one in view.honest(Validator) for block, _ in one.decided.values())
+
+
 class Mysticeti(Protocol, parts=(display, situation)):
     """Mysticeti with one leader in each round."""
 
@@ -225,24 +233,32 @@ class Mysticeti(Protocol, parts=(display, situation)):
         """Each validator sends its block to all others."""
         return None if self.endless else self.n * (self.n - 1) * self.last_round
 
-    @safety("No slot is committed by one honest validator and skipped by another")
+    @safety(
+        "No slot is committed by one honest validator and skipped by another", premise=_has_decided
+    )
     def agreement(self, view: View) -> str | None:
         return next(_disagreements(view, with_skip=True), None)
 
-    @safety("Honest validators commit at most one block of each slot", title="Unique commit")
+    @safety(
+        "Honest validators commit at most one block of each slot",
+        title="Unique commit",
+        premise=_has_committed,
+    )
     def one_per_slot(self, view: View) -> str | None:
         return next(_disagreements(view, with_skip=False), None)
 
     @safety(
         "Honest validators order the same blocks, and the same leader blocks, in the same sequence",
         title="Total order",
+        premise=finality.has_final_block,
     )
     def total_order(self, view: View) -> str | None:
         return _different_outputs(view) or _different_leaders(view)
 
     @liveness(
         "Every honest validator that does not crash orders a block, "
-        "and ever new ones in a run without an end"
+        "and ever new ones in a run without an end",
+        premise=finality.has_correct_validator,
     )
     def progress(self, view: View) -> str | None:
         """With a last round, one block is enough. Without a quorum, the rounds stop too."""

@@ -128,6 +128,14 @@ from .rules import (
 HARD = 4  # the work in an honest block, where the attacker's have 1
 
 
+def _has_delivered(_: Nakamoto, view: View) -> bool:
+    return view.get(SHOP, Shop).goods != STOCKED
+
+
+def _has_block(_: Nakamoto, view: View) -> bool:
+    return any(one.chain for one in view.honest(Follower) if one.id != ATTACKER)
+
+
 class Nakamoto(Protocol, parts=(display, situation)):
     """Miners, a shop that is paid, and perhaps an attacker."""
 
@@ -258,6 +266,7 @@ class Nakamoto(Protocol, parts=(display, situation)):
         "A shop that has delivered the goods for its first payment keeps that payment",
         title="Payment finality",
         trusts=(Shop,),
+        premise=_has_delivered,
     )
     def paid(self, view: View) -> str | None:
         """Not guaranteed: an attacker may always be lucky."""
@@ -271,6 +280,7 @@ class Nakamoto(Protocol, parts=(display, situation)):
     @safety(
         "An honest node replaces its chain only by a chain with more work",
         title="Most-work rule",
+        premise=_has_block,
     )
     def more_work(self, view: View) -> str | None:
         """Otherwise, two chains with equal work could replace each other again and again."""
@@ -287,6 +297,7 @@ class Nakamoto(Protocol, parts=(display, situation)):
         "The shop delivers only after the required number of confirmations",
         title="Confirmation rule",
         trusts=(Shop,),
+        premise=_has_delivered,
     )
     def confirmed(self, view: View) -> str | None:
         """A payment that is in no block has no confirmation."""

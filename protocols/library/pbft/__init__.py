@@ -153,6 +153,10 @@ def mislead(lie: Lie) -> Message | None:
     return message
 
 
+def _has_committed(_: PBFT, view: View) -> bool:
+    return any(one.committed for one in view.honest(Replica))
+
+
 class PBFT(byzantine_replication.ReplicatedService, parts=(display, situation)):
     """Normal case and view change; checkpoints and state transfer if the replicas keep running."""
 
@@ -216,6 +220,7 @@ class PBFT(byzantine_replication.ReplicatedService, parts=(display, situation)):
     @safety(
         "No two honest replicas commit different operations for one sequence number",
         title="Agreement",
+        premise=_has_committed,
     )
     def agreement(self, view: View) -> str | None:
         for one, two in combinations(view.honest(Replica), 2):

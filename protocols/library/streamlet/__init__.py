@@ -107,6 +107,10 @@ def equivocate(lie: Lie) -> Message | None:
     return message
 
 
+def _has_notarised(_: Streamlet, view: View) -> bool:
+    return any(one.longest for one in view.honest(Validator))
+
+
 class Streamlet(Protocol, parts=(display, situation)):
     """Streamlet; the validators take turns as the leader."""
 
@@ -164,11 +168,18 @@ class Streamlet(Protocol, parts=(display, situation)):
         """Each validator sends its vote to all others."""
         return None if self.endless else self.n * (self.n - 1) * self.epochs
 
-    @safety("Of any two chains that honest validators finalise, one is a prefix of the other")
+    @safety(
+        "Of any two chains that honest validators finalise, one is a prefix of the other",
+        premise=finality.has_final_block,
+    )
     def consistency(self, view: View) -> str | None:
         return finality.conflict(view)
 
-    @safety("At most one block of each epoch is notarised", title="Unique notarisation")
+    @safety(
+        "At most one block of each epoch is notarised",
+        title="Unique notarisation",
+        premise=_has_notarised,
+    )
     def one_per_epoch(self, view: View) -> str | None:
         blocks: dict[int, tuple[str, str]] = {}
         for one in view.honest(Validator):
@@ -182,7 +193,8 @@ class Streamlet(Protocol, parts=(display, situation)):
 
     @liveness(
         "Every honest validator that does not crash finalises a block, "
-        "and ever new ones in a run without an end"
+        "and ever new ones in a run without an end",
+        premise=finality.has_correct_validator,
     )
     def progress(self, view: View) -> str | None:
         """With a last epoch, one block is enough."""

@@ -145,6 +145,14 @@ def equivocate(lie: Lie) -> Message | None:
     return message.but(value=message.value.removesuffix(RIVAL) + RIVAL * (int(lie.to) % 2))
 
 
+def _has_decided(_: Tendermint, view: View) -> bool:
+    return any(one.decisions() for one in view.honest(Validator))
+
+
+def _has_correct_validator(_: Tendermint, view: View) -> bool:
+    return bool(view.correct(Validator))
+
+
 class Tendermint(Protocol, parts=(display, situation)):
     """The decision about one block, or a chain: parameters, properties, bugs and presets."""
 
@@ -237,7 +245,7 @@ class Tendermint(Protocol, parts=(display, situation)):
         others = [one for one in informed if one.id != self.proposer(wanted)]
         return others or informed or "No honest validator is running."
 
-    @safety("No two honest validators decide different values")
+    @safety("No two honest validators decide different values", premise=_has_decided)
     def agreement(self, view: View) -> str | None:
         """Holds also for decisions in different rounds."""
         for one, two in combinations(view.honest(Validator), 2):
@@ -258,7 +266,7 @@ class Tendermint(Protocol, parts=(display, situation)):
     def _row(self, height: int) -> str:
         return height_row(height) if self.endless else DECIDED
 
-    @safety("No honest validator decides an invalid value")
+    @safety("No honest validator decides an invalid value", premise=_has_decided)
     def validity(self, view: View) -> str | None:
         """Holds also if a traitor proposes an invalid value."""
         found = next((one for one in view.honest(Validator) if BAD in one.decisions()), None)
@@ -267,7 +275,11 @@ class Tendermint(Protocol, parts=(display, situation)):
         cells = {(self._row(found.decisions().index(BAD) + 1), found.id): "an invalid value"}
         return Violation(f"{found.title} decides an invalid value.", cells=cells)
 
-    @liveness("Every honest validator that does not crash decides a value", title="Termination")
+    @liveness(
+        "Every honest validator that does not crash decides a value",
+        title="Termination",
+        premise=_has_correct_validator,
+    )
     def decided(self, view: View) -> str | None:
         """Reached in the first round with an honest proposer in which no message is late."""
         waiting = [one for one in view.correct(Validator) if one.decision is None]
