@@ -192,3 +192,11 @@ def test_tendermint_says_that_the_request_of_a_lagging_validator_adds_no_height(
     run = play("tendermint", 50, ["crash:3@9", *requests])
     assert len(state(run, "3")["chain"]) == 2
     assert {one.at for one in run.events if "counts as a repeat" in (one.why or "")} == {31}
+
+
+def test_pbft_replicas_that_catch_up_in_a_view_change_still_replace_its_crashed_primary():
+    """Replicas 2 and 3 have committed b but not a, and execute both while they wait for view 1."""
+    links = [f"{sender}~{receiver}" for sender in "01" for receiver in "23"]
+    faults = [*(f"drop:{one}.Commit" for one in links), "lag:0,1~2,3:7:Executed", "crash:1@10"]
+    run = play("pbft", 120, [request("pbft", 1), *faults, request("pbft", 20)])
+    assert inside(run) and state(run, "client")["results"] == {"a": 1, "b": 2, "c": 3}

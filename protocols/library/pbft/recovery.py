@@ -124,6 +124,9 @@ class RecoveringReplica(Replica):
     def execute(self) -> None:
         before = len(self.executed)
         super().execute()
+        if len(self.executed) > before and not self.is_active_in(self.view):
+            self.timed = 0  # executing cancels the timeout, but the new primary may still be faulty
+            self.count_view_changes()
         self.after_execution(before)
 
     def after_execution(self, before: int) -> None:
