@@ -61,3 +61,9 @@ def test_failed_views_with_one_traitor_are_no_proof_that_the_replicas_are_stuck(
     requests = submit(0, "b", 18), submit(0, "g", 16), submit(3, "j", 15), submit(3, "l", 17)
     player = play("until=59", "pause:2@20-39", *requests, "traitor:2:starts_anew@16")
     assert {word for _, word, _ in player.situations()} == {"", "Waiting"}
+
+
+def test_the_situation_names_a_traitor_that_also_makes_the_next_leader_fail():
+    player = play("votes=same&until=60", "traitor:2:equivocate@0")
+    assert player.word == "Waiting" and "4 honest leaders in a row" in player.situation["text"]
+    assert player.way_out().wait(60).pending() == []

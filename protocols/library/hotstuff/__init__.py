@@ -104,6 +104,8 @@ signatures.
   no block is ever executed. Giridharan and others study this stall of chained protocols with
   rotating leaders. Commits go on if the votes go to “same”, or with five replicas. Free play has
   six, so that the votes for the last block of a commit also reach a working leader.
+- With “same”, one traitor among four replicas can still prevent every commit. If it proposes a
+  block but passes on no certificate, the next leader's view times out too.
 
 ## Sources
 

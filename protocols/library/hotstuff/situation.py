@@ -177,12 +177,14 @@ def _stopped_by_traitors(
     is_hopeless = (failed or is_blocked) and not _in_a_row(protocol, needed - 1, view.traitors)
     # Of three replicas, the traitor is in every row of leaders, also while blocks are committed.
     is_hopeless = is_hopeless and not protocol.too_few
-    has_stalled = failed >= STALLED_VIEWS and not _in_a_row(protocol, needed, view.traitors)
+    # A traitor that collects votes and passes on no certificate makes the next view fail too.
+    enough = needed + (protocol.votes == SAME)
+    has_stalled = failed >= STALLED_VIEWS and not _in_a_row(protocol, enough, view.traitors)
     are_too_many = len(view.traitors) > protocol.f and (is_blocked or failed >= STALLED_VIEWS)
     if not (busy and (is_hopeless or has_stalled or are_too_many)):
         return None
     if not (is_hopeless or are_too_many):
-        needs = f"Without a traitor's help, a commit needs {needed} honest leaders in a row."
+        needs = f"With a traitor, a commit may need {enough} honest leaders in a row."
         return Problem("Waiting", f"Several views have failed. {needs}")
     if _in_a_row(protocol, needed, view.traitors):
         return Problem("Stuck", "No further block is committed: too few replicas vote honestly.")
