@@ -83,6 +83,15 @@ def has_lost_its_token(run):
     return is_idle and loss_without("regeneration")(run)
 
 
+def has_epochs_shorter_than_a_round_trip(run):
+    return run.scenario.protocol.epoch_ticks < 2 * run.scenario.network.hi
+
+
+def has_faster_selfish_miner(run):
+    one = run.scenario.protocol
+    return one.attack == "selfish" and float(one.q) * one.hard >= 1 - float(one.q)
+
+
 UNSAFE_AFTER_ROLLING_RESTARTS = [
     Stall(
         ("chain-replication", "primary-backup"),
@@ -95,6 +104,12 @@ UNSAFE_AFTER_ROLLING_RESTARTS = [
         ("durability",),
         "The logs are only in memory, and a replica has crashed before another had recovered.",
         has_too_few_logs,
+    ),
+    Stall(
+        ("pbft",),
+        ("agreement", "same_order"),
+        "Without “Go on and catch up”, a replica has no disk, and stays faulty after a restart.",
+        lambda run: not run.scenario.values["endless"],
     ),
 ]
 STALLS = [
@@ -231,6 +246,24 @@ STALLS = [
         ("everybody",),
         "With pull, a peer that knows one version never asks for a later one.",
         lambda run: run.scenario.protocol.mode == "pull" and was_asked(run, "write"),
+    ),
+    Stall(
+        ("hotstuff", "tendermint", "streamlet", "casper-ffg", "mysticeti"),
+        ("progress", "decided", NEW_REQUEST),
+        "Late messages can make every view, round or epoch fail up to the last one of the run.",
+        lambda run: not run.scenario.values["endless"] and run.world.ended != "horizon",
+    ),
+    Stall(
+        ("streamlet",),
+        ("progress", NEW_REQUEST),
+        "A proposal and its votes must arrive within one epoch.",
+        has_epochs_shorter_than_a_round_trip,
+    ),
+    Stall(
+        ("nakamoto",),
+        ("one_chain", NEW_REQUEST),
+        "A selfish miner that finds blocks faster than all others together keeps its lead.",
+        has_faster_selfish_miner,
     ),
 ]
 
