@@ -9,6 +9,7 @@ import pytest
 
 import protocols
 from protocols import Run, errors
+from tests.support.library.player import Player
 from tests.support.library.reading import inside, sends, since, state, status
 from tests.support.library.schedules import changes, played
 
@@ -307,3 +308,8 @@ def campaign(numbers):
 def test_random_runs_with_safe_settings_lose_no_confirmed_record(runs):
     reached = campaign(range(runs))
     assert min(reached.values()) >= runs // 10, reached
+
+
+def test_the_situation_blames_no_network_for_a_leader_that_has_shut_down():
+    player = Player("kafka/?live=1&until=9&do=request:b1:shut_down@7&do=drop:b1~c.ShuttingDown")
+    assert player.situation["text"].startswith("B1, the leader, has shut down.")

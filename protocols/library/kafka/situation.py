@@ -119,6 +119,7 @@ def _without_leader(protocol: Kafka, view: NetworkView, controller: Controller) 
     if controller.leader is None:
         return "There is no leader. The Controller waits for a heartbeat of a broker that may lead."
     state = "is paused" if controller.leader in view.paused else "does not reach the Controller"
+    state = "has shut down" if view.get(controller.leader, Broker).role == STOPPED else state
     state = "is down" if controller.leader in view.down else state
     said = f"{controller.leader.upper()}, the leader, {state}."
     return f"{said} The Controller elects another if the session times out."
