@@ -317,3 +317,8 @@ def test_a_twin_proposer_gets_two_values_accepted_in_one_ballot():
     one = run(f"{X}&do=request:p1_b:propose:value=y@0&do=twin:p1:a1/a3@0&do=twin:a2:a1/a3@0")
     assert (held(one, 3)["a1"], held(one, 3)["a3"]) == ((1, "x"), (1, "y"))
     assert "one_value_a_ballot" in red(one)
+
+
+def test_termination_names_no_chosen_value_if_there_is_none():
+    one = run(f"learners=1&{X}&do=drop:p1~a1.Accept&do=drop:p1~a2.Accept")
+    assert "L1 has not learned a value yet." in one.world.verdicts

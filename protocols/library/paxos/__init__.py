@@ -412,7 +412,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             return None
         verb = "wait" if len(waiting) > 1 else "waits"
         if self.learners:
-            return f"{with_verb(waiting)} not learned the chosen value yet."
+            return f"{with_verb(waiting)} not learned a value yet."
         return f"{with_verb(waiting)} proposed a value and {verb} for the result."
 
     def has_proposal(self, view: View) -> bool:
