@@ -7,6 +7,7 @@ import pytest
 import protocols
 from tests.support.library.opening import opened, ran, red
 from tests.support.library.player import Player
+from tests.support.library.reading import sends
 from tests.support.library.shown import cells_at, headline, statuses
 
 SLUG = "paxos"
@@ -322,3 +323,8 @@ def test_a_twin_proposer_gets_two_values_accepted_in_one_ballot():
 def test_termination_names_no_chosen_value_if_there_is_none():
     one = run(f"learners=1&{X}&do=drop:p1~a1.Accept&do=drop:p1~a2.Accept")
     assert "L1 has not learned a value yet." in one.world.verdicts
+
+
+def test_a_timeout_between_the_phases_blames_no_acceptor():
+    one = run(f"wait=4&think=3&until=4&{X}")
+    assert "P1 timed out between the phases of ballot 1" in sends(one, "Prepare")[-1].why

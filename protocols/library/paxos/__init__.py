@@ -209,7 +209,8 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
     )  # fmt: skip
     wait: int = param(
         20, lo=4, hi=90, label="Wait for a quorum",
-        help="A proposer starts a new ballot if too few acceptors answer within this many ticks.",
+        help="A proposer starts a new ballot if its ballot takes more than this many ticks, "
+        "including the time between the phases.",
     )  # fmt: skip
     backoff: int = param(
         8, lo=1, hi=60, label="Longest wait after a refusal",

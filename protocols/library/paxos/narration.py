@@ -155,9 +155,11 @@ def why_back_off(me: Proposer) -> str:
     return f"{me.title} waits for a random time before it starts its next ballot"
 
 
-def why_retry(me: Proposer, *, was_refused: bool) -> str:
+def why_retry(me: Proposer, *, was_refused: bool, is_between_phases: bool) -> str:
     if was_refused:
         return f"an acceptor refused ballot {me.ballot} of {me.title}"
+    if is_between_phases:
+        return f"{me.title} timed out between the phases of ballot {me.ballot}"
     return f"no {quorum_noun(me.protocol)} answered {me.title} in ballot {me.ballot}"
 
 

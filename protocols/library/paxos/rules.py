@@ -150,7 +150,10 @@ class Proposer(Node["Paxos"]):
     def on_retry_timeout(self) -> None:
         """{self} tries again with ballot {ballot}."""
         # A retry may adopt another value, so Ballot uniqueness requires a new ballot.
-        self.start_ballot(narration.why_retry(self, was_refused=self.phase == REFUSED))
+        why = narration.why_retry(
+            self, was_refused=self.phase == REFUSED, is_between_phases=self.phase == ASKED
+        )
+        self.start_ballot(why)
 
     @recovered
     def on_restart(self) -> None:
