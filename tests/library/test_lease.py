@@ -196,3 +196,10 @@ def test_the_next_change_of_a_holder_whose_release_is_lost_gets_a_new_token():
     changes = "do=request:c1:change:value=a@0&do=request:c1:change:value=b@8"
     one = ran(SLUG, f"{changes}&do=drop:c1~lock.Release")
     assert state(one, "storage")["writes"] == [[1, "a"], [2, "b"]]
+
+
+def test_an_unused_lease_does_not_make_a_confirmed_change_count_as_not_stored():
+    """The request from before the crash arrives after the next change has been confirmed."""
+    faults = ("delay:c1~lock.Acquire:20", "crash:c1@1", "recover:c1@2")
+    player = Player(SLUG).add(*faults, "request:c1:change:value=b@3").wait(40)
+    assert player.situation["text"] == "The Storage accepted value b (token 1)."

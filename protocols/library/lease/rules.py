@@ -91,6 +91,7 @@ class Client(Node["Lease"], added=("number",)):
     token: int | None = None
     number: int = durable(0)  # of its change; no two changes of this client have the same
     confirmed: tuple[int, str] | None = ghost(None, in_events=False)  # its latest confirmed write
+    attempt_token: int | None = ghost(None, in_events=False)  # of its latest attempt
 
     @recovered
     def on_restart(self) -> None:
@@ -110,6 +111,7 @@ class Client(Node["Lease"], added=("number",)):
 
     def acquire(self, why: Explanation) -> None:
         self.phase, self.token = ASKING, None
+        self.attempt_token = None
         self.send(LOCK, Acquire(self.number), why)
         self.set_retry_timer()
 
@@ -125,6 +127,7 @@ class Client(Node["Lease"], added=("number",)):
             self.because(narration.why_ignore_old_grant(self, granted))
             return
         self.phase, self.token = HOLDING, granted.token
+        self.attempt_token = granted.token
         self.because(narration.why_hold_lease(self))
         self.cancel_timer("retry", why=f"{self.title} has received the lock")
         self.set_timer("work", self.protocol.work, why=narration.why_set_work_timer(self))

@@ -134,11 +134,11 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
 
 def _remarks(view: NetworkView) -> Iterator[str]:
     """While no client is busy: the changes that a crash has ended, and what a new one meets."""
-    tokens = {client: token for token, client in view.get(LOCK, LockService).given}
+    served = {client for _, client in view.get(LOCK, LockService).given}
     stored = {token for token, _ in view.get(STORAGE, Storage).writes}
     for one in view.each(Client):
-        has_tried = one.id in tokens or one.id == view.requested
-        if has_tried and one.id in view.faulty and tokens.get(one.id) not in stored:
+        has_tried = one.id in served or one.id == view.requested
+        if has_tried and one.id in view.faulty and one.attempt_token not in stored:
             yield f"{one.title} crashed, and its last attempt stored nothing."
     if all(view.blocked("", one, (LOCK, STORAGE)) for one in view.each(Client)):
         yield "A new change would have to wait."
