@@ -203,3 +203,9 @@ def test_an_unused_lease_does_not_make_a_confirmed_change_count_as_not_stored():
     faults = ("delay:c1~lock.Acquire:20", "crash:c1@1", "recover:c1@2")
     player = Player(SLUG).add(*faults, "request:c1:change:value=b@3").wait(40)
     assert player.situation["text"] == "The Storage accepted value b (token 1)."
+
+
+def test_a_write_in_flight_from_a_crashed_client_does_not_count_as_failed():
+    player = Player(SLUG).add("delay:c1~storage.Write:60", "crash:c1@6").wait(15)
+    assert player.situation["text"].endswith("C1 crashed, but its write is still on its way.")
+    assert player.wait(60).situation["text"] == "The Storage accepted value a (token 1)."

@@ -139,7 +139,10 @@ def _remarks(view: NetworkView) -> Iterator[str]:
     for one in view.each(Client):
         has_tried = one.id in served or one.id == view.requested
         if has_tried and one.id in view.faulty and one.attempt_token not in stored:
-            yield f"{one.title} crashed, and its last attempt stored nothing."
+            if any(sent.sender == one.id for sent in view.in_flight(Write)):
+                yield f"{one.title} crashed, but its write is still on its way."
+            else:
+                yield f"{one.title} crashed, and its last attempt stored nothing."
     if all(view.blocked("", one, (LOCK, STORAGE)) for one in view.each(Client)):
         yield "A new change would have to wait."
 
