@@ -15,7 +15,9 @@ from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import effect_status, payment_status
 from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_history import Activity, HistoryEvent
-from protocols.services.workflow_orders import Client, Server, Service, Worker
+from protocols.services.workflow_orders import Client, Service, Worker
+
+from .._shared.late_answers import Server
 
 PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
 REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"

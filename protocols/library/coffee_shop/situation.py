@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.workflow_situation import current_order, order_situation
 
+from .._shared.late_answers import answers_too_late
 from .rules import CANCELLED, EXPIRED, Counter, Payment
 
 if TYPE_CHECKING:
@@ -20,7 +21,9 @@ REFUND_LATE = WayOut("Refund after brewing", parameters="refund_late=1")
 def how_things_stand(protocol: CoffeeShop, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
     stated = order_situation(view, "The coffee of order {order} is ready for pickup.")
-    return stated if isinstance(stated, Problem) else _paid_for_nothing(protocol, view) or stated
+    if isinstance(stated, Problem):
+        return stated
+    return answers_too_late(view) or _paid_for_nothing(protocol, view) or stated
 
 
 def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None:

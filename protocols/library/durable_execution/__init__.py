@@ -145,10 +145,11 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_messages import WorkflowProtocol
-from protocols.services.workflow_orders import Client, GetResult, Server, Service
+from protocols.services.workflow_orders import Client, GetResult, Service
 from protocols.services.workflow_situation import next_customer
 from protocols.services.workflow_view import wrong_effects
 
+from .._shared.late_answers import Server
 from . import display, situation
 from .presets import PRESETS
 from .rules import (

@@ -9,6 +9,7 @@ from protocols.services import workflow_history
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import current_order, order_situation
 
+from .._shared.late_answers import answers_too_late
 from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, Coder, Notification
 
 if TYPE_CHECKING:
@@ -22,6 +23,8 @@ def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Pro
     server, code = view.get("server", Server), view.get("worker", Coder).code
     if isinstance(stated, Problem):
         return stated
+    if problem := answers_too_late(view):
+        return problem
     if not server.problem:
         return _no_email(protocol, view) or stated
     if not workflow_history.replay(protocol.program(code), server.history).problem:
