@@ -464,3 +464,8 @@ def test_an_email_whose_attempts_are_used_up_is_a_loss_that_the_design_allows():
     player = Player(f"{SLUG}/?attempts=1&live=1&until=60&do=drop:server~notification.ActivityTask")
     assert player.word == "Lost" and not player.pending()
     assert books(player.way_out().run) == SHIPPED
+
+
+def test_a_later_refusal_does_not_hide_a_lost_email():
+    player = Player(f"{SLUG}/?attempts=1&live=1&until=60&do=drop:server~notification.ActivityTask")
+    assert player.do("request:notification:refuse").word == "Lost"

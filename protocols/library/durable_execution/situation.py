@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import workflow_history
+from protocols.services.workflow_messages import REFUSED
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import current_order, order_situation
 
@@ -41,7 +42,7 @@ def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
     server, mails = current.get("server", Server), current.get("notification", Notification).mails
     if server.result != SHIPPED or protocol.steps < len(STEPS) or mails or not view.idle:
         return None
-    if view.get("notification", Notification).refusing:
+    if any(one.detail == REFUSED for one in server.history):
         return None  # a refusal is no fault, and the usual sentence names it
     said = f"Order {server.instance} is shipped, but the Server has given up on the email about it."
     return Problem("Lost", said, WayOut("Retry without a limit", parameters="attempts=0"))
