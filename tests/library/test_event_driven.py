@@ -422,3 +422,11 @@ def test_a_note_is_deleted_if_its_author_is_deleted_between_publishing_and_stori
     for tick in range(25, 30):
         one = run(f"{query}&{want('CreateNote', 'ann', tick)}")
         assert "created" not in state(one, "notes")["rows"].values(), tick
+
+
+@pytest.mark.parametrize(
+    "query", ["ack_first=1", "do=delay:broker~notes.Deliver:20", "do=pause:notes@1-30"]
+)
+def test_an_event_that_will_still_be_processed_is_not_stuck(query):
+    player = Player(f"{SLUG}/?attempts=1&story=user&live=1&until=60&{query}")
+    assert not player.pending() and "Stuck" not in {word for _, word, _ in player.situations()}

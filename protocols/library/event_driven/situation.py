@@ -75,8 +75,14 @@ def _is_unprocessed(view: NetworkView, subscriber: str, event: str) -> bool:
 
 
 def _has_copy(view: NetworkView, subscriber: str, event: str) -> bool:
-    """Whether a repeated Publish gives the event another chance."""
+    """Whether an unfinished delivery or a repeated Publish gives the event another chance."""
     broker = view.get("broker", Broker)
+    if event in view.get(subscriber, Subscriber).to_do and subscriber not in view.down:
+        return True
+    receivers = {subscriber, *broker.protocol.consumers_of(subscriber)} - view.down
+    on_its_way = {one.message.event for one in view.in_flight(Deliver) if one.receiver in receivers}
+    if event in on_its_way and not (view.partitioned or subscriber in view.down):
+        return True
     line, attempts = broker.queue.get(subscriber, []), broker.protocol.attempts
     is_queued = any(one == event and made < attempts for _, one, made in line)
     return is_queued or any(event in owner.pending() for owner in view.each(Owner))
