@@ -488,3 +488,8 @@ def test_a_charge_that_the_gateway_never_learns_of_is_inconsistent():
     assert (book(player.run), charges(player.run)) == (["review"], (1, 0))
     assert player.word == "Inconsistent"
     assert player.way_out().word == ""
+
+
+def test_a_client_that_was_told_of_a_review_has_not_given_up():
+    player = Player("payments/?net=4&attempts=1&errors=1&live=1&until=200")
+    assert player.situation["text"].endswith("A person must check order 1.")
