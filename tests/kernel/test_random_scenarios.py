@@ -1,8 +1,7 @@
-"""Random scenarios of every protocol: runs repeat exactly and stay safe within the fault budget."""
+"""Random scenarios of every protocol: runs repeat exactly, and the kernel counts correctly."""
 
 import pytest
 
-import protocols
 from protocols import Run
 from tests.support.kernel.audit import audit
 from tests.support.kernel.campaign import (
@@ -26,22 +25,6 @@ def identical(runs):
     assert not differing, "\n".join(differing)
 
 
-def safe(runs):
-    """No red inside the budget; says how many runs were inside."""
-    count = 0
-    for run in runs:
-        report = run.report()
-        if report["budget"]["inside"]:
-            count += 1
-            red = [
-                p
-                for p in report["properties"]
-                if (p["type"], p["status"]) == ("safety", "violated")
-            ]
-            assert not red, f"{run.scenario.text}\n{red}"
-    return count
-
-
 @pytest.mark.parametrize("slug", EVERY)
 def test_every_process_tells_the_same(slug, scale):
     identical(campaign(slug)[: 10 * scale])  # each is simulated once more
@@ -51,11 +34,6 @@ def test_every_process_tells_the_same(slug, scale):
 def test_the_books_are_exact_at_every_event(slug):
     for run in campaign(slug):
         audit(run)
-
-
-@pytest.mark.parametrize("slug", protocols.catalogue())
-def test_inside_the_budget_no_safety_property_is_red(slug):
-    assert safe(campaign(slug)) >= SIZE // 5, "too few runs inside the budget to prove anything"
 
 
 @pytest.mark.parametrize("slug", EVERY)
@@ -78,5 +56,3 @@ def test_two_thousand_scenarios(slug, first):
     identical(runs)
     for run in runs:
         audit(run)
-    if slug in protocols.catalogue():
-        safe(runs)

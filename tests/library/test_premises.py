@@ -22,3 +22,16 @@ def test_every_premise_is_met_in_some_preset(slug):
             lines = Run(parse(link)).finish().report()["properties"]
             unmet -= {p["name"] for p in lines if p["status"] == "holds" and "judged" not in p}
     assert not unmet
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        "lease/?live=1&do=crash:lock@0&do=recover:lock@2&do=request:c1:change:value=a@0",
+        "tendermint/?live=1&do=crash:0@0&do=crash:1@0&do=crash:2@0&do=crash:3@0",
+    ],
+)
+def test_termination_is_not_judged_where_it_requires_nothing(link):
+    lines = Run(parse(link)).finish().report()["properties"]
+    (line,) = (one for one in lines if one["title"] == "Termination")
+    assert (line["status"], line.get("judged")) == ("holds", False)

@@ -19,6 +19,7 @@ from protocols.kernel import choice, param, switch
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 from protocols.search import turns
 from protocols.search.jobs import Find, run_job
+from tests.support.campaigns import settings
 
 
 def free_play(slug, bug=""):
@@ -118,11 +119,10 @@ def test_nor_are_other_parameters_blamed_for_a_kind_of_fault_that_the_scenario_t
 
 
 def correct_protocol_is_safe(slug, runs):
-    start = parse(free_play(slug))
+    start = settings.free_play(slug)
     safety = tuple(one.name for one in start.protocol.properties if one.nature == "safety")
     found = found_within(start, runs=runs, properties=safety)
-    # Some free plays lack a safeguard on purpose, and say that they guarantee nothing.
-    assert found is None or found.scenario.protocol.tolerates().nothing, found.scenario.text
+    assert found is None, found.scenario.text
 
 
 @pytest.mark.slow

@@ -170,7 +170,8 @@ def unexplained(case: Case, counts: Counter, *, reads_page: bool = False) -> Fin
 
 def _effects(scenario, run):
     for one in scenario.do:
-        yield f"{do.kind_of(one)} drawn"
+        if getattr(one, "at", 0) <= run.world.now or run.done:  # a violation ends the checks early
+            yield f"{do.kind_of(one)} drawn"
         if str(one) in run.world.effective:
             yield do.kind_of(one)
             if type(one) is do.Recover:

@@ -102,7 +102,7 @@ class Checked:
     def _repair(self):
         world, tick = self.run.world, self.run.scenario.until + 1
         repairs = [do.Heal(tick)] if world.cut or world.held else []
-        if Fault.RECOVER in self.run.scenario.protocol.faults:
+        if Fault.RECOVER in self.run.scenario.protocol.budget().free:
             repairs += [do.Recover(node, tick) for node in world.down]
         liars = (node for node, strategy in world.traitors.items() if strategy != "person")
         repairs += [do.Traitor(node, "person", tick) for node in liars if node not in world.twins]

@@ -138,7 +138,12 @@ STALLS = [
         "A node that has missed a block never asks for it.",
         loss_without("fetch"),
     ),
-    Stall(("bully",), (), "Nobody notices that the leader is gone.", loss_without("checks")),
+    Stall(
+        ("bully",),
+        (),
+        "Nobody notices that its leader is gone or no longer leads.",
+        loss_without("checks"),
+    ),
     Stall(
         ("lease", "quorum-store"), (), "The client sends each request once.", loss_without("retry")
     ),
@@ -264,6 +269,12 @@ STALLS = [
         ("one_chain", NEW_REQUEST),
         "A selfish miner that finds blocks faster than all others together keeps its lead.",
         has_faster_selfish_miner,
+    ),
+    Stall(
+        ("gossip",),
+        ("everybody",),
+        "The bounded version spreads nothing after its last round.",
+        lambda run: not run.scenario.values["endless"] and was_asked(run, "write"),
     ),
 ]
 

@@ -1,0 +1,85 @@
+"""Within its tolerated faults, every protocol stays safe, and works again after all repairs.
+
+`python -m tests.support.campaigns SLUG` shortens the link of a finding.
+"""
+
+from collections import Counter
+from itertools import islice
+
+import pytest
+
+import protocols
+from protocols import Fault
+from tests.support import campaigns
+from tests.support.campaigns.buttons import buttons_of
+from tests.support.campaigns.random_faults import restartable
+from tests.support.campaigns.settings import free_play
+
+pytestmark = pytest.mark.parametrize("slug", protocols.catalogue())
+
+
+def checked(campaign, slug, runs):
+    """What took effect. Fails at the first finding that no entry of stalls.py explains."""
+    counts = Counter()
+    for _, finding in campaigns.findings(islice(campaign(slug, 1), runs), counts):
+        pytest.fail(str(finding))
+    assert counts["not tolerated"] <= counts["runs"], counts
+    return counts
+
+
+def tolerates(slug, fault):
+    protocol = free_play(slug).protocol
+    return fault in protocol.budget().free & protocol.faults
+
+
+def assert_effects(slug, counts, *, restarts=0.0, heals=0.0, requests=0.0):
+    """So many in each run on average, where the protocol has them, and most of those drawn."""
+    protocol = free_play(slug).protocol
+    least = {
+        "recover": restarts * bool(restartable(protocol)),
+        "heal": heals * tolerates(slug, Fault.PARTITION),
+        "request": requests * bool(buttons_of(protocol)),
+    }
+    for kind, each_run in least.items():
+        assert counts[kind] >= each_run * max(counts["runs"], 1), counts
+        assert counts[kind] >= 0.8 * counts[f"{kind} drawn"], counts
+
+
+def test_random_faults_with_their_repairs(slug, scale):
+    counts = checked(campaigns.random_runs, slug, 24 * scale)
+    assert_effects(slug, counts, restarts=0.5, heals=0.3, requests=0.3)
+    assert counts["served"] >= 2 * scale
+    protocol = free_play(slug).protocol
+    for node in restartable(protocol):
+        assert counts[f"recover {protocol.places[node].seat.role.__name__}"], node
+
+
+def test_unusual_parameters_are_safe(slug, scale):
+    counts = checked(campaigns.unusual_parameters, slug, 16 * scale)
+    assert counts["runs"] >= 8 * scale
+    assert_effects(slug, counts, restarts=0.2, heals=0.05, requests=0.1)
+
+
+def test_rolling_restarts(slug, scale):
+    counts = checked(campaigns.rolling_restarts, slug, 9 * scale)
+    if restartable(free_play(slug).protocol):
+        assert_effects(slug, counts, restarts=2, heals=0.2, requests=0.2)
+
+
+def test_partition_stories_with_one_change(slug, scale):
+    counts = checked(campaigns.partition_stories, slug, 24 * scale)
+    if tolerates(slug, Fault.PARTITION):
+        assert_effects(slug, counts, heals=1, requests=0.9)
+
+
+def test_a_node_that_is_cut_off_for_one_tick(slug, scale):
+    counts = checked(campaigns.short_partitions, slug, 16 if scale == 1 else None)
+    assert_effects(slug, counts, heals=1)
+
+
+def test_presets_with_one_late_or_duplicated_message(slug, scale):
+    counts = checked(campaigns.changed_presets, slug, 24 if scale == 1 else None)
+    assert counts["delay"] + counts["copy"] >= counts["runs"]
+    if tolerates(slug, Fault.DELAY) or tolerates(slug, Fault.DUPLICATE):
+        assert counts["runs"] >= 3
+    assert_effects(slug, counts)
