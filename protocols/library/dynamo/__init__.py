@@ -61,7 +61,8 @@ This model follows DeCandia et al. (2007), and adds the dots described above.
 - A request never fails. After four server timeouts the client asks the next server of the
   preference list, so one put can create two siblings with the same items.
 - A client does not get the cart before each put. Its context comes from the latest reply, and the
-  reply to a put also has the siblings that the coordinator knows.
+  reply to a put also has the siblings that the coordinator knows. The coordinator sends these
+  siblings to the other replicas too; in the paper, it sends only the new version.
 
 ## What to look for
 

@@ -70,7 +70,10 @@ the telephone problem. The common rounds are as in Karp et al. (2000). In the ru
 Demers et al., a peer loses interest in old news, which saves messages but can leave some peers
 uninformed. Here a peer never loses interest, but all peers stop after 60 rounds unless “Endless
 rounds” is on. Versions have numbers instead of the paper's timestamps, and this model has no
-deletions.
+deletions. In Demers et al., push, pull and push-pull are three forms of anti-entropy, and a peer
+pulls even if it has a version. Here “anti-entropy” is their push-pull. In the other methods, only a
+peer without any news pulls, so with “pull” an informed peer never learns a later version from
+others.
 
 ## What to look for
 

@@ -86,9 +86,12 @@ This model follows Vanlightly's description of Kafka's replication protocol with
   Since Kafka 3.7, these requests keep waiting until they time out. In both cases the records stay
   in the log, and may be committed later.
 - If the ISR and the ELR are empty, the description lets the controller compare the brokers' logs to
-  find the best leader. This model waits for the last leader instead, as Kafka 4.1 does.
+  find the best leader. That loses no committed record if fewer than min.insync.replicas brokers
+  lose power, however many crash. This model waits for the last leader instead, as Kafka 4.1 does.
 - A broker numbers its own starts, and the partition epoch also grows when a broker is fenced or
-  returns. In Kafka, the controller assigns broker epochs and checks them separately.
+  returns. In Kafka, the controller assigns broker epochs and checks them separately. It also
+  refuses a restarted broker until the old session has expired; here the registration ends that
+  session.
 - Each deliberate bug changes one rule of this model. It does not reproduce an old release of Kafka.
 
 ## What to look for

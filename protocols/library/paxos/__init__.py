@@ -76,7 +76,9 @@ one proposer as the leader; here all proposers compete, and retry after timeouts
 In the paper's implementation, every process is proposer, acceptor and learner; here each node has
 one role, and by default the proposers count the votes. A proposer writes to all acceptors, although
 a majority would do. The paper suggests the refusals (Nack) as an optimisation. Flexible quorums
-come from Howard, Malkhi and Spiegelman (2016).
+come from Howard, Malkhi and Spiegelman (2016). With learners, a proposer that has sent Accept
+retries only after a refusal, so lost messages can leave the learners without a value. In the paper,
+a learner can then ask a proposer for a new ballot.
 
 ## What to look for
 

@@ -49,7 +49,8 @@ majority before they return the value.
 This model follows the quorum rule of Gifford (1979). Gifford gives each copy a number of votes;
 here every server has one vote. His reads and writes run in transactions, so no read sees an
 unfinished write. This model has no transactions or locks. It also allows R + W ≤ N, which Gifford
-forbids and Dynamo allows.
+forbids and Dynamo allows. Gifford's writer first learns the version number from a read quorum, so a
+write also needs R servers; here W servers are enough.
 
 ## What to look for
 

@@ -98,7 +98,8 @@ This model follows Ongaro and Ousterhout (2014), Figure 2 and section 5 of the e
 leaves out membership changes, snapshots and the clients of section 8. You submit commands directly
 to the leader; there are no reads, and no server recognises a repeated command. A new leader does
 not append the empty entry of section 8, so entries of earlier terms stay uncommitted until the next
-command.
+command. In the paper, a candidate repeats an unanswered RequestVote; here it asks again only in a
+new term.
 
 ## What to look for
 

@@ -35,10 +35,10 @@ incarnation number wins. With equal incarnation numbers, “suspected” wins ov
 
 ## How a member rejoins
 
-In the paper, a member that was declared dead stays dead, even after a restart. The library
-memberlist, which Serf and Consul use, changes this rule: a higher incarnation number also wins over
-“dead”, and an update about an older incarnation is ignored. Serf also tries regularly to reconnect
-to failed members, so the two sides of a partition find each other again.
+In the paper, a member that was declared dead stays dead; the paper does not treat restarts. The
+library memberlist, which Serf and Consul use, changes this rule: a higher incarnation number also
+wins over “dead”, and an update about an older incarnation is ignored. Serf also tries regularly to
+reconnect to failed members, so the two sides of a partition find each other again.
 
 The parameter “Members can rejoin” turns on both changes. In each period, a member then sends a
 Reconnect to one dead member. If that member is running, it answers with a higher incarnation

@@ -71,7 +71,9 @@ The model also simplifies the protocol:
 
 - There is no reconfiguration, no checkpoint and no batching. Messages carry whole logs.
 - Operations are letters and have no results. The primary looks for a repeated request in its log
-  instead of a separate client table. In a node's fields, a@c1.2 is operation a, request 2 of C1.
+  instead of a separate client table. In a node's fields, a@c1.2 is operation a, request 2 of C1. A
+  client saves its requests to disk and repeats the open one after a restart; in the paper, it asks
+  the replicas for its latest request number.
 - The paper leaves open how lost messages are repeated. Here, the primary repeats its last Prepare
   in place of a heartbeat, and a view change that loses too many messages times out.
 - A backup asks only the primary for missed operations; in the paper, any replica may help.
