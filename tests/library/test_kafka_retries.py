@@ -42,3 +42,18 @@ def test_only_retries_get_a_failed_record_confirmed(faults, retries, confirmed):
 def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
     player = Player(f"kafka/?retries=1&do=request:p:produce:value=a@2&live=1&until=60&{faults}")
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+@pytest.mark.parametrize("acks", ["1", "all"])
+@pytest.mark.parametrize(
+    ("faults", "copies"),
+    [
+        ("do=drop:p~b1.Produce.2&do=copy:b1~p.Produced", 2),
+        ("do=drop:p~b1.Produce&do=copy:b1~p.Produced", 2),
+        ("do=drop:p~b1.Produce.2&do=copy:p~b1.Produce", 3),
+    ],
+)
+def test_a_confirmation_counts_for_no_other_record_with_the_same_value(acks, faults, copies):
+    records = "do=request:p:produce:value=a@0&do=request:p:produce:value=a@1"
+    player = Player(f"kafka/?acks={acks}&retries=1&live=1&until=50&{records}&{faults}")
+    assert f"confirmed and kept {copies} copies of record a" in player.situation["text"]

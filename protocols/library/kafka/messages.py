@@ -12,17 +12,19 @@ FIRST_LEADER: Final = BROKERS[0]
 NOT_LEADER, TOO_FEW_REPLICAS = "not the leader", "not enough replicas"
 
 
-class Produce(Message, label="Produce {value}", says="Append record {value}"):
+class Produce(Message, label="Produce {value}", says="Append record {value}", added=("number",)):
     """The producer sends a record to the broker that it believes to be the leader."""
 
     value: str
+    number: int = 0  # tells records with the same value apart
 
 
-class Produced(Message):
+class Produced(Message, added=("number",)):
     """The leader confirms a record to the producer."""
 
     offset: int
     record: str
+    number: int = 0  # from the Produce message
 
 
 class Refused(

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 REQUEST_TIMEOUT_SESSIONS: Final = 2  # session timeouts: the producer outwaits a change of the ISR
 
 
-class Producer(Node["Kafka"]):
+class Producer(Node["Kafka"], added=("number", "numbers")):
     """Sends each record to the leader and waits for the confirmation; with retries, repeats it."""
 
     chips: ClassVar[tuple[str, ...]] = ()
@@ -33,12 +33,17 @@ class Producer(Node["Kafka"]):
     leader: str = durable(FIRST_LEADER)
     leader_epoch: int = durable(1)
     waiting: list[str] = []
+    number: int = durable(0)  # of the latest record; 0 while their values tell the records apart
+    numbers: list[int] = []  # of the last records in `waiting`; those before them have number 0
     confirmed: list[tuple[int, str]] = ghost([])  # offset and record
 
     @request("Send a record", value=tuple(ascii_lowercase))
     def produce(self, value: str) -> None:
         """{self} sends record {value}."""
-        self.send(self.leader, Produce(value), narration.why_send_record(self))
+        if self.protocol.retries and (self.number or value in self.waiting):
+            self.number += 1
+            self.numbers.append(self.number)
+        self.send(self.leader, Produce(value, self.number), narration.why_send_record(self))
         if not self.waiting:
             self.await_answer()
         self.waiting.append(value)
@@ -48,7 +53,7 @@ class Producer(Node["Kafka"]):
         """{self} learns that {sender} has confirmed a record."""
         self.because(narration.why_note_confirmation(self, sender, reply))
         self.confirmed.append((reply.offset, reply.record))
-        self.stop_waiting_for(reply.record[-1])
+        self.stop_waiting_for(reply.record[-1], reply.number)
 
     @upon(Refused)
     def on_refused(self, sender: str, reply: Refused) -> None:
@@ -81,13 +86,20 @@ class Producer(Node["Kafka"]):
 
     def repeat_records(self, why: str) -> None:
         """Each copy gets its own offset, and Durability covers each confirmed offset."""
-        for value in self.waiting:
-            self.send(self.leader, Produce(value), why)
+        for value, number in self.waiting_records():
+            self.send(self.leader, Produce(value, number), why)
         self.await_answer()
 
-    def stop_waiting_for(self, value: str) -> None:
-        if value in self.waiting:
-            self.waiting.remove(value)
+    def waiting_records(self) -> list[tuple[str, int]]:
+        """The value and the number of each."""
+        zeros = [0] * (len(self.waiting) - len(self.numbers))
+        return list(zip(self.waiting, zeros + self.numbers, strict=True))
+
+    def stop_waiting_for(self, value: str, number: int = 0) -> None:
+        records = self.waiting_records()
+        if (value, number) in records:
+            del self.waiting[records.index((value, number))]
+            self.numbers = [one for one in self.numbers if one != number]
         if not self.waiting:
             self.cancel_timer("request", why="every record has an answer")
         else:

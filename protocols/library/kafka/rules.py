@@ -54,7 +54,7 @@ def end_of_epoch(log: Sequence[str], epoch: int) -> int:
     return sum(epoch_of(record) <= epoch for record in log)
 
 
-class Broker(Node["Kafka"]):
+class Broker(Node["Kafka"], added=("numbers",)):
     """Stores a copy of the log; appends records as the leader, or fetches them as a follower."""
 
     chips: ClassVar[tuple[str, ...]] = ()
@@ -79,6 +79,7 @@ class Broker(Node["Kafka"]):
     lagging: set[str] = set()
     proposed_isr: tuple[str, ...] = ()
     unconfirmed: list[int] = []  # offsets
+    numbers: dict[int, int] = {}  # unconfirmed offset -> the producer's number, unless that is 0
     # As a follower, only with a deliberate bug
     trusts_log: bool = False
 
@@ -208,14 +209,17 @@ class Broker(Node["Kafka"]):
             return
         offset = len(self.log)
         self.append([f"{self.leader_epoch}{produce.value}"])
+        if produce.number:
+            self.numbers[offset] = produce.number
         if waits_for_all:
             self.unconfirmed.append(offset)
         else:
-            self.send(
-                sender, Produced(offset, self.log[offset]), narration.why_confirm_at_once(self)
-            )
+            self.confirm(offset, narration.why_confirm_at_once(self))
         self.advance_high_watermark()
         self.answer_fetches()
+
+    def confirm(self, offset: int, why: Explanation) -> None:
+        self.send(PRODUCER, Produced(offset, self.log[offset], self.numbers.pop(offset, 0)), why)
 
     def refuse(self, value: str, error: str, why: Explanation) -> None:
         self.because(why)
@@ -224,7 +228,7 @@ class Broker(Node["Kafka"]):
     def refuse_unconfirmed(self, error: str, why: str) -> None:
         for offset in self.unconfirmed:
             self.send(PRODUCER, Refused(self.log[offset][-1], error), why)
-        self.unconfirmed = []
+        self.unconfirmed, self.numbers = [], {}
 
     @upon(Fetch)
     def on_fetch(self, sender: str, fetch: Fetch) -> None:
@@ -288,8 +292,7 @@ class Broker(Node["Kafka"]):
         self.because(why)
         self.high_watermark = stored
         while self.unconfirmed and self.unconfirmed[0] < stored:
-            offset = self.unconfirmed.pop(0)
-            self.send(PRODUCER, Produced(offset, self.log[offset]), why)
+            self.confirm(self.unconfirmed.pop(0), why)
         self.answer_fetches()
 
     def set_lag_timer(self, follower: str) -> None:
