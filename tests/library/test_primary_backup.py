@@ -175,3 +175,21 @@ def test_a_lost_state_transfer_saves_no_update_but_its_repetition_does(crash, vi
     faults = f"do=crash:b@7&do=recover:b@8&do=drop:p~b.State&do=crash:p@{crash}"
     one = ran(SLUG, f"rejoin=1&live=1&until=40&do=request:c1:update:value=a@0&{faults}")
     assert set(red(one)) == violated
+
+
+REJOINS = (
+    "rejoin=1&patience=60&live=1&until=40&do=request:c1:update:value=a@0"
+    "&do=crash:b@7&do=recover:b@8"
+)
+
+
+def test_a_state_transfer_that_has_arrived_saves_no_update_in_a_later_crash():
+    one = ran(SLUG, f"{REJOINS}&do=crash:b@20&do=recover:b@21&do=crash:p@22")
+    assert red(one) == {"kept": 22}
+
+
+def test_restarts_of_the_receiver_do_not_make_a_state_transfer_overdue():
+    restarts = "do=crash:b@10&do=recover:b@11&do=crash:b@12&do=recover:b@13"
+    delays = "do=delay:p~b.State:6&do=delay:b~p.Join.2:4"
+    one = ran(SLUG, f"{REJOINS}&{restarts}&{delays}&do=crash:p@14")
+    assert not red(one) and state(one, "b")["log"] == ["a@c1.1"]

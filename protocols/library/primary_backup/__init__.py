@@ -126,7 +126,9 @@ def _has_started(_protocol: PrimaryBackup, view: View) -> bool:
 
 def _is_transferring(view: View) -> bool:
     """Whether a state transfer may be on its way to a live server."""
-    return any(may_still_arrive(view, one.id, one, asks_max=1) for one in view.up(Server))
+    sent = Counter(entry for one in view.each(Server) for _, entry in one.records)
+    receivers = (one for one in view.up(Server) if one.logs_received < sent[one.id])
+    return any(may_still_arrive(view, one.id, one, asks_max=1) for one in receivers)
 
 
 class PrimaryBackup(Protocol, parts=(display, situation)):

@@ -129,7 +129,8 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     log: list[str] = []
     waiting: list[str] = []
     forwarded: list[str] = []  # by the backup; the primary has not copied them yet
-    # ASKED for each Join, and the receiver for each state transfer.
+    logs_received: int = ghost(0, in_events=False)
+    # ASKED for each repeated Join, and the receiver for each state transfer.
     records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @property
@@ -266,15 +267,18 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
         """{self} restarts with an empty log and asks the other server for its log."""
         self.duty = EMPTY
         if self.protocol.rejoin:
-            self.ask_for_log()
+            self.send_join()
         else:
             self.because(narration.why_stay_out(self))
 
     @timeout("join", title="state transfer timeout")
     def ask_for_log(self) -> None:
         """{self} has received no log and asks again."""
-        self.send(self.peer, Join(), narration.why_join(self))
+        self.send_join()
         self.record(ASKED)
+
+    def send_join(self) -> None:
+        self.send(self.peer, Join(), narration.why_join(self))
         self.set_timer("join", self.protocol.patience, why=f"{self.title} asks until it has a log")
 
     @upon(Join)
@@ -294,6 +298,7 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} adopts the log of {sender} and becomes the backup."""
+        self.logs_received += 1
         # The primary may have served alone between its answers to a Join and to the repetition.
         is_behind = self.duty == BACKUP and len(state.log) > len(self.log)
         if self.duty != EMPTY and not is_behind:
