@@ -64,6 +64,9 @@ The master must never remove a live server: a removed tail may still answer quer
 history. A timeout detects crashes reliably only if every heartbeat arrives within a known time. No
 chain is repaired while the master is down, so real systems replicate the master with Paxos or Raft.
 
+The master may also remove a live server that waits for a state transfer, and add it again later.
+That server can then adopt the late transfer, which lacks the updates confirmed in between.
+
 ## How this model differs from its source
 
 This model follows van Renesse and Schneider (2004). The paper assumes that every crash is detected
