@@ -57,3 +57,10 @@ def test_a_confirmation_counts_for_no_other_record_with_the_same_value(acks, fau
     records = "do=request:p:produce:value=a@0&do=request:p:produce:value=a@1"
     player = Player(f"kafka/?acks={acks}&retries=1&live=1&until=50&{records}&{faults}")
     assert f"confirmed and kept {copies} copies of record a" in player.situation["text"]
+
+
+def test_a_late_duplicate_of_a_confirmation_counts_for_no_later_record():
+    records = "do=request:p:produce:value=a@0&do=request:p:produce:value=a@10"
+    faults = "do=drop:p~b1.Produce.2&do=copy:b1~p.Produced&do=delay:b1~p.Produced*2:10"
+    player = Player(f"kafka/?retries=1&live=1&until=60&{records}&{faults}")
+    assert "confirmed and kept 2 copies of record a" in player.situation["text"]

@@ -77,9 +77,8 @@ This model follows Vanlightly's description of Kafka's replication protocol with
 - The producer learns the leader from the controller instead of a broker. With “Repeat records”, as
   in free play, it sends an unconfirmed record again, so the log may contain the record twice.
   Kafka's idempotent producer (enable.idempotence), which prevents that, is missing.
-- With “Repeat records”, the producer starts to number its records when two waiting records have the
-  same value, and each confirmation names the number. Until then it compares only values, so a late
-  confirmation of a record for which it no longer waits can count for a new one with that value.
+- With “Repeat records”, the producer numbers its records, and each confirmation names the number.
+  Otherwise it tells its records apart only by their values.
 - The operating system never flushes the page cache by itself.
 - In a controlled shutdown, a broker stops without waiting for the controller to move the
   leadership. The controller then keeps the broker fenced until the broker starts again.

@@ -16,7 +16,7 @@ class Produce(Message, label="Produce {value}", says="Append record {value}", ad
     """The producer sends a record to the broker that it believes to be the leader."""
 
     value: str
-    number: int = 0  # tells records with the same value apart
+    number: int  # tells records with the same value apart
 
 
 class Produced(Message, added=("number",)):
@@ -24,7 +24,7 @@ class Produced(Message, added=("number",)):
 
     offset: int
     record: str
-    number: int = 0  # from the Produce message
+    number: int  # from the Produce message
 
 
 class Refused(

@@ -33,14 +33,14 @@ class Producer(Node["Kafka"], added=("number", "numbers")):
     leader: str = durable(FIRST_LEADER)
     leader_epoch: int = durable(1)
     waiting: list[str] = []
-    number: int = durable(0)  # of the latest record; 0 while their values tell the records apart
-    numbers: list[int] = []  # of the last records in `waiting`; those before them have number 0
+    number: int = durable(0)  # of the latest record; 0 without retries
+    numbers: list[int] = []  # with retries: of the records in `waiting`
     confirmed: list[tuple[int, str]] = ghost([])  # offset and record
 
     @request("Send a record", value=tuple(ascii_lowercase))
     def produce(self, value: str) -> None:
         """{self} sends record {value}."""
-        if self.protocol.retries and (self.number or value in self.waiting):
+        if self.protocol.retries:
             self.number += 1
             self.numbers.append(self.number)
         self.send(self.leader, Produce(value, self.number), narration.why_send_record(self))
@@ -92,8 +92,7 @@ class Producer(Node["Kafka"], added=("number", "numbers")):
 
     def waiting_records(self) -> list[tuple[str, int]]:
         """The value and the number of each."""
-        zeros = [0] * (len(self.waiting) - len(self.numbers))
-        return list(zip(self.waiting, zeros + self.numbers, strict=True))
+        return list(zip(self.waiting, self.numbers or [0] * len(self.waiting), strict=True))
 
     def stop_waiting_for(self, value: str, number: int = 0) -> None:
         records = self.waiting_records()
