@@ -71,9 +71,10 @@ that runs as two copies, a twin, can propose a second block.
 This model follows Buterin and Griffith (2017), who leave open how blocks are made. Here, the
 validators take turns to propose one block per epoch, and vote after a third of the epoch. Of
 equally long chains, they take the newest. They persist all they know. The page names the guilty,
-but their stake still counts. With “Go on and catch up”, a validator asks for what it has missed
-(Fetch). It forgets old votes, so accountable safety is judged only for a recent fork, and it
-proposes no block while 20 blocks wait for finality.
+but their stake still counts. In the paper, a validator never reverts a final checkpoint. Here,
+after a conflict, it follows the highest justified checkpoint even on the other branch. With “Go on
+and catch up”, a validator asks for what it has missed (Fetch). It forgets old votes, so accountable
+safety is judged only for a recent fork, and it proposes no block while 20 blocks wait for finality.
 
 In the paper and in Ethereum, validators join, leave and earn rewards. That allows a long-range
 attack: validators that have withdrawn their stake finalise another branch from an old checkpoint,

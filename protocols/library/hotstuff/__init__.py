@@ -85,10 +85,12 @@ never contradicts itself after a restart.
 ## How this model differs from its source
 
 This model follows Yin and others (2019): chained HotStuff, with a new leader in every view. The
-paper also lets a working leader stay, and its basic version commits within one view. With “Timeout
-doubles without a limit”, as in the paper and in free play, the timeout becomes long enough for any
-delay. Otherwise it doubles at most five times, or three times with “Go on and catch up”, and a slow
-network can prevent every commit.
+paper also lets a working leader stay, and its basic version commits within one view. Algorithm 3 of
+the PODC paper has “same” and the strict rule, and Algorithm 4 the relaxed rule. In Algorithm 3,
+every replica sends a NewView after every view; here, a replica that votes enters the next view
+without one. With “Timeout doubles without a limit”, as in the paper and in free play, the timeout
+becomes long enough for any delay. Otherwise it doubles at most five times, or three times with “Go
+on and catch up”, and a slow network can prevent every commit.
 
 The paper leaves open how commands arrive, and keeps the replicas in one view by the growing
 timeout. Parley adds Status for this, which goes from all replicas to all, so its cost is not
@@ -112,7 +114,7 @@ signatures.
 - M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta, I. Abraham: HotStuff: BFT Consensus with
   Linearity and Responsiveness. PODC, 2019. https://doi.org/10.1145/3293611.3331591
 - M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta, I. Abraham: HotStuff: BFT Consensus in the Lens
-  of Blockchain. arXiv 1803.05069, 2018. The longer version, with the algorithms.
+  of Blockchain. arXiv 1803.05069, 2018. The longer version, with further proofs.
   https://arxiv.org/abs/1803.05069
 - N. Giridharan, F. Suri-Payer, M. Ding, H. Howard, I. Abraham, N. Crooks: BeeGees: Stayin' Alive in
   Chained BFT. PODC, 2023. https://doi.org/10.1145/3583668.3594572

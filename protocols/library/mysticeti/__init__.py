@@ -42,7 +42,8 @@ history. Only the guarantee of progress needs timely messages.
 
 With the default timing, round 1 begins at tick 0, round 2 at tick 4, and so on. To make D3 omit A2,
 drop the message with A2 to D, or delay it by 5 ticks or more. A link writes this as
-do=drop:a~d.Block.2. An honest validator always refers to its own block.
+do=drop:a~d.Block.2. An honest validator always refers to its own block of the round before, if it
+has made one.
 
 A traitor can change three fields for each receiver. With payload=b, it sends A2′ in place of A2.
 With omits=c, the block does not refer to C1. With extends=b, it refers to A1′ in place of A1. A
@@ -55,8 +56,10 @@ This model follows Babel and others (2023), with the decision rules as Sui's cod
 paper allows several leaders in a round, and adds a fast path for some transactions. Here, all
 validators have the same stake, and take turns as the only leader of a round. A quorum is all but f
 of them. A timer paces the rounds, so a block refers to one block of each author whose block of the
-round before has arrived by then. In Sui, a block can also refer to older rounds, which orders late
-blocks too.
+round before has arrived by then. In the paper and in Sui, a block can also refer to older rounds,
+which orders late blocks too. The paper's validators also wait, until a timeout, for a quorum of
+votes for the leader block. Here they do not, so a traitor and late votes can prevent the direct
+commit of an honest leader's block, however long the timeout is.
 
 With “Go on and catch up”, a validator repeats its block while it lacks a quorum, and makes no
 blocks for rounds that are already decided. A leader block orders only the last six rounds before

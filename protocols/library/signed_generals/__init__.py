@@ -50,10 +50,11 @@ To delay an order by one round, the traitors need the signature of one more trai
 ## How this model differs from its source
 
 This model follows the algorithm SM(m) of Lamport, Shostak and Pease (1982). In the paper, a
-lieutenant relays a new order immediately; here he waits for the next round. The paper lets traitors
-forge each other's signatures. Parley's traitors are weaker: a lieutenant cannot change an order
-even if the commander is a traitor too. Parley also lets you delay or drop a loyal general's
-message, which the paper's proof excludes.
+lieutenant relays a new order immediately; here he waits for the next round. The paper allows any
+fixed choice between two orders; here it is retreat. The paper lets traitors forge each other's
+signatures. Parley's traitors are weaker: a lieutenant cannot change an order even if the commander
+is a traitor too. Parley also lets you delay or drop a loyal general's message, which the paper's
+proof excludes.
 
 ## What to look for
 

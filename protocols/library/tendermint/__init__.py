@@ -63,7 +63,8 @@ validator that ignores its lock in a later round.
 
 This model follows Buchman, Kwon and Milosevic (2018). In the paper, votes count by voting power;
 here, all validators are equal. A vote contains the value, not its hash, so a validator can
-precommit and decide without the proposal.
+precommit and decide without the proposal. If a traitor sends two different prevotes or precommits
+in one round, a validator counts only the first; in the paper, each counts for its value.
 
 In the paper, a gossip layer brings every message to every validator in the end, which costs more
 messages. Here, each vote is sent directly, and a proposer sends the prevotes for a remembered value
