@@ -276,6 +276,12 @@ STALLS = [
         "The bounded version spreads nothing after its last round.",
         lambda run: not run.scenario.values["endless"] and was_asked(run, "write"),
     ),
+    Stall(
+        ("paxos",),
+        ("decided", NEW_REQUEST),
+        "The proposer's timeout is shorter than a ballot.",
+        lambda run: run.scenario.protocol.wait < run.scenario.protocol.think + 4,
+    ),
 ]
 
 
