@@ -200,3 +200,11 @@ def test_pbft_replicas_that_catch_up_in_a_view_change_still_replace_its_crashed_
     faults = [*(f"drop:{one}.Commit" for one in links), "lag:0,1~2,3:7:Executed", "crash:1@10"]
     run = play("pbft", 120, [request("pbft", 1), *faults, request("pbft", 20)])
     assert inside(run) and state(run, "client")["results"] == {"a": 1, "b": 2, "c": 3}
+
+
+def test_a_pbft_backup_keeps_a_pre_prepare_that_overtakes_its_new_view():
+    """With each NewView a tick slower than the PrePrepare after it, every view would fail."""
+    lags = [f"lag:{link}:2:NewView" for link in ("0/1,2,3", "1/2,3", "2/3")]
+    run = play("pbft", 120, ["crash:0@0", "recover:0@30", *lags])
+    assert inside(run) and state(run, "client")["results"] == {"a": 1}
+    assert state(run, "2")["entered"] == 1

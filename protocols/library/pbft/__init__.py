@@ -77,7 +77,7 @@ paper sets no limit.
 Without “Go on and catch up”, a crash erases a replica's state, there are no checkpoints, and every
 new view starts again at sequence number 1. With it, no replica repeats a lost vote. Instead, the
 primary has a view timeout too, and a new view collects new votes. A replica that is behind fetches
-operations, not a copy of the state.
+operations, not a copy of the state. A backup keeps a PrePrepare that arrives before its NewView.
 
 ## What to look for
 

@@ -136,6 +136,15 @@ def why_ignore_below_watermark(me: RecoveringReplica, message: PrePrepare) -> Ex
     return _ignores(me, message, f"the stable checkpoint covers sequence number {message.number}")
 
 
+def why_keep_pre_prepare(me: Replica, message: PrePrepare) -> Explanation:
+    keeps = f"{me.title} keeps the PrePrepare until it enters view {message.view}."
+    return Explanation(f"{me.title} has not received the NewView of view {message.view}", "", keeps)
+
+
+def why_check_kept(me: Replica) -> str:
+    return f"{me.title} enters view {me.view}, and checks each PrePrepare that it has kept."
+
+
 def why_send_checkpoint(me: Replica, number: int) -> Explanation:
     return Explanation(f"{me.title} has executed all operations up to number {number}", STABLE)
 

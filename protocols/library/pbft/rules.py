@@ -89,6 +89,9 @@ class Replica(Executor["PBFT"]):
         """The replica has entered this view, and has not asked to leave it."""
         return self.view == self.entered == view
 
+    def may_enter(self, view: int) -> bool:
+        return view > self.entered and view >= self.view
+
     # Normal case (§4.2)
 
     @upon(Request)
@@ -287,7 +290,7 @@ class Replica(Executor["PBFT"]):
     def on_new_view(self, sender: str, message: NewView) -> None:
         """{self} enters view {view} with {sender} as the primary."""
         proofs = message.wanted
-        if message.view <= self.entered or message.view < self.view:
+        if not self.may_enter(message.view):
             self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(message.view):
             self.because(narration.why_ignore_new_view_of_backup(self, sender, message))
