@@ -14,3 +14,11 @@ def test_progress_is_pending_while_no_quorum_is_left(slug, one, two):
     assert player.pending() == ["progress"]
     player.do(f"recover:{one}").wait(25)
     assert not any(player.wait(1).pending() for _ in range(16))
+
+
+def test_progress_of_mysticeti_is_pending_while_every_slot_is_skipped():
+    leaders = enumerate("dabc" * 3, 4)
+    late = [f"delay:{one}~{to}.Block.{at}:5" for at, one in leaders for to in "abcd" if to != one]
+    player = Player("&do=".join(["mysticeti/?endless=1&live=1&until=60", *late]))
+    assert player.pending() == ["progress"]
+    assert not player.wait(25).pending()

@@ -270,7 +270,7 @@ class Mysticeti(Protocol, parts=(display, situation)):
         stalled = [
             one
             for one in view.correct(Validator)
-            if one.round - one.next_slot > finality.RECENT_TURNS * self.n
+            if one.round - round_of(one.final[-1]) > finality.RECENT_TURNS * self.n
             or one.repeats == STALLED_REPEATS
         ]
         return still_missing(stalled, "ordered a block recently")

@@ -37,7 +37,8 @@ def author_of(block: str) -> str:
 
 @lru_cache(CACHED_NAMES)
 def round_of(block: str) -> int:
-    return int(without_hash(block)[1:].strip("′″"))
+    """Also for a name as `shown` gives it."""
+    return int(without_hash(block)[1:].strip("′″*"))
 
 
 def with_hash(block: str, parents: Parents) -> str:
