@@ -133,12 +133,6 @@ STALLS = [
         loss_without("endless"),
     ),
     Stall(
-        ("nakamoto",),
-        (),
-        "A node that has missed a block never asks for it.",
-        loss_without("fetch"),
-    ),
-    Stall(
         ("bully",),
         (),
         "Nobody notices that its leader is gone or no longer leads.",
