@@ -209,3 +209,9 @@ def test_a_write_in_flight_from_a_crashed_client_does_not_count_as_failed():
     player = Player(SLUG).add("delay:c1~storage.Write:60", "crash:c1@6").wait(15)
     assert player.situation["text"].endswith("C1 crashed, but its write is still on its way.")
     assert player.wait(60).situation["text"] == "The Storage accepted value a (token 1)."
+
+
+def test_a_late_write_of_an_earlier_change_does_not_count_for_the_last_attempt():
+    player = Player(f"{SLUG}/?retry=15&live=1&until=60&do=request:c1:change:value=a@0")
+    player.add("delay:c1~storage.Write:90", "request:c1:change:value=b@30", "crash:c1@31")
+    assert player.situation["text"].endswith("C1 crashed, and its last attempt stored nothing.")

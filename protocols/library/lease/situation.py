@@ -139,7 +139,7 @@ def _remarks(view: NetworkView) -> Iterator[str]:
     for one in view.each(Client):
         has_tried = one.id in served or one.id == view.requested
         if has_tried and one.id in view.faulty and one.attempt_token not in stored:
-            if any(sent.sender == one.id for sent in view.in_flight(Write)):
+            if any(sent.message.token == one.attempt_token for sent in view.in_flight(Write)):
                 yield f"{one.title} crashed, but its write is still on its way."
             else:
                 yield f"{one.title} crashed, and its last attempt stored nothing."
