@@ -493,3 +493,11 @@ def test_a_charge_that_the_gateway_never_learns_of_is_inconsistent():
 def test_a_client_that_was_told_of_a_review_has_not_given_up():
     player = Player("payments/?net=4&attempts=1&errors=1&live=1&until=200")
     assert player.situation["text"].endswith("A person must check order 1.")
+
+
+@pytest.mark.parametrize(
+    ("heal", "said"), [(150, "A person must check order 1."), (190, "has given up on order 1.")]
+)
+def test_a_client_gives_up_only_if_its_last_attempt_gets_no_answer(heal, said):
+    player = Player("payments/?net=4&attempts=1&errors=1&live=1&until=200")
+    assert player.add("cut:client/gateway@103", f"heal@{heal}").situation["text"].endswith(said)

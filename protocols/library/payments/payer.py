@@ -17,6 +17,7 @@ from .messages import (
     FAILED,
     REFUND,
     REUSED,
+    REVIEW,
     SUCCEEDED,
     Answer,
     Pay,
@@ -33,6 +34,7 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
 
     extra: int = durable(0)  # payments that it has started after the planned ones
     results: dict[str, str] = ghost({}, in_events=False)  # what it was told about each key
+    in_review: str = ghost("", in_events=False)  # the latest key whose answer was a review
 
     @property
     def payments(self) -> int:
@@ -71,6 +73,8 @@ class Payer(RepeatingClient["Payments"], added=("extra",)):
         self.note_result(answer.key, answer.status, busy=BUSY, misuse=REUSED)
         if self.told in (SUCCEEDED, FAILED):
             self.results[self.key] = self.told
+        elif (answer.key, answer.status) == (self.key, REVIEW):
+            self.in_review = self.key
 
     @request("Ask for a refund")
     def refund(self) -> None:

@@ -168,8 +168,8 @@ def _running(protocol: Payments, view: NetworkView) -> str:
 def _settled(protocol: Payments, view: NetworkView) -> str:
     said = result_of(protocol, view)
     last = max(view.each(Payer), key=lambda one: one.payments)
-    # A payer with attempts left has not given up: the Gateway has told it of the review.
-    if last.told == REVIEW and (protocol.payments(view) > 1 or last.tries < protocol.tries):
+    # REVIEW and GIVEN_UP are the same value, so `told` does not show whether an answer came.
+    if last.told == REVIEW and (protocol.payments(view) > 1 or last.in_review == last.key):
         return as_far_as_fits(said, f"A person must check {payment_of(last.key)}.")
     if protocol.payments(view) > 1 and last.told == FAILED:
         return as_far_as_fits(said, f"The payment for {payment_of(last.key)} has failed.")
