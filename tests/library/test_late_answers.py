@@ -33,3 +33,10 @@ def test_the_way_out_ends_the_retries(slug, query):
 def test_late_answers_after_a_pause_are_no_problem(slug, node):
     player = Player(f"{slug}/?live=1&until=200&do=pause:{node}@1-70")
     assert not any("after the timeout" in text for _, _, text in player.situations())
+
+
+def test_an_order_goes_on_if_only_some_answers_are_late(slug):
+    player = Player(f"{slug}/?net=2-3&live=1&until=600")
+    late = [text for _, _, text in player.situations() if "after the timeout" in text]
+    assert late and all(text.endswith("keeps retrying for order 1.") for text in late)
+    assert not player.pending()

@@ -1,4 +1,4 @@
-"""A workflow that cannot go on, because a round trip takes longer than the server's timeout."""
+"""A workflow that repeats a task, because a round trip takes longer than the server's timeout."""
 
 from __future__ import annotations
 
@@ -46,7 +46,9 @@ def answers_too_late(view: NetworkView) -> Problem | None:
     else:
         return None
     said = f"The answers of {name} arrive after the timeout"
-    return Problem("Waiting", f"{said}, so order {server.instance} cannot go on.", way_out, said)
+    # If the delays vary, the answer to a later attempt can still arrive in time.
+    retries = f"The Server keeps retrying for order {server.instance}."
+    return Problem("Waiting", f"{said}. {retries}", way_out, said)
 
 
 def _keeps_happening(late: list[int], current: int) -> bool:
