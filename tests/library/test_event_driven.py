@@ -430,3 +430,16 @@ def test_a_note_is_deleted_if_its_author_is_deleted_between_publishing_and_stori
 def test_an_event_that_will_still_be_processed_is_not_stuck(query):
     player = Player(f"{SLUG}/?attempts=1&story=user&live=1&until=60&{query}")
     assert not player.pending() and "Stuck" not in {word for _, word, _ in player.situations()}
+
+
+def test_a_partition_elsewhere_does_not_make_a_late_delivery_stuck():
+    player = Player(f"{SLUG}/?attempts=1&story=user&live=1&until=15")
+    player.add("delay:broker~notes.Deliver:20", "cut:client/notifier@1")
+    assert player.word == "" and "yet to process 1 event" in player.situation["text"]
+    assert not player.wait(20).pending()
+
+
+def test_a_dead_letter_waits_for_its_paused_subscriber():
+    player = Player(f"{SLUG}/?story=user&live=1&until=100&do=pause:notes@1-150")
+    assert player.word == "Waiting" and "Notes Service" in player.causes
+    assert player.wait(60).word == "" and not player.pending()

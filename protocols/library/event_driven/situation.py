@@ -39,6 +39,10 @@ def how_things_stand(protocol: EventDriven, view: NetworkView) -> str | Problem:
     # The kernel repairs all causes at once: the broker gives up on a subscriber that stays away.
     if problem := _event_waits(protocol, view) or _no_answer(protocol, view) or _no_ack(view):
         return problem._replace(way_out=None, kind=problem.sentence)
+    for name, event in dead:
+        if name in view.paused and not _is_poison(name, event):
+            said = f"{view.name_of(name)} cannot process {_quoted(event)} until it resumes."
+            return Problem("Waiting", said, kind=said)
     if problem := _wrong_answer(view):
         return problem
     if poisoned := [event for name, event in dead if _is_poison(name, event)]:
@@ -80,8 +84,14 @@ def _has_copy(view: NetworkView, subscriber: str, event: str) -> bool:
     if event in view.get(subscriber, Subscriber).to_do and subscriber not in view.down:
         return True
     receivers = {subscriber, *broker.protocol.consumers_of(subscriber)} - view.down
-    on_its_way = {one.message.event for one in view.in_flight(Deliver) if one.receiver in receivers}
-    if event in on_its_way and not (view.partitioned or subscriber in view.down):
+    if view.partitioned:
+        receivers = {one for one in receivers if view.reaches(one, subscriber)}
+    on_its_way = {
+        one.message.event
+        for one in view.in_flight(Deliver)
+        if one.receiver in receivers and (view.reaches(*one[:2]) or not view.partitioned)
+    }
+    if event in on_its_way and subscriber not in view.down:
         return True
     line, attempts = broker.queue.get(subscriber, []), broker.protocol.attempts
     is_queued = any(one == event and made < attempts for _, one, made in line)
