@@ -208,3 +208,18 @@ def test_a_pbft_backup_keeps_a_pre_prepare_that_overtakes_its_new_view():
     run = play("pbft", 120, ["crash:0@0", "recover:0@30", *lags])
     assert inside(run) and state(run, "client")["results"] == {"a": 1}
     assert state(run, "2")["entered"] == 1
+
+
+@pytest.mark.parametrize(("lag", "until"), [(60, 700), (300, 4500)])
+def test_the_view_timeout_of_pbft_doubles_until_it_suffices_for_a_slow_network(lag, until):
+    run = play("pbft", until, [f"lag:0/1/2/3:{lag}"])
+    assert inside(run) and state(run, "client")["results"] == {"a": 1}
+
+
+def test_a_pbft_replica_that_catches_up_returns_to_the_shortest_view_timeout():
+    """Replica 3 executes only reported operations in six views. Then a view change needs it."""
+    faults = ["lag:0,1,2~3:1000:Commit"]
+    for view, at in enumerate(range(60, 420, 60)):
+        faults += [f"cut:client/{view % 4}@{at}", request("pbft", at), f"heal@{at + 55}"]
+    run = play("pbft", 470, [*faults, "crash:2@420", "cut:client/0@420", request("pbft", 420)])
+    assert inside(run) and len(state(run, "client")["results"]) == 8

@@ -46,6 +46,10 @@ primary of the next view sends a NewView message, and the next view begins. The 
 propose every prepared operation again with the same sequence number. If the proofs name different
 operations for one sequence number, the proof of the highest view counts.
 
+Each failed view doubles the timeout, until the replica executes an operation. The timeout thus
+becomes long enough for a slow network. After many failed views, the replicas may wait for a long
+time, even if the network has been repaired.
+
 ## How a replica catches up
 
 With “Go on and catch up”, the client repeats a request until it has a result, and the replicas
@@ -71,8 +75,7 @@ prove their sender guilty. This needs signed messages, which this page assumes.
 This model follows Castro and Liskov (1999), in the version with signatures. The client signs all
 its operations before the run starts. A lying replica can therefore propose an operation too early,
 but cannot invent an operation. A backup does not forward a request to the primary, because the
-client repeats its request to all replicas. The view timeout doubles only a few times, where the
-paper sets no limit.
+client repeats its request to all replicas.
 
 Without “Go on and catch up”, a crash erases a replica's state, there are no checkpoints, and every
 new view starts again at sequence number 1. With it, no replica repeats a lost vote. Instead, the

@@ -27,7 +27,6 @@ if TYPE_CHECKING:
 
 CHECKPOINT_NUMBERS = 4  # sequence numbers from one checkpoint to the next
 BATCH_OPERATIONS = 12  # in one message to a replica that is behind
-DOUBLINGS_MAX = 3  # of the view timeout
 
 
 class Checkpoint(
@@ -188,7 +187,7 @@ class RecoveringReplica(Replica, added=("early",)):
 
     def set_view_timer(self, why: str) -> None:
         """The primary times out too, but later: its request may be the one that f others need."""
-        doublings = min(self.failed, DOUBLINGS_MAX) + self.is_primary()
+        doublings = self.failed + self.is_primary()
         self.set_timer("patience", self.protocol.patience * 2**doublings, why=why)
 
     def proof(self) -> Certificates:
@@ -286,6 +285,7 @@ class RecoveringReplica(Replica, added=("early",)):
             return
         new = self.executed[before:]
         self.because(narration.why_catch_up(self, new))
+        self.failed = 0
         self.pending = [op for op in expected if op not in new]
         for op in expected:
             if op in new:

@@ -237,7 +237,7 @@ class Replica(Executor["PBFT"]):
     def send_view_change(self, view: int, why: Explanation) -> None:
         """Leaves the view, and tells all replicas which operations are prepared here."""
         self.view = view
-        self.failed = min(self.failed + 1, 6)
+        self.failed += 1
         self.wanted.setdefault(view, {})[self.id] = self.proof()
         self.because(narration.why_ask_for_view(self, why))
         self.cancel_timer("patience", why=f"{self.title} has asked for view {view}")
