@@ -193,3 +193,9 @@ def test_restarts_of_the_receiver_do_not_make_a_state_transfer_overdue():
     delays = "do=delay:p~b.State:6&do=delay:b~p.Join.2:4"
     one = ran(SLUG, f"{REJOINS}&{restarts}&{delays}&do=crash:p@14")
     assert not red(one) and state(one, "b")["log"] == ["a@c1.1"]
+
+
+def test_a_duplicate_of_a_state_transfer_does_not_count_for_the_next_one():
+    again = "do=crash:b@15&do=recover:b@16&do=delay:p~b.State.2:1&do=crash:p@18"
+    one = ran(SLUG, f"{REJOINS}&do=copy:p~b.State&{again}")
+    assert not red(one) and state(one, "b")["log"] == ["a@c1.1"]

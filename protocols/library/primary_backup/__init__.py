@@ -109,7 +109,20 @@ from .._shared.lost_updates import lost_everywhere, may_still_arrive
 from .._shared.repeated_updates import applied_twice
 from . import display, situation
 from .presets import PRESETS
-from .rules import BACKUP, EMPTY, Ack, Client, Copy, Done, Forward, Join, Server, State, Update
+from .rules import (
+    BACKUP,
+    EMPTY,
+    RECEIVED,
+    Ack,
+    Client,
+    Copy,
+    Done,
+    Forward,
+    Join,
+    Server,
+    State,
+    Update,
+)
 
 
 def _has_confirmed(_protocol: PrimaryBackup, view: View) -> bool:
@@ -124,10 +137,20 @@ def _has_started(_protocol: PrimaryBackup, view: View) -> bool:
     return any(one.doing or one.promised for one in view.up(Client))
 
 
+def _missing_transfers(view: View, receiver: Server) -> int:
+    """Counts in the order of time, so that a duplicate stands for no later transfer."""
+    sender = view.get(receiver.peer, Server)
+    changes = [(at, 1) for at, entry in sender.records if entry == receiver.id]
+    changes += [(at, -1) for at, entry in receiver.records if entry == RECEIVED]
+    missing = 0
+    for _, change in sorted(changes):
+        missing = max(missing + change, 0)
+    return missing
+
+
 def _is_transferring(view: View) -> bool:
     """Whether a state transfer may be on its way to a live server."""
-    sent = Counter(entry for one in view.each(Server) for _, entry in one.records)
-    receivers = (one for one in view.up(Server) if one.logs_received < sent[one.id])
+    receivers = (one for one in view.up(Server) if _missing_transfers(view, one))
     return any(may_still_arrive(view, one.id, one, asks_max=1) for one in receivers)
 
 

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 PRIMARY, BACKUP, ALONE = "primary", "backup", "alone"
 EMPTY = "empty"  # the duty of a restarted server until it has the other server's log
+RECEIVED = "received"
 
 
 class Update(AboutUpdate, label="Update {what}", says="Please apply my update {value}"):
@@ -129,8 +130,7 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     log: list[str] = []
     waiting: list[str] = []
     forwarded: list[str] = []  # by the backup; the primary has not copied them yet
-    logs_received: int = ghost(0, in_events=False)
-    # ASKED for each repeated Join, and the receiver for each state transfer.
+    # ASKED for each repeated Join, the receiver for each State sent, RECEIVED for each received.
     records: list[tuple[int, Any]] = ghost([], in_events=False)
 
     @property
@@ -298,7 +298,7 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     @upon(State)
     def on_state(self, sender: str, state: State) -> None:
         """{self} adopts the log of {sender} and becomes the backup."""
-        self.logs_received += 1
+        self.record(RECEIVED)
         # The primary may have served alone between its answers to a Join and to the repetition.
         is_behind = self.duty == BACKUP and len(state.log) > len(self.log)
         if self.duty != EMPTY and not is_behind:
