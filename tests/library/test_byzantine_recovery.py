@@ -223,3 +223,9 @@ def test_a_pbft_replica_that_catches_up_returns_to_the_shortest_view_timeout():
         faults += [f"cut:client/{view % 4}@{at}", request("pbft", at), f"heal@{at + 55}"]
     run = play("pbft", 470, [*faults, "crash:2@420", "cut:client/0@420", request("pbft", 420)])
     assert inside(run) and len(state(run, "client")["results"]) == 8
+
+
+def test_a_pbft_backup_also_keeps_an_early_pre_prepare_without_catch_up():
+    lags = [f"lag:{link}:2:NewView" for link in ("1/2,3", "2/3")]
+    run = Player("&do=".join(["pbft/?live=1&until=120", "crash:0@0", *lags])).run
+    assert inside(run) and state(run, "client")["results"] == {"a": 1}

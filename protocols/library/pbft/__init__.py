@@ -75,12 +75,13 @@ prove their sender guilty. This needs signed messages, which this page assumes.
 This model follows Castro and Liskov (1999), in the version with signatures. The client signs all
 its operations before the run starts. A lying replica can therefore propose an operation too early,
 but cannot invent an operation. A backup does not forward a request to the primary, because the
-client repeats its request to all replicas.
+client repeats its request to all replicas. A backup keeps a PrePrepare that arrives before its
+NewView.
 
 Without “Go on and catch up”, a crash erases a replica's state, there are no checkpoints, and every
 new view starts again at sequence number 1. With it, no replica repeats a lost vote. Instead, the
 primary has a view timeout too, and a new view collects new votes. A replica that is behind fetches
-operations, not a copy of the state. A backup keeps a PrePrepare that arrives before its NewView.
+operations, not a copy of the state.
 
 ## What to look for
 

@@ -85,7 +85,7 @@ class PersistentClient(Client["PBFT"]):
         self.set_timer("retry", 2 * self.protocol.patience, why=why)
 
 
-class RecoveringReplica(Replica, added=("early",)):
+class RecoveringReplica(Replica):
     """Persists what it has voted for, takes checkpoints, and asks for what it has missed."""
 
     chips = ("last_executed", "view")
@@ -103,7 +103,6 @@ class RecoveringReplica(Replica, added=("early",)):
     checkpoints: dict[str, int] = {}  # the newest of each replica
     reports: dict[str, dict[int, str]] = {}
     timed: int = 0  # the view for whose beginning the view timeout was set
-    early: dict[tuple[int, int], str] = {}  # PrePrepares that have overtaken their NewView
 
     @started
     def on_start(self) -> None:
@@ -170,10 +169,6 @@ class RecoveringReplica(Replica, added=("early",)):
         """{self} accepts operation {op} for sequence number {number} from {sender}."""
         if message.number <= self.stable:
             self.because(narration.why_ignore_below_watermark(self, message))
-        elif self.may_enter(message.view) and sender == self.primary(message.view):
-            # Nobody repeats a PrePrepare. Keeping it is safe, because the network may delay it too.
-            self.early.setdefault((message.view, message.number), message.op)
-            self.because(narration.why_keep_pre_prepare(self, message))
         else:
             super().on_pre_prepare(sender, message)
 
@@ -222,11 +217,6 @@ class RecoveringReplica(Replica, added=("early",)):
         self.accepted = {}
         self.votes = {key: who for key, who in self.votes.items() if key[1] >= message.view}
         super().enter_view(message)
-        early, self.early = self.early, {}
-        for (view, number), op in early.items():
-            self.on_pre_prepare(self.primary(view), PrePrepare(view, number, op))
-        if early:
-            self.narrate(narration.why_check_kept(self))
 
     def _only_repeats(self, message: Message | None) -> bool:
         """A new view votes again on executed operations. Diagrams draw these votes as quiet."""

@@ -56,7 +56,7 @@ class NewView(Message, label="NewView: view {view}"):
     proposed: tuple[str, ...] = signed()
 
 
-class Replica(Executor["PBFT"]):
+class Replica(Executor["PBFT"], added=("early",)):
     """Votes on sequence numbers, and executes the committed operations in their order."""
 
     chips = ("executed", "view")
@@ -71,6 +71,7 @@ class Replica(Executor["PBFT"]):
     pending: list[str] = []
     wanted: dict[int, dict[str, Certificates]] = {}
     failed: int = 0
+    early: dict[tuple[int, int], str] = {}  # PrePrepares that have overtaken their NewView
 
     @property
     def replicas(self) -> tuple[str, ...]:
@@ -122,7 +123,11 @@ class Replica(Executor["PBFT"]):
     def on_pre_prepare(self, sender: str, message: PrePrepare) -> None:
         """{self} accepts operation {op} for sequence number {number} from {sender}."""
         watermark = max(self.committed, default=0) + NUMBER_MAX
-        if not self.is_active_in(message.view):
+        if self.may_enter(message.view) and sender == self.primary(message.view):
+            # Nobody repeats a PrePrepare. Keeping it is safe, because the network may delay it too.
+            self.early.setdefault((message.view, message.number), message.op)
+            self.because(narration.why_keep_pre_prepare(self, message))
+        elif not self.is_active_in(message.view):
             self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(self.view):
             self.because(narration.why_ignore_backup(self, message))
@@ -315,6 +320,11 @@ class Replica(Executor["PBFT"]):
         else:
             for number, op in proposed:
                 self.send_prepare(number, op)
+        early, self.early = self.early, {}
+        for (its_view, number), op in early.items():
+            self.on_pre_prepare(self.primary(its_view), PrePrepare(its_view, number, op))
+        if early:
+            self.narrate(narration.why_check_kept(self))
 
 
 def proposals(wanted: tuple[tuple[str, Certificates], ...]) -> tuple[str, ...]:
