@@ -17,7 +17,7 @@ from protocols.services.verb_agreement import quantity_or_no
 from protocols.services.workflow_history import Activity, HistoryEvent
 from protocols.services.workflow_orders import Client, Service, Worker
 
-from .._shared.late_answers import Server
+from .._shared.workflow_timeouts import Server
 
 PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
 REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.workflow_situation import current_order, order_situation
 
-from .._shared.late_answers import answers_too_late
+from .._shared.workflow_timeouts import answers_too_late
 from .rules import CANCELLED, EXPIRED, Counter, Payment
 
 if TYPE_CHECKING:

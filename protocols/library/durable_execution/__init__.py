@@ -149,7 +149,7 @@ from protocols.services.workflow_orders import Client, GetResult, Service
 from protocols.services.workflow_situation import next_customer
 from protocols.services.workflow_view import wrong_effects
 
-from .._shared.late_answers import Server
+from .._shared.workflow_timeouts import Server
 from . import display, situation
 from .presets import PRESETS
 from .rules import (

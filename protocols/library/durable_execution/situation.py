@@ -10,7 +10,7 @@ from protocols.services.workflow_messages import REFUSED
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import current_order, order_situation
 
-from .._shared.late_answers import answers_too_late
+from .._shared.workflow_timeouts import answers_too_late
 from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, Coder, Notification
 
 if TYPE_CHECKING:
