@@ -77,7 +77,7 @@ def test_nobody_waits_for_a_client_that_crashes_after_success(start, client):
         ("durable-execution/?poll=1", [RESULT_DROPPED], "“Process payment” took 2 attempts."),
         ("durable-execution/?poll=1", ["crash:worker@6", "recover:worker@9"], "needed a replay"),
         ("durable-execution/?poll=1", ["request:customer:next_order@40"], "once for this order"),
-        ("coffee-shop/?comes=60", [], "The order has expired."),
+        ("coffee-shop/?comes=60", [], "has expired without a pickup."),
     ],
 )
 def test_the_headline_says_how_the_request_has_ended_and_why(start, faults, part):
