@@ -24,7 +24,7 @@ def may_still_arrive(
     if not sent:
         return False
     last_sent = max(sent)
-    return sum(at > last_sent and entry == ASKED for at, entry in receiver.records) <= asks_max
+    return [entry for at, entry in receiver.records if at > last_sent].count(ASKED) <= asks_max
 
 
 def lost_everywhere(

@@ -152,8 +152,8 @@ def leaks(story: Story) -> list[Change]:
             other_receivers = tuple(node for node in far if node != sent.receiver)
             closed = ((far, near), (other_senders, far), (near, other_receivers))
             cuts = (do.Cut(pair, True, sent.at) for pair in closed if all(pair))
-            added = (do.Heal(sent.at), *cuts, story.cut._replace(at=end.at + 1))
-            found.append(Change(sent.at, added))
+            again = story.cut._replace(at=end.at + 1)
+            found.append(Change(sent.at, (do.Heal(sent.at), *cuts, again)))
     return [*dict.fromkeys(found)]
 
 
