@@ -38,8 +38,8 @@ def _inversion(client: Client) -> Problem | None:
     for first, second in reads_older_than("read", client):
         if second == len(client.done) - 1:
             new, old = client.done[first][2], client.done[second][2]
-            said = f"The Client has read {new}, and then the older value {old}: "
-            return Problem("Inconsistent", f"{said}its write of {new} never finished.")
+            said = f"The Client has read value {new}, then the older value {old}. "
+            return Problem("Inconsistent", f"{said}The write of value {new} never finished.")
     return None
 
 
