@@ -107,7 +107,9 @@ def unusual_setting(slug: str, rng: Random) -> Scenario:
     """With any values and a slow network, so timeouts may be shorter than a round trip."""
     drawn = (_with_guarantees(slug, {}, 0.5, rng, _any_value) for _ in range(rng.choice((1, 12))))
     # Many settings tolerate next to nothing, so half of the runs take the most tolerant of several.
-    protocol = max(filter(None, drawn), key=lambda one: len(one.budget().free))
+    protocol = max(
+        [*filter(None, drawn)] or [free_play(slug).protocol], key=lambda one: len(one.budget().free)
+    )
     return _on_random_network(free_play(slug)._replace(protocol=protocol), rng.randint(1, 5), rng)
 
 
