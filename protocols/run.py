@@ -18,7 +18,7 @@ from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.simulation.event import Event, canonical_with_end
+from protocols.kernel.simulation.event import Event, canonical_with_end, honest_name
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.story.facts.violations import is_only_pending
@@ -64,6 +64,7 @@ class Run:
             live.events,
             replay,
             delay_max=scenario.network.hi,
+            seed=scenario.seed,
             effective=live.world.effective,
             moved={*live.schedule.delays, *live.schedule.delivers, *live.schedule.copies},
         )
@@ -303,7 +304,7 @@ class Run:
 
     def _when(self, kinds: frozenset[str], name: str) -> int | None:
         for event in self.events:
-            if event.kind in kinds and (event.message == name or _subject(event) == name):
+            if event.kind in kinds and name in (event.message, honest_name(event), _subject(event)):
                 return event.at
         return None if self.done else self.world.now + 1
 

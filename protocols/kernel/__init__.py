@@ -12,6 +12,7 @@ from protocols.kernel.authoring.given_state import given_state
 from protocols.kernel.authoring.handler import on_round, recovered, request, started, timeout, upon
 from protocols.kernel.authoring.message import Arrow, Message, Sending, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
+from protocols.kernel.authoring.named_lie import NoLie, lie_of
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node import Explanation, Node, Reason, buffered, durable, ghost
 from protocols.kernel.authoring.node_status import Lasting, Status, Waits
@@ -77,6 +78,7 @@ __all__ = [
     "Mutation",
     "Network",
     "NetworkView",
+    "NoLie",
     "Node",
     "Period",
     "Phase",
@@ -110,6 +112,7 @@ __all__ = [
     "formula",
     "ghost",
     "given_state",
+    "lie_of",
     "listed",
     "liveness",
     "message_phase",

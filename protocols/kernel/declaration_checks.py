@@ -23,16 +23,18 @@ from protocols.kernel.authoring.given_state import completed
 from protocols.kernel.authoring.handler import MARK
 from protocols.kernel.authoring.message import Domain, Message
 from protocols.kernel.authoring.mutation import Mutation
+from protocols.kernel.authoring.named_lie import NamedLie, NoLie
 from protocols.kernel.authoring.node import CONTEXT, Buffered, Durable, Ghost, Node
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.preset import Accident, Group, Preset
 from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.seat import Seat
-from protocols.kernel.authoring.strategy import Strategy
+from protocols.kernel.authoring.strategy import Strategy, person
 from protocols.kernel.common.author_lines import place_of, source
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake, Refused
 from protocols.kernel.common.source_modules import modules_with
-from protocols.kernel.scenario.intervention_grammar import NODE
+from protocols.kernel.scenario.intervention import NOTHING
+from protocols.kernel.scenario.intervention_grammar import ID, NODE
 from protocols.kernel.scenario.link_parser import parse_scenario
 
 Kind = type[Protocol]
@@ -81,7 +83,7 @@ def check(protocol: Kind, known: Iterable[str]) -> None:
     """Raises Misdeclared for the first mistake. `known` lists the slugs of all protocols."""
     for look in (
         _attributes, _properties, _missing, _parameters, _messages, _fields, _handlers, _signatures,
-        _narrations, _calls, _seats, _names, _default_run, _free_play, _usual_requests,
+        _narrations, _calls, _seats, _names, _default_run, _free_play, _usual_requests, _lies,
     ):  # fmt: skip
         for wrong in look(protocol):
             raise wrong
@@ -550,6 +552,31 @@ def _usual_requests(protocol: Kind) -> Wrong:
             yield Misdeclared(f"{said} {_known(args[one.request])}", protocol, name)
         if not _takes(one.recipients, 1):
             said = f"`{name}` must take the view. Write `def {name}(self, view)`."
+            yield Misdeclared(said, protocol, name)
+
+
+def _lies(protocol: Kind) -> Wrong:
+    taken = {NOTHING, "twins", person.__name__, *protocol.strategies()}
+    for name, one in vars(protocol).items():
+        if not isinstance(one, NamedLie | NoLie):
+            continue
+        for role in one.roles if isinstance(one, NamedLie) else (one.role,):
+            if not (isinstance(role, type) and any(issubclass(r, role) for r in protocol.roles)):
+                said = (
+                    f"`{name}` is about {getattr(role, '__name__', repr(role))}, which is no role."
+                )
+                known = _known(each.__name__ for each in protocol.roles)
+                yield Misdeclared(f"{said} {known}", protocol, name)
+        if isinstance(one, NoLie):
+            presets = [preset.name for preset in protocol.presets]
+            if one.preset and one.preset not in presets:
+                said = f"There is no preset “{one.preset}”. {_known(presets)}"
+                yield Misdeclared(said, protocol, name)
+        elif one.name in taken or not re.fullmatch(ID, one.name):
+            said = f"A link cannot name the lie “{one.name}”. Use small letters, digits and _,"
+            yield Misdeclared(f"{said} and none of {', '.join(sorted(taken))}.", protocol, name)
+        elif not _takes(one.forge, 0):
+            said = f"`{name}` must take only the lie. Write `def {name}(lie)`, without `self`."
             yield Misdeclared(said, protocol, name)
 
 

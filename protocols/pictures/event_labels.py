@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.values import FrozenDict, FrozenList, text
+from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.cut_links import partition_text
 from protocols.run import Run
@@ -135,6 +136,8 @@ def honest_values(lie: Event) -> str:
     """The values that an honest node would have sent in place of the falsified ones."""
     assert lie.honest is not None
     assert lie.body is not None
+    if lie.honest.kind != lie.body.kind:
+        return "nothing" if lie.honest is NO_MESSAGE else lie.honest.kind
     return ", ".join(text(pair[1]) for pair in lie.honest.pairs() if pair not in lie.body.pairs())
 
 

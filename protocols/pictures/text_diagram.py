@@ -8,7 +8,6 @@ from __future__ import annotations
 from textwrap import wrap
 from typing import Any, Final
 
-from protocols.kernel.authoring.strategy import title_of
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import is_second_copy, second_copy
 from protocols.kernel.simulation.event import Event, sides_of
@@ -41,6 +40,7 @@ from protocols.pictures.walls import Cross, find_crosses, wall_gaps
 from protocols.run import Run, why_unjudged
 from protocols.story.facts.faults import stops_lying
 from protocols.story.facts.folds import Fold
+from protocols.story.words.lies import strategy_title
 
 TEXT_COLUMNS: Final = 100
 ROWS_A_HEAD: Final = 40
@@ -232,7 +232,7 @@ class Drawing:
             case "node-turned" if stops_lying(event, self.run.scenario.do):
                 line, sign, words = TRAITOR, "⚑", FAULT_WORDS["truthful"].verb
             case "node-turned":
-                strategy = title_of(self.run.scenario.protocol.strategies()[more["strategy"]])
+                strategy = strategy_title(self.run.scenario.protocol, more["strategy"])
                 line, sign, words, tone = TRAITOR, "⚑", f"traitor: {strategy}", "warn"
             case "clock-changed":
                 sign, tone = "◷", "warn"

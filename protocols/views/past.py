@@ -43,6 +43,7 @@ class Past:
         self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
         self.waits: Waits | None = None  # of the node that has changed last
         self.down = self.paused = self.traitors = self.crashed = self.faulty = frozenset[str]()
+        self.liars = frozenset[str]()  # the traitors that the protocol reads as ordinary nodes
         self.twins: Mapping[str, Sides] = {}
         self.expects_traitors = Fault.TRAITOR in machine.protocol.faults
         self.unstarted = frozenset(machine.places)  # that have neither started nor crashed
@@ -116,10 +117,15 @@ class Past:
         return self._honest.get((event.message or "").partition("*")[0])
 
     def view_of(self, nodes: dict[str, Node[Any]]) -> View:
-        """These nodes with the faults so far. To code that expects no traitor, a twin is none."""
-        if self.twins and not self.expects_traitors:
+        """These nodes with the faults so far. Code that expects no traitor gets none."""
+        if not self.expects_traitors:
             return View(nodes, self.down, self.crashed, frozenset(), quiet=False, idle=False)
         return View(nodes, self.down, self.faulty, self.traitors, quiet=False, idle=False)
+
+    def judged_view(self, nodes: dict[str, Node[Any]], *, idle: bool) -> View:
+        """These nodes as the properties get them."""
+        traitors = self.traitors - self.liars
+        return View(nodes, self.down, self.crashed | traitors, traitors, idle, idle)
 
     def is_repetition(self, send: Event) -> bool:
         """Whether the sender's role says that the message only repeats what is settled."""
@@ -170,6 +176,8 @@ class Past:
                 self.faulty |= {node}
                 if sides := sides_of(event):
                     self._add_twin(node, sides)
+                if not self.expects_traitors:
+                    self.liars = self.traitors.difference(self.twins)
             case "node-paused":
                 self.paused |= {node}
             case "node-resumed":

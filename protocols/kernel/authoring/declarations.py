@@ -10,6 +10,7 @@ from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases
 from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.formula import Formula
 from protocols.kernel.authoring.free_play import FreePlay, UsualRequest
+from protocols.kernel.authoring.named_lie import NamedLie, NoLie
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.property import Property
 from protocols.kernel.authoring.situation import DeclaredSituation
@@ -27,6 +28,8 @@ OF_PROTOCOL: Final = (
     DeclaredLabels,
     DeclaredEvidence,
     TryThis,
+    NamedLie,
+    NoLie,
     StateView,
     Property,
     Formula,

@@ -34,6 +34,7 @@ class Traffic(typing.Protocol):
     """The messages, timers and partitions up to the moment."""
 
     def sent(self, kind: type[Message], *, lost: bool) -> Iterable[Sent[Any]]: ...
+    def lies(self, kind: type[Message]) -> Iterable[Sent[Any]]: ...
     def timers_of(self, node: str) -> Iterable[str]: ...
     @property
     def blocked(self) -> frozenset[tuple[str, str]]: ...
@@ -89,6 +90,14 @@ class NetworkView(View):
     def lost(self, kind: type[M]) -> list[Sent[M]]:
         """For each channel, the latest message of this class that was dropped; the oldest first."""
         return list(self._traffic.sent(kind, lost=True))
+
+    def lies(self, kind: type[M]) -> list[Sent[M]]:
+        """For each channel, the latest message of this class that a named lie has made or withheld.
+
+        The oldest comes first. `cause` is empty once it has arrived; otherwise it is “is on its
+        way”, “was withheld”, or as for a lost message. It stays after the lying has stopped.
+        """
+        return list(self._traffic.lies(kind))
 
     def timers(self, node: Named) -> set[str]:
         """The names of the node's timers that are set."""

@@ -8,6 +8,7 @@ traitors without code of its own.
 from __future__ import annotations
 
 import re
+import typing
 from collections.abc import Callable, Hashable
 from typing import Any, NamedTuple
 
@@ -19,6 +20,9 @@ from protocols.kernel.common.randomness import keyed
 class Lie(NamedTuple):
     """A message that a traitor is about to send: the honest message, its receiver, the traitor's
     node.
+
+    Under `@lie_of`, `repetition` counts the earlier lies about an equal message to that receiver,
+    and `is_single` says that the user has chosen this message alone.
     """
 
     message: Message
@@ -26,6 +30,19 @@ class Lie(NamedTuple):
     receiver_index: int
     node: Node[Any]
     key: tuple[int, str]
+    repetition: int = 0
+    is_single: bool = False
+
+    @property
+    def deceives(self) -> bool:
+        """For a lie to half of the nodes: whether the receiver is the first, third, … of its role.
+
+        A message that the user has chosen always deceives.
+        """
+        places = self.node.protocol.places
+        role = places[self.to].seat.role
+        alike = [one for one in self.node.others if places[one].seat.role is role]
+        return self.is_single or self.to in alike[::2]
 
     def pick(self, options: tuple[Hashable, ...], purpose: str) -> Hashable:
         """A random option, which depends on the seed and the message's name alone."""
@@ -49,7 +66,16 @@ def strategy(forge: Forge) -> Strategy:
     return Strategy(forge.__name__, " ".join((forge.__doc__ or "").split()), forge)
 
 
-def title_of(one: Strategy) -> str:
+class Documented(typing.Protocol):
+    """A strategy or a named lie."""
+
+    @property
+    def name(self) -> str: ...
+    @property
+    def doc(self) -> str: ...
+
+
+def title_of(one: Documented) -> str:
     """The first sentence of the docstring without its full stop; without a docstring, the name."""
     first = re.split(r"\.(?: (?=[A-Z])|$)", one.doc, maxsplit=1)[0]
     return first or one.name.replace("_", " ")

@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Stimulus
+from protocols.kernel.authoring.named_lie import lies_of_role
 from protocols.kernel.authoring.node import Effect, Node, State, Toss
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Nature, Property, View
@@ -78,6 +79,11 @@ class StateMachine:
             for copy in (node, second_copy(node))
         }
         """the nodes that make records, each with the number of that field"""
+        self.lies = {
+            node: lies_of_role(type(protocol), place.seat.role)
+            for node, place in self.places.items()
+        }
+        """the named lies of each node"""
         self.weight = 0
         """how many values the states hold together, estimated from a sample"""
         self._states: list[State] = []

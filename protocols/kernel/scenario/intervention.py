@@ -78,13 +78,17 @@ class Copy(NamedTuple):
 
 
 class Say(NamedTuple):
-    """A traitor sends these values instead; `fields` None: it sends nothing."""
+    """A traitor sends these values instead, or tells the named `lie`; `fields` None: it sends
+    nothing.
+    """
 
     message: str
     fields: Args | None
+    lie: str = ""
 
     def __str__(self) -> str:
-        return f"say:{self.message}:{NOTHING if self.fields is None else print_args(self.fields)}"
+        said = NOTHING if self.fields is None else self.lie or print_args(self.fields)
+        return f"say:{self.message}:{said}"
 
 
 class Crash(NamedTuple):
@@ -152,7 +156,7 @@ class Pause(NamedTuple):
 
 
 class Traitor(NamedTuple):
-    """From this tick on, a strategy replaces the messages that the node sends."""
+    """From this tick on, a strategy or a named lie replaces the messages that the node sends."""
 
     node: str
     strategy: str

@@ -51,9 +51,9 @@ GRAMMAR: Final[dict[str, tuple[str, str, Build]]] = {
         lambda m: do.Copy(_name(m[1]), int(m[2] or 1)),
     ),
     "say": (
-        "say:MESSAGE:FIELD=VALUE,… or say:MESSAGE:nothing",
-        rf"say:({MSG}):({do.NOTHING}|{ARGS})",
-        lambda m: do.Say(_name(m[1]), None if m[2] == do.NOTHING else _args(m[2])),
+        "say:MESSAGE:FIELD=VALUE,… or say:MESSAGE:nothing or say:MESSAGE:LIE",
+        rf"say:({MSG}):(?:({ARGS})|({ID}))",
+        lambda m: _say(_name(m[1]), m[2], m[3]),
     ),
     "crash": (
         "crash:NODE@TICK or crash:NODE@MESSAGE",
@@ -163,6 +163,12 @@ def _speed(text: str) -> int:
         said = f"A clock cannot run at {_short(text)} % of real speed."
         raise LimitReached(said, f"From 1 to {clock_speed_max} %.")
     return int(text)
+
+
+def _say(message: str, fields: str | None, lie: str) -> do.Say:
+    if fields:
+        return do.Say(message, _args(fields))
+    return do.Say(message, None) if lie == do.NOTHING else do.Say(message, (), lie)
 
 
 def _args(text: str) -> do.Args:

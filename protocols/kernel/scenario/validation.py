@@ -13,9 +13,11 @@ from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault, in_order
 from protocols.kernel.authoring.message import Message
+from protocols.kernel.authoring.named_lie import lies_of, lies_of_role
 from protocols.kernel.authoring.parameter import whole_number
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
+from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.errors import BadParameter, LinkFull, Malformed, NotEnabled
 from protocols.kernel.common.limits import interventions_max
 from protocols.kernel.common.twins import identity
@@ -48,6 +50,8 @@ def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # no
     """The intervention in its canonical form. Raises Malformed or NotEnabled with the reason."""
     if isinstance(wanted, do.Twin):  # it needs no declaration
         return _twin(protocol, wanted)
+    if isinstance(wanted, do.Traitor | do.Say) and _is_about_named_lie(protocol, wanted):
+        return _named_lie(protocol, wanted)
     needed = MENU.get(do.kind_of(wanted))
     if needed and needed not in protocol.faults:
         known = ", ".join(in_order(protocol.faults))
@@ -97,6 +101,45 @@ def legal(protocol: Protocol, wanted: do.Intervention) -> do.Intervention:  # no
         case do.Heal():
             pass
     return wanted
+
+
+def _is_about_named_lie(protocol: Protocol, wanted: do.Traitor | do.Say) -> bool:
+    if Fault.TRAITOR not in protocol.faults:
+        return bool(lies_of(type(protocol)))
+    if isinstance(wanted, do.Say):
+        return bool(wanted.lie)
+    return wanted.strategy not in protocol.strategies() and bool(lies_of(type(protocol)))
+
+
+def _named_lie(protocol: Protocol, wanted: do.Traitor | do.Say) -> do.Traitor | do.Say:
+    """A traitor with the strategy `person` lies only in single messages, or has stopped lying."""
+    places, strategies = protocol.places, []
+    if isinstance(wanted, do.Say):
+        kind = _message(protocol, places, wanted.message, wanted)
+        seat, name = places[identity(wanted.message.partition("~")[0])].seat, wanted.lie
+    else:
+        kind, seat, name = None, _node(places, wanted.node, wanted).seat, wanted.strategy
+        strategies = list(protocol.strategies())
+    lies = lies_of_role(type(protocol), seat.role)
+    allowed = [one.name for one in lies.values() if not kind or issubclass(kind, one.kinds)]
+    if name in allowed or (allowed and not kind and name == person.__name__):
+        return wanted
+    where = f" in {kind.kind}" if kind else ""
+    said = f"{seat.title} has no lie “{name}”{where}" if name else "only a named lie is possible"
+    if allowed or strategies:
+        raise NotEnabled(f"{wanted}: {said}.", f"Allowed: {', '.join(allowed + strategies)}.")
+    raise NotEnabled(f"{wanted}: {said}.", f"It has none{where}. {_all_lies(protocol)}".rstrip())
+
+
+def _all_lies(protocol: Protocol) -> str:
+    """“Allowed: other_command for s1, s2 in AppendEntries.”"""
+    found = []
+    for one in lies_of(type(protocol)).values():
+        places = protocol.places.items()
+        if nodes := [node for node, place in places if issubclass(place.seat.role, one.roles)]:
+            kinds = ", ".join(kind.kind for kind in one.kinds)
+            found.append(f"{one.name} for {', '.join(nodes)} in {kinds}")
+    return f"Allowed: {'; '.join(found)}." if found else ""
 
 
 def _known(what: str, name: str, allowed: Iterable[str], wanted: do.Intervention) -> None:

@@ -47,7 +47,9 @@ class Event(NamedTuple):
     `message`, `sender`, `receiver`, `body` belong to messages; `honest` is the message that a
     traitor should have sent. `by` says why a message was dropped (you, partition, crash, loss,
     late). `cause` names the event that caused this one. `state` holds the changed fields. `more`
-    holds what only this kind has (timer, due, round, request, …). `text` is the author's sentence.
+    holds what only this kind has (timer, due, round, request, …). For a named lie, that is its name
+    `lie`, and the honest message's name if this one `replaces` it with another kind or `follows` it
+    as a further message, whose `honest` is NO_MESSAGE. `text` is the author's sentence.
     `text`, `why`, `rule` and a property's `reason` are not part of the digest. Nor is
     `countdown`: the own deadline and the longest duration of a timer that the page shows. Nor is
     `withheld`: the receivers and messages that a twin's copy did not send to the other side.
@@ -131,6 +133,17 @@ def sides_of(event: Event) -> Sides | None:
     """Who talks to the first and to the second copy, if the event sets that for a twin."""
     sides = dict(event.more).get("sides") if event.kind == "node-turned" else None
     return (tuple(sides[0]), tuple(sides[1])) if sides else None
+
+
+def lie_named(event: Event) -> str:
+    """The name of the lie that has changed, withheld or added the event's message; else empty."""
+    return str(dict(event.more).get("lie", "")) if event.honest else ""
+
+
+def honest_name(event: Event) -> str | None:
+    """The name of the message that an honest node would send in this step, as `say` has it."""
+    details = dict(event.more)
+    return details.get("replaces") or details.get("follows") or event.message
 
 
 def copied_node(event: Event) -> str | None:

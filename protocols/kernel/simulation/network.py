@@ -15,16 +15,18 @@ from protocols.kernel.authoring.node import Send
 from protocols.kernel.common.randomness import keyed
 from protocols.kernel.common.twins import identity, receiving_copy
 from protocols.kernel.common.values import new_tuple
+from protocols.kernel.execution.lie_step import NO_MESSAGE, Told
 from protocols.kernel.simulation.event import Event
-from protocols.kernel.simulation.live_run import DELIVERY, LiveRun
-from protocols.kernel.simulation.traitor_lies import sent_by_traitor
+from protocols.kernel.simulation.live_run import DELIVERY, LiveRun, numbered
+from protocols.kernel.simulation.traitor_lies import named_lie, sent_by_traitor
 from protocols.kernel.simulation.world_state import Flight, Pair
 
 
 def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
     """Sends one message, or withholds it; returns the message's name.
 
-    What the copy of a twin sends to the other side is no event, and has the empty name.
+    What the copy of a twin sends to the other side is no event, and has the empty name. Of the
+    messages of a named lie, it is that of the last one that was sent.
     """
     world = live.world
     receiver, message, channel, why, rule = send
@@ -35,8 +37,10 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
         pair, ends = (identity(node), receiver), (node, copy)
         receiver, channel = copy, f"{node}~{copy}.{message.kind}"
     k = world.numbers[channel] = world.numbers.get(channel, 0) + 1
-    place = world.places[pair] = world.places.get(pair, 0) + 1
     name = channel if k == 1 else f"{channel}.{k}"
+    if pair[0] in world.traitors and (lie := named_lie(live, node, name, send))[1]:
+        return _send_lie(live, node, name, send, cause, *lie)
+    place = world.places[pair] = world.places.get(pair, 0) + 1
     honest = None
     if pair[0] in world.traitors:
         spoken = sent_by_traitor(live, node, name, send)
@@ -58,11 +62,59 @@ def send_message(live: LiveRun, node: str, send: Send, cause: str) -> str:
     return name
 
 
-def _withhold(live: LiveRun, node: str, name: str, send: Send, cause: str) -> None:
-    withheld, kind = live.world.withheld, send.message.kind
-    withheld[kind] = withheld.get(kind, 0) + 1
+def _send_lie(
+    live: LiveRun, node: str, name: str, send: Send, cause: str, lie: str, sent: list[Told]
+) -> str:
+    """A message of another kind, and a further one, is named after what it really is.
+
+    The honest message still uses its number, so that a `say` about it stays valid.
+    """
+    world, last = live.world, name
+    for to, said, honest in sent:
+        receiver = receiving_copy(world.twins, node, to)
+        if receiver is None:
+            continue
+        pair, more = (identity(node), to), {"lie": lie} if honest else {}
+        place = world.places[pair] = world.places.get(pair, 0) + 1
+        if said is None:
+            _withhold(live, node, name, send._replace(to=receiver), cause, tuple(more.items()))
+            continue
+        last = name
+        if honest is NO_MESSAGE or said.kind != send.message.kind:
+            channel = f"{node}~{receiver}.{said.kind}"
+            world.numbers[channel] = world.numbers.get(channel, 0) + 1
+            last = numbered(channel, world.numbers[channel])
+            more["follows" if honest is NO_MESSAGE else "replaces"] = name
+        if "replaces" in more:
+            _count_unsent(live, send.message)
+        world.sent += 1
+        event = Event(world.now, "message-sent", node, last, node, receiver, said, honest)
+        reason = {} if honest is NO_MESSAGE else {"why": send.why, "rule": send.rule}
+        live.events.append(event._replace(cause=cause, more=tuple(more.items()), **reason))
+        _fly(live, last, pair, (node, receiver), said, place)
+        if last in live.schedule.copies:
+            _duplicate(live, last, pair, (node, receiver), said, place)
+        if last in live.schedule.crashes_after:
+            break
+    return last
+
+
+def _withhold(
+    live: LiveRun,
+    node: str,
+    name: str,
+    send: Send,
+    cause: str,
+    more: tuple[tuple[str, str], ...] = (),
+) -> None:
+    _count_unsent(live, send.message)
     event = Event(live.world.now, "message-withheld", node, name, node, send.to, cause=cause)
-    live.events.append(event._replace(honest=send.message, why=send.why, rule=send.rule))
+    live.events.append(event._replace(honest=send.message, why=send.why, rule=send.rule, more=more))
+
+
+def _count_unsent(live: LiveRun, message: Message) -> None:
+    withheld = live.world.withheld
+    withheld[message.kind] = withheld.get(message.kind, 0) + 1
 
 
 def _duplicate(

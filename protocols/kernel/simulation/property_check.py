@@ -13,7 +13,8 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.property import Nature, Violation
 from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.values import new_tuple
-from protocols.kernel.execution.state_machine import GlobalState
+from protocols.kernel.execution.liar_verdicts import among_honest_nodes
+from protocols.kernel.execution.state_machine import GlobalState, Verdicts
 from protocols.kernel.execution.twin_verdicts import TwinViews
 from protocols.kernel.scenario.intervention import FireRunning
 from protocols.kernel.simulation.event import Event, channel_of
@@ -28,13 +29,21 @@ def global_state(live: LiveRun, idle: bool) -> GlobalState:
     quiet = idle and live.schedule.next_tick(world.now) is None
     states = tuple(world.states.values())
     if world.down or world.crashed or world.traitors:
-        traitors = frozenset(world.traitors)
+        traitors = frozenset(world.traitors) - liars(live)
         down, faulty = frozenset(world.down), traitors | world.crashed
         if world.twins:  # properties see only the first copy
             states = states[: len(live.places)]
             down, faulty = down.intersection(live.places), faulty.intersection(live.places)
         return GlobalState(states, down, faulty, traitors, quiet, idle)
     return new_tuple(GlobalState, (states, NOBODY, NOBODY, NOBODY, quiet, idle))
+
+
+def liars(live: LiveRun) -> frozenset[str]:
+    """The traitors that properties read as ordinary nodes, because the protocol expects none."""
+    world = live.world
+    if not world.traitors or Fault.TRAITOR in live.machine.protocol.faults:
+        return NOBODY
+    return frozenset(world.traitors.keys() - world.twins.keys())
 
 
 def twin_views(live: LiveRun, found: GlobalState) -> TwinViews | None:
@@ -80,6 +89,8 @@ def check_properties(live: LiveRun) -> None:
             verdicts = live.machine.judge(found)
     except Exception as error:
         live.raise_bug("in a property", error)
+    if live.world.traitors:
+        verdicts = _naming_honest_nodes(live, found, verdicts)
     # Stored even if the sentences are equal, because a Violation may name other cells now.
     before, live.world.verdicts = live.world.verdicts, verdicts
     if verdicts == before:
@@ -88,6 +99,16 @@ def check_properties(live: LiveRun) -> None:
         old = before[number] if before else ("" if nature is Nature.LIVENESS else None)
         if (old is None) != (verdicts[number] is None):
             _turn(live, number, nature, verdicts[number])
+
+
+def _naming_honest_nodes(live: LiveRun, found: GlobalState, verdicts: Verdicts) -> Verdicts:
+    protocol, lying, worded = live.scenario.protocol, liars(live), list(verdicts)
+    for number, one in enumerate(protocol.properties if lying else ()):
+        if one.nature is Nature.SAFETY and verdicts[number]:
+            said = among_honest_nodes(one, protocol, live.machine.view(found), lying)
+            worded[number] = said or verdicts[number]
+            live.changed = True  # the machine does not know which fields this has read
+    return tuple(worded)
 
 
 def _turn(live: LiveRun, number: int, nature: Nature, verdict: str | None) -> None:

@@ -40,7 +40,7 @@ class Schedule(NamedTuple):
     delivers: dict[str, int]
     lags: dict[tuple[str, str], do.Lag]
     copies: dict[str, int]
-    says: dict[str, do.Args | None]
+    says: dict[str, do.Say]
     crashes_after: dict[str, do.Crash | do.PowerLoss]
     fires: dict[str, int]
     choices: dict[str, str]
@@ -82,7 +82,7 @@ def schedule(scenario: Scenario) -> Schedule:
             for channel in do.channels(one.groups, one.oneway)
         },
         {one.message: one.extra for one in wanted if isinstance(one, do.Copy)},
-        {one.message: one.fields for one in wanted if isinstance(one, do.Say)},
+        {one.message: one for one in wanted if isinstance(one, do.Say)},
         {
             one.after: one
             for one in wanted

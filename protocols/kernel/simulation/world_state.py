@@ -132,6 +132,7 @@ class World:
     dropped: int = 0
     duplicated: int = 0
     withheld: dict[str, int] = field(default_factory=dict)  # by kind of message
+    lies: dict[tuple[str, str, Message], int] = field(default_factory=dict)  # see `Lie.repetition`
     used: dict[AnyFault, int] = field(default_factory=dict)
     hits: set[tuple[str, AnyFault]] = field(default_factory=set)  # a node and a fault that it had
     effective: dict[str, Onset] = field(default_factory=dict)  # by the intervention's text

@@ -159,13 +159,13 @@ from protocols.services.replicated_log import last_term
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display, safety, situation
+from . import display, lies, safety, situation
 from .initial_logs import FIGURE_7, NAMED_LOGS, TERM_MAX, proof_of_unreachability, read_logs
 from .presets import PRESETS
 from .rules import AppendEntries, AppendReply, RequestVote, Server, VoteReply
 
 
-class Raft(Protocol, parts=(display, situation)):
+class Raft(Protocol, parts=(display, lies, situation)):
     """Leader election and log replication, without membership changes and without snapshots."""
 
     title = "Raft"

@@ -113,13 +113,13 @@ from protocols.services.transactions import Transactions
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.honest_sites import among_honest_sites
-from . import display, situation
+from . import display, lies, situation
 from .narration import GRAY
 from .presets import PRESETS
 from .rules import UNLIMITED, Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
 
 
-class TwoPhaseCommit(Transactions, parts=(display, situation)):
+class TwoPhaseCommit(Transactions, parts=(display, lies, situation)):
     """With one coordinator, logs on disk and cooperative termination."""
 
     title = "Two-phase commit"

@@ -93,7 +93,7 @@ class MessageFaults(KeyedRandom):
             self._run.change_message(do.Delay(name, ticks))
 
 
-class Lies(dict[str, do.Args | None]):
+class Lies(dict[str, do.Say]):
     """The schedule's lies, by message. The simulation asks for one as a traitor sends, so it is
     chosen then. A traitor without a strategy mostly treats each receiver in one way.
     """
@@ -119,7 +119,7 @@ class Lies(dict[str, do.Args | None]):
         if way == HONEST or (way != SILENT and not fields):
             return False
         lie = do.Say(str(name), None if way == SILENT else fields)
-        self[lie.message] = lie.fields
+        self[lie.message] = lie
         self._run.record_lie(lie)
         return True
 

@@ -143,6 +143,7 @@ class Row(NamedTuple):
     """A fault. `held` has the statuses that nodes held just before it, such as “leader”.
 
     `hit` is the first message that it dropped, moved or falsified, with the label of its arrow.
+    `lies` has the first message of each named lie that a traitor has told.
     """
 
     fault: int
@@ -153,6 +154,7 @@ class Row(NamedTuple):
     missed_at: int | None = None  # the first request that came while its node was down or paused
     has_erased: bool = False  # some of its node's state
     no_effect: NoEffect | None = None
+    lies: tuple[Event, ...] = ()
 
 
 class Group(NamedTuple):

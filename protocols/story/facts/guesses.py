@@ -71,6 +71,11 @@ def is_office(status_name: str) -> bool:
     return bool(re.fullmatch(r"[a-z]+(?<!ed)(?<!ing)(?<!inside)", status_name))
 
 
+def is_plural_title(title: str) -> bool:
+    """“Order services”, but not “Paxos” or “Flooding consensus”."""
+    return bool(re.search(r"[^osu]s$", title))
+
+
 def names_and_numbers(titles: Iterable[str]) -> re.Pattern[str]:
     """For `shape_of`: the titles of nodes, single capitals and numbers."""
     return re.compile(rf"(?:(?<!\w)(?:{_any_of(titles)}|[A-Z]|{NUMBER})(?!\w)(?:, )?)+")

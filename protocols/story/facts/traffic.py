@@ -10,7 +10,7 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import Sent
 from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.common.values import shallow_copy
-from protocols.kernel.simulation.event import Event, channel_of
+from protocols.kernel.simulation.event import Event, channel_of, honest_name, lie_named
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.world_state import Pair
 
@@ -21,6 +21,8 @@ CAUSES: Final = {
     "loss": "was lost",
     "late": "arrived too late",
 }
+ON_ITS_WAY: Final = "is on its way"
+WITHHELD: Final = "was withheld"
 
 
 class Traffic:
@@ -35,6 +37,7 @@ class Traffic:
         self._timers_read = frozenset[str | None]()  # their nodes
         self._is_loss_read = False
         self._dropped: dict[tuple[Any, ...], Event] = {}
+        self._lies: dict[tuple[Any, ...], tuple[str | None, Sent[Any]]] = {}  # with their names
         self._latest: dict[tuple[Any, ...], Any] = {}  # name, for each channel, timer and choice
 
     def copy(self) -> Self:
@@ -47,6 +50,8 @@ class Traffic:
     def read(self, event: Event) -> None:
         """Reads the next event. The most frequent kinds come first."""
         kind = event.kind
+        if event.honest or (self._lies and event.body):
+            self._follow_lie(event)
         if kind == "message-sent":
             self.flights[event.message] = event
             self._latest[event.node, event.receiver, type(event.body)] = event.message
@@ -61,8 +66,25 @@ class Traffic:
         else:
             self._read_rare(event)
 
+    def _follow_lie(self, event: Event) -> None:
+        message = event.body or event.honest
+        key = (*channel_of(event), type(message))
+        if message and lie_named(event):
+            sent = Sent(*channel_of(event), message, ON_ITS_WAY if event.body else WITHHELD)
+            others = {other: one for other, one in self._lies.items() if other != key}
+            self._lies = others | {key: (event.message, sent)}
+            if (name := honest_name(event)) and dict(event.more).get("replaces"):
+                self._latest[event.node, event.receiver, type(event.honest)] = name
+        elif key in self._lies and self._lies[key][0] == event.message:
+            sent = self._lies[key][1]._replace(cause=self._cause(event))
+            self._lies = self._lies | {key: (event.message, sent)}
+
     def is_read(self, event: Event) -> bool:
         """Whether the event may change messages or timers that a protocol has asked for."""
+        if event.honest and lie_named(event):
+            return True
+        if self._lies and any(name == event.message for name, _ in self._lies.values()):
+            return True
         if event.body is None:
             return event.node in self._timers_read
         return isinstance(event.body, self._kinds_read) or bool(event.by and self._is_loss_read)
@@ -110,9 +132,15 @@ class Traffic:
         for one in (self._dropped if lost else self.flights).values():
             if not isinstance(one.body, kind):
                 continue
-            sender, receiver = channel_of(one)
-            cause = CAUSES[one.by].format(receiver=self._titles[receiver]) if one.by else ""
-            yield Sent(sender, receiver, one.body, cause)
+            yield Sent(*channel_of(one), one.body, self._cause(one))
+
+    def lies(self, kind: type[Message]) -> Iterator[Sent[Any]]:
+        """The latest named lie of this class on each channel."""
+        return (sent for _, sent in self._lies.values() if isinstance(sent.message, kind))
+
+    def _cause(self, event: Event) -> str:
+        receiver = self._titles[channel_of(event)[1]]
+        return CAUSES[event.by].format(receiver=receiver) if event.by else ""
 
     def timers_of(self, node: str) -> Iterable[str]:
         """The names of the node's timers that are set."""

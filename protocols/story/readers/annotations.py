@@ -4,8 +4,9 @@ That is the node's status and what it waits for, if they have changed, the look 
 words at the lifeline, a key moment, the situation, the faults, “Try this”, the buttons, the
 requests that a node would ignore, the changes of the state views, the earlier event that a reason
 refers to, where quiet ticks begin and end, and for a violation the events and the cells that
-contradict each other, and who is guilty, the messages that a twin withholds, and the properties
-that are not judged. It is computed on demand and is no part of the event.
+contradict each other, and who is guilty, the messages that a twin withholds, the named lies that
+are possible, and the properties that are not judged. It is computed on demand and is no part of the
+event.
 """
 
 from __future__ import annotations
@@ -28,14 +29,16 @@ from protocols.kernel.authoring.state_view import MISSING, StateView
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
+from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.execution.state_machine import StateMachine
-from protocols.kernel.simulation.event import Event, channel_of
+from protocols.kernel.simulation.event import Event, channel_of, lie_named
 from protocols.kernel.simulation.world_state import Onset
 from protocols.story.facts.account import Step
 from protocols.story.facts.guesses import DIGITS, in_plural, nodes_in, shape_of
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers import journal
 from protocols.story.readers.guilt import GuiltReader
+from protocols.story.readers.lie_offers import LieOffers
 from protocols.story.readers.moments import EventMoments, is_by_user, present_faults
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.premises import Premises, PremisesAhead, Unjudged
@@ -75,6 +78,7 @@ class Annotations:
         replay: Replay | None = None,
         *,
         delay_max: int = 0,
+        seed: int = 1,
         effective: Mapping[str, Onset] | None = None,
         moved: Container[str | None] = (),
     ) -> None:
@@ -83,7 +87,9 @@ class Annotations:
         `moved` names the messages that are delayed, which their events do not show.
         """
         delay_max = delay_max or machine.protocol.network.hi
-        self._first_reader = partial(_Reader, machine, is_live=bool(replay), delay_max=delay_max)
+        self._first_reader = partial(
+            _Reader, machine, seed, is_live=bool(replay), delay_max=delay_max
+        )
         self._effective = {} if effective is None else effective
         self._moved = moved
         self.journal: list[journal.Entry] = []  # of the events that have been read
@@ -181,7 +187,7 @@ class Annotations:
 class _Reader:
     """Annotates one event after the other."""
 
-    def __init__(self, machine: StateMachine, *, is_live: bool, delay_max: int) -> None:
+    def __init__(self, machine: StateMachine, seed: int, *, is_live: bool, delay_max: int) -> None:
         protocol = machine.protocol
         self._past = Past(machine)
         self._is_live = is_live
@@ -207,6 +213,8 @@ class _Reader:
         self._further = FurtherButtons(protocol, trials) or None
         self._trials = trials if is_live else None
         self._ignored: dict[str, Shown] = {}  # by node
+        has_lies = any(machine.lies.values())
+        self._lies = LieOffers(self._past, seed, is_live=is_live) if has_lies else None
         self._labels = StepLabels(type(protocol))
         self._quiet = QuietTicks(machine, delay_max, is_live=is_live)
         self._phases = declared_in(type(protocol), DeclaredPhases)
@@ -239,6 +247,7 @@ class _Reader:
         made._guilt = self._guilt and self._guilt.copy(made._past)
         made._button = self._button.copy() if self._button else None
         made._further = self._further and self._further.copy()
+        made._lies = self._lies and self._lies.copy(made._past)
         made._ignored = dict(self._ignored)
         made.views = [view.copy(made._past) for view in self.views]
         return made
@@ -260,6 +269,8 @@ class _Reader:
         if kind == "message-sent":
             arrow = news["arrow"] = self._arrow(event)
             self._follow_message(event, number, arrow)
+            if self._lies:
+                news |= self._lies.of_message(event)
         elif kind in HANDLED and (label := self._labels.of_idle_step(past, event)) is not None:
             if label != "" or kind != "timer-fired":
                 return self._read_fully(events, number, omits=omits)
@@ -290,6 +301,7 @@ class _Reader:
             news["arrow"] = self._arrow(original)
         elif kind in ("message-sent", "message-withheld"):
             news["arrow"] = self._arrow(event)
+            news |= self._of_lie(event) if self._lies else {}
         elif kind == "property-violated":
             news["between"] = contradicting(self._past.machine, events, number)
         if self._past.twins:
@@ -302,6 +314,16 @@ class _Reader:
         if node or not is_only_pending(self._past.machine.protocol, event, is_live=self._is_live):
             self._add_views(news, events, number, omits=omits)
         return self._completed(news, events, number, step)
+
+    def _of_lie(self, event: Event) -> Shown:
+        """Of a named lie the label of the honest message; of an honest message a possible lie."""
+        assert self._lies
+        if not (event.body and lie_named(event)) or event.honest is NO_MESSAGE:
+            return self._lies.of_message(event)
+        cause = handled_message(event, self._delivery)
+        sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
+        assert event.honest
+        return {"honest_label": str(event.honest.drawn_as(sending).label or event.honest.kind)}
 
     def _completed(
         self, news: Shown, events: Sequence[Event], number: int, step: Step | None
@@ -364,7 +386,8 @@ class _Reader:
 
     def _note_hit(self, event: Event, number: int, arrow: Shown, *, is_single: bool) -> None:
         is_quiet = arrow["weight"] == "quiet"
-        first = (event.by, event.honest is None, event.sender, event.receiver, is_quiet)
+        lie = event.honest and lie_named(event)
+        first = (event.by, lie, event.sender, event.receiver, is_quiet)
         channel = (first, (first, False) in self._hit)
         if is_single or channel not in self._hit:
             self._hit = self._hit if is_single else self._hit | {channel}
@@ -440,7 +463,7 @@ class _Reader:
             news["button"] = button
         if further := self._further and self._further.read(event, self._past):
             news["further_buttons"] = further
-        return news
+        return news | self._lies.of_step(event, news) if self._lies else news
 
     def _node_news(self, node: str, now: int) -> Shown:
         past, old = self._past, self._now.get(node, NOTHING)

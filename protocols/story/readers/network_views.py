@@ -7,7 +7,7 @@ from typing import Any, Final, Self
 
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node import Node
-from protocols.kernel.authoring.property import Nature, View
+from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.common.values import shallow_copy
@@ -101,7 +101,7 @@ class Moments:
     def moment(self, broken: frozenset[str] = frozenset()) -> NetworkView:
         """The nodes and the network after the last step."""
         past, idle = self.past, self._was_idle
-        view = View(self._nodes, past.down, past.faulty, past.traitors, idle, idle)
+        view = past.judged_view(self._nodes, idle=idle)
         return NetworkView(view, self.traffic, past.paused, broken, self.requested)
 
     def with_one_copy(self, *, second: bool) -> NetworkView:

@@ -70,7 +70,7 @@ class Premises:
             node: self._nodes.get(node) or place.thawed(past.states[node], None)
             for node, place in past.machine.places.items()
         }
-        view = View(self._nodes, past.down, past.faulty, past.traitors, idle, idle)
+        view = past.judged_view(self._nodes, idle=idle)
         self._unmet = [one for one in self._unmet if not self._is_met(one, view)]
         self.unjudged = {one.name: why for one in self._claims if (why := self._why(one, view))}
         self._is_outdated = False

@@ -41,9 +41,9 @@ def request_button(protocol: Protocol) -> RequestButton | None:
     return usual and RequestButton(protocol, usual)
 
 
-def usual_request_of(protocol: Protocol) -> UsualRequest | None:
-    """The request of the main button."""
-    return next(iter(_usual_requests(protocol)), None)
+def usual_request_of(protocol: Protocol, name: str = "") -> UsualRequest | None:
+    """The request of the main button, or that of any button with this name."""
+    return next((one for one in _usual_requests(protocol) if name in ("", one.request)), None)
 
 
 def _usual_requests(protocol: Protocol) -> list[UsualRequest]:

@@ -20,6 +20,7 @@ from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
 from protocols.kernel.common.sentences import fitted, without_remark
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
+from protocols.kernel.execution.liar_verdicts import among_honest_nodes
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
@@ -188,6 +189,8 @@ class SituationReader:
     def _own(self, view: NetworkView) -> str | Problem | None:
         if self._declared is None:
             return None
+        if view.broken and self._moments.past.liars:  # as in `_of_both_copies`
+            return Problem("Broken")
         stated = _checked(self._declared.describe(self._protocol, view), self._protocol)
         if view.paused and isinstance(stated, Problem) and _only_repairs(stated.way_out):
             stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
@@ -236,6 +239,9 @@ class SituationReader:
             return old  # as in `_general`
         if not reason:
             return old._replace(is_over=True)
+        if liars := self._moments.past.liars:
+            view = self._moments.moment()
+            reason = among_honest_nodes(one, self._protocol, view, liars) or reason
         # After a repair, old timers and messages can bring a violation back for a moment.
         is_same = self._was_repaired or not old.is_over
         began = (self._moments.now, reason) if old.is_over else (old.at, old.first_reason)

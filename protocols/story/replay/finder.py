@@ -10,6 +10,7 @@ from itertools import groupby, pairwise
 from typing import Any, Concatenate, Final, ParamSpec, TypeVar
 
 from protocols.kernel.common.limits import ticks_max
+from protocols.kernel.simulation.event import lie_named
 from protocols.story.facts.account import (
     BLOCKED,
     SEVERITY,
@@ -189,7 +190,9 @@ class Finder:
             return row
         hits = history.hits[fault]
         row = row._replace(has_more_hits=len(hits) > 1, is_late=hits[-1].event.by == "late")
-        return row._replace(hit=(hit.event, hit.label))
+        lies = {lie_named(one.event): one.event for one in reversed(hits) if lie_named(one.event)}
+        told = sorted(lies.values(), key=lambda one: one.at)
+        return row._replace(hit=(hit.event, hit.label), lies=tuple(told))
 
     def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
         """It is followed only to the end of the watched ticks in which it begins."""

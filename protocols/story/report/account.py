@@ -211,5 +211,6 @@ def line_json(line: Line) -> Json:
     label = REPAIR_LABELS.get(line.repair.partition(":")[0])
     repair = label and {"label": label, "do": [line.repair]}
     made = line._asdict() | {"changes": list(line.changes), "repair": repair}
-    optional = {"parts": list(made.pop("parts")), "is_over": made.pop("is_over")}
+    optional = {key: made.pop(key) for key in ("is_over", "is_unexpected")}
+    optional["parts"] = list(made.pop("parts"))
     return made | {key: value for key, value in optional.items() if value}

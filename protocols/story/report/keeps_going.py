@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from protocols.kernel.authoring.named_lie import lies_of
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.execution.state_machine import StateMachine
@@ -19,14 +20,14 @@ RESTS_WITHIN_EVENTS: Final = 1_000
 def keeps_going(protocol: type[Protocol]) -> bool:
     """Whether the free play takes requests or never comes to rest. Otherwise it decides once.
 
-    Only a protocol with strategies is simulated to find that out.
+    Only a protocol with strategies or named lies is simulated to find that out.
     """
     scenario = free_play_scenario(protocol)._replace(until=protocol.horizon)
     if usual_request_of(scenario.protocol):
         return True
     if scenario.protocol.rounds():
         return False
-    if not protocol.strategies():
+    if not (protocol.strategies() or lies_of(protocol)):
         return False  # a trial would show a mistake in a handler as one of loading the file
     try:
         with muted(protocol):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import Any, Final
 
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.declarations import declared_in
@@ -13,13 +13,14 @@ from protocols.kernel.authoring.fault import Fault, in_order
 from protocols.kernel.authoring.handler import Request
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION
+from protocols.kernel.authoring.named_lie import lies_of, roles_without_lie
 from protocols.kernel.authoring.node import HiddenName, Node
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.preset import Preset
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.state_warning import state_warning
-from protocols.kernel.authoring.strategy import Strategy, title_of
+from protocols.kernel.authoring.strategy import Documented, title_of
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.values import plain
 from protocols.kernel.scenario.intervention import kind_of
@@ -36,6 +37,14 @@ from protocols.story.report.keeps_going import keeps_going
 from protocols.story.words.events import intervention_sentence
 from protocols.story.words.tolerance import tolerance
 from protocols.views.default_view import has_wide_view, shows_raw_fields, views_of
+
+TOLERANT_SCENARIOS: Final = {
+    "Consensus": {
+        "label": "See PBFT withstand a lying primary",
+        "query": "pbft/?f=1&requests=1&patience=8&seed=1&do=traitor:0:equivocate",
+    }
+}
+"""by family: the preset in which another protocol tolerates a traitor"""
 
 
 def describe(
@@ -66,6 +75,7 @@ def describe(
         "messages": [_message(kind) for kind in protocol.messages],
         "strategies": [_strategy(one) for one in protocol.strategies().values()],
         "default_strategy": default_strategy(protocol),
+        **_lies(protocol, find),
         "traitor_starts": "now" if keeps_going(protocol) else "start",
         "properties": [
             {
@@ -150,8 +160,33 @@ def _parameter(one: Parameter, protocol: type[Protocol]) -> dict[str, Any]:
     return {**shown, "choices": list(one.choices), "labels": labels, **text}
 
 
-def _strategy(one: Strategy) -> dict[str, Any]:
+def _strategy(one: Documented) -> dict[str, Any]:
     return {"name": one.name, "title": title_of(one), "doc": one.doc}
+
+
+def _lies(protocol: type[Protocol], find: Find) -> dict[str, Any]:
+    """Only the keys that have a value."""
+
+    def names(roles: Any) -> list[str]:
+        return [one.__name__ for one in protocol.roles if issubclass(one, roles)]
+
+    def link(name: str) -> dict[str, str] | None:
+        preset = next((one for one in protocol.presets if one.name == name), None)
+        return preset and {"label": preset.title, "query": _preset(protocol, preset, find)["query"]}
+
+    lies = [
+        _strategy(one) | {"roles": names(one.roles), "replays": one.replays}
+        for one in lies_of(protocol).values()
+    ]
+    found = {
+        "lies": lies,
+        "no_lies": [
+            {"roles": names(one.role), "hint": one.hint, "scenario": link(one.preset)}
+            for one in roles_without_lie(protocol)
+        ],
+        "tolerant_scenario": lies and TOLERANT_SCENARIOS.get(protocol.family),
+    }
+    return {key: value for key, value in found.items() if value}
 
 
 def _role(role: type[Node[Any]]) -> dict[str, Any]:

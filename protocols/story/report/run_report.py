@@ -13,7 +13,7 @@ from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.values import plain
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.live_run import LiveRun
-from protocols.kernel.simulation.property_check import global_state, is_idle, twin_views
+from protocols.kernel.simulation.property_check import global_state, is_idle, liars, twin_views
 from protocols.story.facts.periods import periods
 from protocols.story.readers.premises import Unjudged, trusted_traitors
 from protocols.story.report.report_shapes import (
@@ -140,7 +140,7 @@ def counts(live: LiveRun) -> Counts:
 def properties(live: LiveRun, unjudged: Unjudged) -> list[PropertyLine]:
     """Each property with its verdict, the event at which it changed, and the reason."""
     verdicts = live.world.verdicts or ("",) * len(live.scenario.protocol.properties)
-    shown = []
+    shown, distrusted = [], [one for one in live.world.traitors if one not in liars(live)]
     for number, one in enumerate(live.scenario.protocol.properties):
         at, seq, reason = live.world.broken.get(number, (None, None, verdicts[number] or ""))
         status = _status(one.nature, number in live.world.broken, verdicts[number])
@@ -160,7 +160,7 @@ def properties(live: LiveRun, unjudged: Unjudged) -> list[PropertyLine]:
         )
         if status == "holds" and one.name in unjudged:
             shown[-1].update({"judged": False, "reason": unjudged[one.name]})
-            if ids := trusted_traitors(live.scenario.protocol, one, [*live.world.traitors]):
+            if ids := trusted_traitors(live.scenario.protocol, one, distrusted):
                 shown[-1]["unjudged_with"] = ids
     return shown
 

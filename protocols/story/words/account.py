@@ -7,6 +7,7 @@ from heapq import merge
 from math import inf
 from typing import Final, NamedTuple
 
+from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Sending
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.protocol import Protocol
@@ -14,13 +15,14 @@ from protocols.kernel.common.twins import identity
 from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.event import Event, lie_named
 from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
 from protocols.story.facts.faults import Incident, RunFault, Setting, repair_for
 from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
+from protocols.story.words.lies import lie_clause
 from protocols.story.words.tolerance import fault_warning
 from protocols.story.words.twins import TWO_COPIES, why_no_effect
 
@@ -43,6 +45,7 @@ class Line(NamedTuple):
     repair: str = ""
     find_harm: bool = False
     is_over: bool = False
+    is_unexpected: bool = False
 
     def with_causes(self, parts: Parts) -> Line:
         """With these as its detail."""
@@ -202,15 +205,24 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
+    details += (
+        f"From tick {one.at}, it {lie_clause(protocol, lie_named(one))}."
+        for one in row.lies[1:]
+        if _named_lie(protocol, fault, row)
+    )
     if row.missed_at is not None:
         details.append("It missed a request.")
     warning = fault_warning(protocol, faults[: row.fault + 1], group.blamed)
     detail = " ".join(filter(None, [*details, warning]))
-    is_excess = bool(is_traitor and warning) and fault.until is None
+    is_liar = Fault.TRAITOR not in protocol.faults and any(
+        isinstance(one, do.Traitor) for one in fault.parts
+    )
+    is_excess = bool(is_traitor and warning) and fault.until is None and not is_liar
     return Line("fault", *_place(fault), capitalised(text), "", detail, row.fault + 1)._replace(
         changes=[str(one) for one in fault.parts],
         repair=repair_for(protocol, fault),
         find_harm=is_excess and _may_find_harm(protocol, account),
+        is_unexpected=is_liar and bool(warning),
     )
 
 
@@ -286,7 +298,16 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         role = f"the {status}" if is_office(status) else f"“{status}”"
         named = f"{who}, {role}," if is_office(status) and not then else f"{who} ({then}{role})"
         said = said.replace(who, named, 1)
+    if clause := _named_lie(protocol, fault, row):
+        return f"{said}{when}: it {clause}"
     return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
+
+
+def _named_lie(protocol: Protocol, fault: RunFault, row: Row) -> str:
+    """What a traitor does first. Empty for one that lies only in single messages."""
+    names = (one.strategy for one in fault.parts if isinstance(one, do.Traitor))
+    chosen = next(filter(None, (lie_clause(protocol, one) for one in names)), "")
+    return lie_clause(protocol, lie_named(row.lies[0])) if chosen and row.lies else chosen
 
 
 def _message(protocol: Protocol, event: Event, label: str) -> str:

@@ -11,14 +11,16 @@ from protocols.kernel.authoring.message import Message, label
 from protocols.kernel.authoring.property import Nature, Property
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place, titles_of
-from protocols.kernel.authoring.strategy import Strategy, person, title_of
+from protocols.kernel.authoring.strategy import person, title_of
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.memo import Memo
 from protocols.kernel.common.twins import Sides, second_copy
 from protocols.kernel.common.wording import listed, quantity
+from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.story.facts.faults import stops_lying
+from protocols.story.words.lies import lie_clause
 
 KEPT_SENTENCES_MAX: Final = 128
 """sentences about messages in the cache of one run"""
@@ -48,7 +50,7 @@ class EventNarrator:
 
     def __init__(self, protocol: Protocol) -> None:
         """The protocol has the titles of nodes, timers and properties."""
-        self._places, self._strategies = protocol.places, protocol.strategies()
+        self._protocol, self._places = protocol, protocol.places
         self._titles, self._rounds = titles_of(protocol.places), protocol.rounds()
         self._properties = {one.name: one for one in protocol.properties}
         self._of_messages: dict[tuple[object, ...], str] = {}
@@ -76,7 +78,7 @@ class EventNarrator:
             case "node" if stops_lying(event, changes):
                 return f"{node} {FAULT_WORDS['truthful'].verb}; {STILL_FAULTY}."
             case "node" if event.kind == "node-turned":
-                return f"{node} is a traitor{_strategy(self._strategies[more['strategy']])}."
+                return f"{node} is a traitor{_strategy(self._protocol, more['strategy'])}."
             case "node" | "clock":
                 return _node(event.kind, node, more)
             case "network":
@@ -143,6 +145,8 @@ class EventNarrator:
         words = message.in_words(self._title)
         what = f"“{words or named(message)}”"
         match event.kind:
+            case "message-sent" if event.honest is NO_MESSAGE:
+                return f"{sender} lies to {receiver}: {what}, which an honest node would not send."
             case "message-sent" if event.honest is not None:
                 truth = self._quoted(event.honest)
                 return f"{sender} lies to {receiver}: {what} instead of {truth}."
@@ -244,6 +248,8 @@ def intervention_sentence(  # noqa: C901
         case do.Copy(name, count):
             extra = "one extra copy" if count == 1 else f"{count} extra copies"
             return f"{_message_name(name, titles)}: {extra}"
+        case do.Say(name, _, lie) if lie:
+            return f"{_message_name(name, titles)}: the sender {lie_clause(protocol, lie)}"
         case do.Say(name, fields):
             if fields is None:
                 return f"{_message_name(name, titles)} is not sent"
@@ -263,7 +269,7 @@ def intervention_sentence(  # noqa: C901
             return f"{titles[node]} {FAULT_WORDS['truthful'].verb} at tick {at}; {STILL_FAULTY}"
         case do.Traitor(node, strategy, at):
             since = f" from tick {at}" if at else ""
-            return f"{titles[node]} is a traitor{since}{_strategy(protocol.strategies()[strategy])}"
+            return f"{titles[node]} is a traitor{since}{_strategy(protocol, strategy)}"
         case do.Twin(node, sides, at):
             return f"From tick {at}, {titles[node]} is a traitor{_copies(node, sides, titles)}"
         case do.Cut(groups, oneway, at):
@@ -329,13 +335,13 @@ def _s(group: Sequence[str]) -> str:
     return "s" if len(group) == 1 else ""
 
 
-def _strategy(one: Strategy) -> str:
+def _strategy(protocol: Protocol, name: str) -> str:
     """How a traitor lies, after its name; a person chooses each lie alone."""
-    return (
-        "; it lies only where you change a message"
-        if one.name == person.__name__
-        else f", with the strategy “{title_of(one)}”"
-    )
+    if name == person.__name__:
+        return "; it lies only where you change a message"
+    if clause := lie_clause(protocol, name):
+        return f": it {clause}"
+    return f", with the strategy “{title_of(protocol.strategies()[name])}”"
 
 
 def _copies(node: str, sides: Sides, titles: Mapping[str, str]) -> str:

@@ -81,6 +81,8 @@ def _ends(protocol: Protocol, messages: list[str]) -> list[str]:
 def _lie(protocol: Protocol, first: do.Say, messages: list[str]) -> str:
     sender, receivers = _ends(protocol, messages)
     kinds = listed(list(dict.fromkeys(name_parts(one)[1] for one in messages)))
+    if first.lie:
+        return f"{sender} lies in its {kinds} to {receivers}"
     if first.fields is None:
         return f"{sender} sends no {kinds} to {receivers}"
     said = ", ".join(f"{name} = {value}" for name, value in first.fields)

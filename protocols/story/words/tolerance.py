@@ -21,6 +21,7 @@ from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.faults import RunFault
+from protocols.story.words.lies import assumes_no_traitors
 
 # Faults of messages, the worst first; with partitions, these are all faults of a network.
 MESSAGES: Final = {
@@ -148,6 +149,8 @@ def traitor_warning(protocol: Protocol, traitors: Collection[str], twins: Collec
     tolerated = budget.counting | budget.free
     if traitors and Fault.TRAITOR in protocol.faults - tolerated:
         return "With these parameters, the protocol tolerates no traitors."
+    if set(traitors) - set(twins) and Fault.TRAITOR not in protocol.faults:
+        return assumes_no_traitors(protocol)
     if twins and Fault.TRAITOR not in tolerated:
         return "This protocol tolerates no traitors."
     traitors = set(traitors) - budget.exempt

@@ -15,6 +15,7 @@ from protocols.run import Run, count_after_tick
 from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import repair_for
 from protocols.story.words.faults import sides_named
+from protocols.story.words.lies import lie_clause
 from protocols.story.words.onsets import onset_clause
 from protocols.teaching.classroom.draft import Draft
 from protocols.teaching.classroom.fault_questions import after_faults
@@ -152,6 +153,8 @@ def _lies(ahead: Outlook) -> Iterator[str]:
         elif len(sends) <= LIES_MAX and any(one.honest for _, one in sends):
             lies = ", ".join(f"“{label}” to {ahead.named(*to)}" for label, to in sent.items())
             yield f"{who} sends {lies}."
+        elif clause := lie_clause(ahead.protocol, dict(event.more).get("strategy", "")):
+            yield f"{who} {clause}."
         elif strategy := ahead.protocol.strategies().get(dict(event.more).get("strategy", "")):
             yield f"{who} has the strategy “{title_of(strategy)}”."
 

@@ -1,0 +1,25 @@
+"""Two-phase commit: what a traitor sends."""
+
+from __future__ import annotations
+
+from protocols.kernel import Lie, Message, lie_of
+from protocols.services.atomic_commitment import NO, YES, Vote
+
+from .rules import Coordinator, Decision, Participant
+
+
+@lie_of(Coordinator, Decision)
+def split_decision(lie: Lie) -> Message:
+    """Tells some sites commit, and others abort."""
+    message = lie.message
+    assert isinstance(message, Decision)
+    opposite = "abort" if message.decision == "commit" else "commit"
+    return message.but(decision=opposite) if lie.deceives else message
+
+
+@lie_of(Participant, Vote)
+def opposite_vote(lie: Lie) -> Message:
+    """Sends the opposite vote."""
+    message = lie.message
+    assert isinstance(message, Vote)
+    return message.but(vote=NO if message.vote == YES else YES)

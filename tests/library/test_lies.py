@@ -1,0 +1,41 @@
+"""What one press of the switch Traitor does in each free play, and random runs with named lies."""
+
+import pytest
+
+from protocols import Run
+from protocols.kernel.simulation.event import lie_named
+from tests.support.library import lying
+from tests.support.library.exception_campaign import EVENTS_MAX, show
+
+WITH_LIES = lying.with_lies()
+RUNS = 12
+
+
+@pytest.mark.parametrize("slug", WITH_LIES)
+def test_one_press_at_rest_gives_a_drawn_lie(slug, golden):
+    before, rows = lying.at_rest(slug), []
+    for node, name in lying.switches(before).items():
+        player = lying.pressed(before, node)
+        assert any(one.node == node for one in lying.lies_told(player)), repr(player)
+        for event, news in lying.besides(player):
+            if lie_named(event):
+                assert news["arrow"]["weight"] != "quiet"
+                assert news["arrow"]["label"] != news.get("honest_label"), repr(player)
+        rows += [
+            f"{node} | {name} | {lying.first_lie(player)}",
+            f"    {', '.join(lying.verdicts(player)) or 'no problem'} | {player.situation['text']}",
+        ]
+    assert rows
+    golden(f"lies/{slug}.txt", "\n".join([*rows, ""]))
+
+
+@pytest.mark.parametrize("slug", WITH_LIES)
+def test_random_runs_with_lies_raise_nothing(slug, scale):
+    told = 0
+    for number in range(RUNS * scale):
+        scenario = lying.liar_scenario(slug, number)
+        assert show(scenario) == [], scenario.text
+        run = Run(scenario)
+        run.extend(EVENTS_MAX)
+        told += any(map(lie_named, run.events))
+    assert told >= RUNS * scale // 6
