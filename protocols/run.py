@@ -156,7 +156,8 @@ class Run:
         `arrow`, the look and the phase of its message, `note` and `marks`, what stands at the
         lifelines, `views`, what it changes in the state views, `recalls`, the event that its reason
         refers to, `between`, the events that contradict each other in a violation, and `unjudged`,
-        the properties that have nothing to judge. None of it depends on later events.
+        the properties that have nothing to judge. `fitting_lie`, `could_lie`, `honest_label` and
+        `presses` are about named lies. None of it depends on later events.
 
         Raises ProtocolBug where the protocol fails to say what a node is or waits for, or how
         to label a message or a step.

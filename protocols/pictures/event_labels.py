@@ -133,11 +133,14 @@ def mark_notes(run: Run, shown: range) -> dict[int, list[Note]]:
 
 
 def honest_values(lie: Event) -> str:
-    """The values that an honest node would have sent in place of the falsified ones."""
+    """The values that an honest node would have sent in place of the falsified ones.
+
+    For a message of another kind, the honest kind. Empty for a further message.
+    """
     assert lie.honest is not None
     assert lie.body is not None
     if lie.honest.kind != lie.body.kind:
-        return "nothing" if lie.honest is NO_MESSAGE else lie.honest.kind
+        return "" if lie.honest is NO_MESSAGE else lie.honest.kind
     return ", ".join(text(pair[1]) for pair in lie.honest.pairs() if pair not in lie.body.pairs())
 
 

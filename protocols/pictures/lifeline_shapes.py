@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Iterator
 from itertools import pairwise
-from typing import Final
+from typing import Any, Final
 
 from protocols.graphics.shapes import LINE_HEIGHT_PX, TEXT_PX, Box, Line, Shape, Symbol, Text
 from protocols.graphics.text_width import text_width, wrap
@@ -238,17 +238,24 @@ def final_state(timeline: Timeline, node: str, theme: Theme) -> tuple[str, str, 
     faults = {one.kind for one in timeline.periods if one.node == node and one.end is None}
     status, waits = timeline.statuses.get(node), timeline.waits.get(node)
     if fault := next((one for one in ("down", "paused", "traitor") if one in faults), ""):
-        if fault == "traitor" and node in former_liars(timeline.run, timeline.shown.stop):
-            return FAULT_WORDS["truthful"].past, theme.traitor, "still faulty"
-        return fault, theme.traitor if fault == "traitor" else theme.muted, ""
+        if fault != "traitor":
+            return fault, theme.muted, ""
+        own = _status_words(status) if timeline.run.machine.lies[identity(node)] else ""
+        if node in former_liars(timeline.run, timeline.shown.stop):
+            return FAULT_WORDS["truthful"].past, theme.traitor, own or "still faulty"
+        return fault, theme.traitor, own
     reason = f"waits for {waits}" if waits else ""
     if not status:
         return "", theme.text, reason
-    name = ", ".join(filter(None, (status["name"], status["detail"])))
+    name = _status_words(status)
     colour = theme.text if status["hue"] is None else theme.hues[status["hue"]]
     if "twin" in faults:  # or its decision would look like that of an honest node
         colour = theme.traitor
     return name, colour, status["reason"] if status["lasts"] else reason
+
+
+def _status_words(status: dict[str, Any] | None) -> str:
+    return ", ".join(filter(None, (status["name"], status["detail"]))) if status else ""
 
 
 def draw_final_states(timeline: Timeline, layout: Layout, theme: Theme) -> Iterator[Text]:

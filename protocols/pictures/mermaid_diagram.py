@@ -233,7 +233,8 @@ class _Writer:
         if sent.kind == "message-duplicated":
             remark += ", duplicate"
         if sent.body is not None and sent.honest is not None:
-            remark += f", lie instead of “{honest_values(sent)}”"
+            honest = honest_values(sent)
+            remark += f", lie instead of “{honest}”" if honest else ", lie"
         if proof := self.guilt.marks.get(sent.message):
             remark += f", {proof}"
         ends = f"{self.ids[sent.sender or '']}{arrow}{wall or self.ids[sent.receiver or '']}"

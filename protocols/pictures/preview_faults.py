@@ -124,7 +124,8 @@ def _nodes(run: Run) -> Iterator[MapNode]:
             fault, look = f"traitor, copy {2 if is_second_copy(node) else 1}", "traitor"
             words = next(stops, side_words(run, partners[node])[1])
         elif fault in (*STOPS, "traitor"):
-            words, look = "", "traitor" if fault == "traitor" else "stopped"
+            keeps_status = fault == "traitor" and run.machine.lies[node]
+            words, look = words if keeps_status else "", "stopped" if fault in STOPS else "traitor"
         elif node in violating:
             words = words if words.startswith(violating[node]) else violating[node]
             look = "violates"

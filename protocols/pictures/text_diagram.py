@@ -206,7 +206,7 @@ class Drawing:
         shown = f"{said} (copy {copy})" if copy else said
         if sent is not None and sent.honest is not None:
             signs = {"stroke": "═", "tone": "warn", **signs}
-            note = note or f"(not {honest_values(sent)})"
+            note = note or (f"(not {honest})" if (honest := honest_values(sent)) else "(lie)")
         if event.message in self.proofs:
             signs, note = signs | {"tone": "warn"}, f"{note} (proof: {event.message})".lstrip()
         tick = f"{event.at}" if sent is None else f"{sent.at}→{event.at}"

@@ -244,7 +244,11 @@ class _Reader:
             return
         for number, marks in mark_notes(run, shown).items():
             timeline.notes.setdefault(number, []).extend(marks)
-        turns = {one.node: one.start for one in timeline.periods if one.kind == "traitor"}
+        # The steps of a traitor with a named lie are true, so they keep their words.
+        traitors = (one for one in timeline.periods if one.kind == "traitor")
+        turns = {
+            one.node: one.start for one in traitors if not run.machine.lies.get(one.node or "")
+        }
         for number, notes in timeline.notes.items():
             if number >= turns.get(events[number].node, shown.stop):
                 notes[:] = map(muted, notes)

@@ -46,11 +46,12 @@
  * @property {import("./wire.js").RoomHold | null} [held] a class sees the run only up to the teacher's faults
  * @property {string} [premise] names those faults, in place of the situation
  * @property {string} sees the page shows only what this node sees; else empty
- * @property {{text: string, label: string} | null} addedRequest what Parley has requested after the last action, and its button
+ * @property {{do: string[], note: string} | null} addedRequest what Parley has requested after the last action, and the sentence about it
  * @property {boolean} [playsToMoment] a tour plays up to an answer or a solution
  * @property {boolean} stepping the user steps through the paused run, so each event is explained
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them
+ * @property {boolean} [hidesLies] the same for named lies
  * @property {string[] | null} [taskActions] during a tour's task, the only kinds of actions that a selection offers
  * @property {typeof import("./run/latest-annotation.js").explainedAt} [stepSituation] leaves out what a tour has not introduced
  * @property {string} stepView the name of the only state view to show, during a lesson's step; else empty

@@ -213,6 +213,18 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The requests that the lie of this traitor needs in a live run, and the sentence about them.
+ *
+ * Unless it needs them `always`, the page makes them only if the node would not lie otherwise.
+ *
+ * @typedef {object} Presses
+ * @property {string} node
+ * @property {string[]} do
+ * @property {string} note
+ * @property {boolean} always
+ */
+
+/**
  * A request that the node would ignore with the first choice of each argument.
  *
  * `instead` has arguments with which the node acts. If there are none, `why_not` is a sentence.
@@ -304,7 +316,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
  * `parts` is a `detail` that names faults, with their numbers as numbers.
  * `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
- * `is_over`: the situation no longer shows this problem.
+ * `is_over`: the situation no longer shows this problem. `is_unexpected`: the row of the first
+ * traitor with a named lie, in a protocol that assumes none.
  *
  * @typedef {object} AccountLine
  * @property {string} key
@@ -319,6 +332,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Repair|null} repair
  * @property {boolean} find_harm
  * @property {boolean} [is_over]
+ * @property {boolean} [is_unexpected]
  * @property {(string|number)[]} [parts]
  */
 
@@ -503,6 +517,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `sides`: the nodes that talk to the first and to the second copy of a twin from now on; `copy_of`:
  * the node whose state and past a second copy inherits.
  *
+ * `lie`: the named lie that has changed, withheld or added the message. It `replaces` an honest
+ * message of another kind, or `follows` one as a further message; both are that message's name.
+ * `honest_label`: what the honest message's arrow would say. `could_lie`: the lie that would change
+ * this honest message. `fitting_lie`: the lie for the node's status from now on, or empty; a
+ * node that has lies repeats it when it becomes a traitor.
+ *
  * `instance`: the name of an instance of the algorithm, beside its first message.
  *
  * `quiet`: a stretch of quiet ticks begins or goes on, and these are its words so far. `loud`: the
@@ -527,6 +547,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} [to]
  * @property {Record<string, any>} [body]
  * @property {Record<string, any>} [honest]
+ * @property {string} [lie]
+ * @property {string} [replaces]
+ * @property {string} [follows]
  * @property {"you"|"partition"|"crash"|"loss"|"late"} [by]
  * @property {string|null} [cause]
  * @property {Record<string, any>} [state]
@@ -558,6 +581,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} [between]
  * @property {ArrowLook} [arrow]
  * @property {WithheldMessage[]} [withheld]
+ * @property {string} [honest_label]
+ * @property {string} [could_lie]
+ * @property {string} [fitting_lie]
+ * @property {Presses[]} [presses]
  * @property {Record<string, ViewChange>} [views]
  * @property {CellMark[]} [marks]
  * @property {string} [note]
@@ -854,6 +881,34 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * A named lie of the nodes with these roles. `replays`: as for `@lie_of`.
+ *
+ * @typedef {object} LieDescription
+ * @property {string} name
+ * @property {string} title
+ * @property {string} doc
+ * @property {string[]} roles
+ * @property {boolean} replays
+ */
+
+/**
+ * A scenario's canonical text, and the words that lead to it.
+ *
+ * @typedef {object} ScenarioLink
+ * @property {string} label
+ * @property {string} query
+ */
+
+/**
+ * Roles without the traitor switch, and what a selected node says instead.
+ *
+ * @typedef {object} NoLieDescription
+ * @property {string[]} roles
+ * @property {string} hint
+ * @property {ScenarioLink|null} scenario
+ */
+
+/**
  * What is checked at the end of every tick; `title` is its textbook name.
  *
  * @typedef {object} PropertyDescription
@@ -953,7 +1008,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `traitor_starts`: when that traitor begins to lie in a live run; "start" replays the run.
  * `first_scenario`: the run at an address without a query. `raw_fields`: whether the lifelines
  * show the `chips` of the roles unasked. `drawn`: the user draws its runs. `evidence`: signed
- * messages can prove a traitor guilty.
+ * messages can prove a traitor guilty. `tolerant_scenario`: in which another protocol of this
+ * family withstands a traitor.
  *
  * @typedef {object} Description
  * @property {string} slug
@@ -975,6 +1031,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {MessageDescription[]} messages
  * @property {StrategyDescription[]} strategies
  * @property {string} default_strategy
+ * @property {LieDescription[]} [lies]
+ * @property {NoLieDescription[]} [no_lies]
+ * @property {ScenarioLink} [tolerant_scenario]
  * @property {"now"|"start"} traitor_starts
  * @property {PropertyDescription[]} properties
  * @property {ViewDescription[]} views

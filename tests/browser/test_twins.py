@@ -7,15 +7,16 @@ from tests.support.browser.stage import Stage
 SECOND = "S2\N{PRIME}"
 
 
-def test_the_switch_makes_two_copies_and_takes_them_back(page: Page):
+def test_a_selected_node_runs_as_two_copies_and_the_switch_takes_them_back(page: Page):
     stage = Stage(page).open("/raft/?n=3&until=12#e=6")
     captions, copies = page.locator(".dg-twin-side"), page.locator(".dg-copy")
 
     switch = page.get_by_role("switch", name="Traitor: S2")
     heads = [one.bounding_box() for one in page.locator(".dg-node").all()]
-    stage.after(lambda: switch.press("Enter"))
+    stage.seize("s2")
+    stage.after(page.get_by_role("button", name="Run it as two copies").click)
     assert [one.bounding_box() for one in page.locator(".dg-node").all()] == heads
-    expect(switch).to_be_focused()
+    expect(switch).to_be_checked()
     expect(stage.head("s2")).to_contain_text("traitor: runs as two copies")
     expect(captions).to_have_text(["S2 talks only to S1", f"{SECOND} talks only to S3"])
 

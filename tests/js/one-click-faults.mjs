@@ -1,7 +1,7 @@
 // For tests/playground/test_consequences.py: clicks Crash, Traitor and Drop in a protocol's free play, each at rest
 // after the first request, and reports what the stage then shows.
-import { traitorSwitch } from "../../static/js/diagram/controls/quick-actions.js";
 import { crash, drop } from "../../static/js/interventions/one-click-actions.js";
+import { traitorSwitch } from "../../static/js/interventions/traitor/switch-action.js";
 import { goesOn } from "../../static/js/player/live.js";
 import { linesAt } from "../../static/js/run/account.js";
 import { ask, openStage } from "./stage-without-page.js";

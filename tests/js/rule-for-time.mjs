@@ -22,7 +22,7 @@ async function oneUndoTakesBackTheFaultAndItsRequest() {
   await stage.wait();
   const both = stage.changes();
   assert.match(both.join(" "), /^crash:0@11 request:1:want@12$/);
-  assert.equal(stage.state().addedRequest.label, "Request entry");
+  assert.equal(stage.state().addedRequest.note, "Parley pressed “Request entry” for you.");
   stage.undo();
   await stage.wait();
   assert.deepEqual([stage.changes(), stage.state().canUndo], [[], false]);

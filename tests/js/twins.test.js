@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { actionView, traitorSwitch } from "../../static/js/diagram/controls/quick-actions.js";
+import { actionView } from "../../static/js/diagram/controls/quick-actions.js";
 import { meet } from "../../static/js/diagram/layout/boxes.js";
 import { layout } from "../../static/js/diagram/layout/layout.js";
 import { partitionLines, placeLanes, xAt } from "../../static/js/diagram/layout/lifelines.js";
@@ -10,6 +10,7 @@ import { repliesLabels } from "../../static/js/diagram/layout/shared-labels.js";
 import { blankView } from "../../static/js/diagram/layout/view.js";
 import { actionsFor } from "../../static/js/interventions/actions.js";
 import { firstValues } from "../../static/js/interventions/intervention.js";
+import { traitorSwitch } from "../../static/js/interventions/traitor/switch-action.js";
 import { withoutFaults } from "../../static/js/player/without-faults.js";
 import { causalChain } from "../../static/js/run/causal-chain.js";
 import { clocksOf, vectorOf } from "../../static/js/run/clocks.js";

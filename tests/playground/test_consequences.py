@@ -4,11 +4,13 @@ import re
 
 import pytest
 
+from tests.support.library import lying
 from tests.support.selection import SLUGS
 from tests.support.stage_in_node import serve
 from tests.support.variants import in_soak
 
 SAMPLE = ("byzantine-generals", "pbft", "event-driven")
+SAMPLE_WITH_LIES = ("raft", "two-phase-commit")
 NONE = re.compile("No effect|No message has changed")
 REASON = re.compile(r"No message has changed|No effect[^.]*\. (?!This protocol|With these)\w")
 
@@ -36,3 +38,17 @@ def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, 
         assert effects or REASON.search(row["detail"]), link
         assert not click["playing"], link
         assert not click["wentBack"] or click["kind"] == "drop" or click["isOver"], link
+
+
+@pytest.mark.parametrize(
+    "slug", [*SAMPLE_WITH_LIES, *in_soak(*sorted({*lying.with_lies()} - {*SAMPLE_WITH_LIES}))]
+)
+def test_the_switch_shows_the_lie_of_the_table_and_one_undo_takes_all_back(slug: str):
+    before = lying.at_rest(slug)
+    presses = serve("pressed-switches.mjs", slug, before.scenario.text)
+    assert list(presses) == list(lying.switches(before))
+    for node, press in presses.items():
+        expected = lying.pressed(lying.at_rest(slug, tick=max(press["next"] - 1, 1)), node)
+        assert {*press["changes"]} == {*map(str, {*expected.scenario.do} - {*before.scenario.do})}
+        assert press["hint"].startswith("As a traitor, ")
+        assert (press["showsLie"], press["playing"], press["undone"]) == (True, False, []), press

@@ -16,7 +16,7 @@ from protocols.glossary import Term
 
 READ: Final = (
     *("subtitle", "timing", "links", "tolerates", "essay", "parameters", "messages", "strategies"),
-    *("properties", "mutations", "presets", "challenges"),
+    *("properties", "mutations", "presets", "challenges", "lies"),
 )
 """the parts of a description that a person reads"""
 NAMES: Final = frozenset({"name", "query", "link", "do"})
@@ -36,7 +36,7 @@ def glossary_entries() -> tuple[Entry, ...]:
     used: dict[Term, list[tuple[str, str]]] = {term: [] for term in glossary.TERMS}
     for slug in catalogue():
         about = description(slug)
-        text = "\n".join(_sentences([about[part] for part in READ]))
+        text = "\n".join(_sentences([about.get(part, ()) for part in READ]))
         for term in glossary.mentions(text, glossary.terms_of(slug)):
             used[term].append((slug, about["title"]))
     ordered = sorted(glossary.TERMS, key=lambda term: (term.name.lower(), term.context.lower()))

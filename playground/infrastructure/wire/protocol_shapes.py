@@ -120,6 +120,31 @@ class StrategyDescription(TypedDict):
     doc: str
 
 
+class LieDescription(TypedDict):
+    """A named lie of the nodes with these roles. `replays`: as for `@lie_of`."""
+
+    name: str
+    title: str
+    doc: str
+    roles: list[str]
+    replays: bool
+
+
+class ScenarioLink(TypedDict):
+    """A scenario's canonical text, and the words that lead to it."""
+
+    label: str
+    query: str
+
+
+class NoLieDescription(TypedDict):
+    """Roles without the traitor switch, and what a selected node says instead."""
+
+    roles: list[str]
+    hint: str
+    scenario: ScenarioLink | None
+
+
 class PropertyDescription(TypedDict):
     """What is checked at the end of every tick; `title` is its textbook name."""
 
@@ -218,7 +243,8 @@ class Description(TypedDict):
     `traitor_starts`: when that traitor begins to lie in a live run; "start" replays the run.
     `first_scenario`: the run at an address without a query. `raw_fields`: whether the lifelines
     show the `chips` of the roles unasked. `drawn`: the user draws its runs. `evidence`: signed
-    messages can prove a traitor guilty.
+    messages can prove a traitor guilty. `tolerant_scenario`: in which another protocol of this
+    family withstands a traitor.
     """
 
     slug: str
@@ -240,6 +266,9 @@ class Description(TypedDict):
     messages: list[MessageDescription]
     strategies: list[StrategyDescription]
     default_strategy: str
+    lies: NotRequired[list[LieDescription]]
+    no_lies: NotRequired[list[NoLieDescription]]
+    tolerant_scenario: NotRequired[ScenarioLink]
     traitor_starts: Literal["now", "start"]
     properties: list[PropertyDescription]
     views: list[ViewDescription]

@@ -17,6 +17,7 @@ from playground.infrastructure.wire.view_shapes import (
     Guilt,
     Hue,
     IgnoredRequest,
+    Presses,
     RequestButton,
     Situation,
     TryThis,
@@ -77,6 +78,9 @@ WireEvent = TypedDict(
         "to": NotRequired[str],
         "body": NotRequired[Body],
         "honest": NotRequired[Body],
+        "lie": NotRequired[str],
+        "replaces": NotRequired[str],
+        "follows": NotRequired[str],
         "by": NotRequired[Literal["you", "partition", "crash", "loss", "late"]],
         "cause": NotRequired[str | None],
         "state": NotRequired[Body],
@@ -108,6 +112,10 @@ WireEvent = TypedDict(
         "between": NotRequired[list[str]],
         "arrow": NotRequired[ArrowLook],
         "withheld": NotRequired[list[WithheldMessage]],
+        "honest_label": NotRequired[str],
+        "could_lie": NotRequired[str],
+        "fitting_lie": NotRequired[str],
+        "presses": NotRequired[list[Presses]],
         "views": NotRequired[dict[str, ViewChange]],
         "marks": NotRequired[list[CellMark]],
         "note": NotRequired[str],
@@ -137,6 +145,12 @@ percent; `dues`: the new ticks of the timers that this speed moves.
 
 `sides`: the nodes that talk to the first and to the second copy of a twin from now on; `copy_of`:
 the node whose state and past a second copy inherits.
+
+`lie`: the named lie that has changed, withheld or added the message. It `replaces` an honest
+message of another kind, or `follows` one as a further message; both are that message's name.
+`honest_label`: what the honest message's arrow would say. `could_lie`: the lie that would change
+this honest message. `fitting_lie`: the lie for the node's status from now on, or empty; a
+node that has lies repeats it when it becomes a traitor.
 
 `instance`: the name of an instance of the algorithm, beside its first message.
 

@@ -150,6 +150,18 @@ class RequestButton(TypedDict):
     stopped: NotRequired[ViewStop]
 
 
+class Presses(TypedDict):
+    """The requests that the lie of this traitor needs in a live run, and the sentence about them.
+
+    Unless it needs them `always`, the page makes them only if the node would not lie otherwise.
+    """
+
+    node: str
+    do: list[str]
+    note: str
+    always: bool
+
+
 class IgnoredRequest(TypedDict):
     """A request that the node would ignore with the first choice of each argument.
 
@@ -239,7 +251,8 @@ class AccountLine(TypedDict):
     `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
     `parts` is a `detail` that names faults, with their numbers as numbers.
     `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
-    `is_over`: the situation no longer shows this problem.
+    `is_over`: the situation no longer shows this problem. `is_unexpected`: the row of the first
+    traitor with a named lie, in a protocol that assumes none.
     """
 
     key: str
@@ -254,6 +267,7 @@ class AccountLine(TypedDict):
     repair: Repair | None
     find_harm: bool
     is_over: NotRequired[bool]
+    is_unexpected: NotRequired[bool]
     parts: NotRequired[list[str | int]]
 
 

@@ -79,6 +79,11 @@ def _parts(one: dict[str, Any], width: int) -> Rows:
     for message in one["messages"]:
         yield from _heading(f"Message {message['kind']}: {message['doc']}", width)
         yield from _rows(width, *((f["name"], _domain(f)) for f in message["fields"]))
+    if lies := one.get("lies"):
+        yield from _heading("Lies of a traitor", width)
+        yield from _rows(
+            width, *((o["name"], f"{', '.join(o['roles'])}: {o['doc']}") for o in lies)
+        )
     if one["strategies"]:
         yield from _heading("Strategies of a traitor", width)
         yield from _rows(width, *((s["name"], s["doc"]) for s in one["strategies"]))
@@ -159,6 +164,7 @@ def _domain(field: dict[str, Any]) -> str:
 
 def _interventions(one: dict[str, Any], width: int) -> Rows:
     kinds = [kind for fault in one["menu"] for kind in NEEDS.get(fault, ())]
+    kinds += [kind for kind in NEEDS["traitor"] if "lies" in one and kind not in kinds]
     kinds.append("twin")  # needs nothing of a protocol
     kinds += ["request"] if any(role["requests"] for role in one["roles"]) else []
     yield from _rows(width, *((kind, GRAMMAR[kind][0]) for kind in kinds))

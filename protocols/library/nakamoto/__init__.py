@@ -88,6 +88,7 @@ from protocols.kernel import (
     Fault,
     FreePlay,
     Mutation,
+    NoLie,
     Protocol,
     Seat,
     Timing,
@@ -348,5 +349,8 @@ class Nakamoto(Protocol, parts=(display, situation)):
     }  # fmt: skip
 
     free_play = FreePlay("n=4&interval=10&fetch=1&seed=743")
+    honest_miners = NoLie(
+        Miner, "A miner cannot fake its work. It cheats by mining a secret chain.", "twice-spent"
+    )
 
     presets = PRESETS

@@ -109,6 +109,7 @@ from protocols.kernel import (
     Lie,
     Message,
     Mutation,
+    NoLie,
     Seat,
     Timing,
     View,
@@ -264,5 +265,6 @@ class PBFT(byzantine_replication.ReplicatedService, parts=(display, situation)):
     }  # fmt: skip
 
     free_play = FreePlay("endless=1", strategy="mislead")
+    honest_client = NoLie(Client)
 
     presets = PRESETS

@@ -84,6 +84,7 @@ from protocols.kernel import (
     Fault,
     FreePlay,
     Network,
+    NoLie,
     Protocol,
     Seat,
     Timing,
@@ -254,5 +255,8 @@ class TwoGenerals(Protocol, parts=(display, situation)):
         return "General A and General B do not attack." if found else None
 
     free_play = FreePlay()
+    loyal_generals = NoLie(
+        General, "Both generals are loyal. A lost message is enough to defeat them."
+    )
 
     presets = PRESETS

@@ -7,6 +7,7 @@ from functools import partial
 
 from protocols.kernel.authoring.fault import COUNTED, AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.handler import Requested
+from protocols.kernel.authoring.named_lie import lies_of
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.common.memo import Memo
 from protocols.kernel.execution.state_machine import StateMachine
@@ -128,11 +129,16 @@ def _check(scenario: Scenario, faults: Mapping[AnyFault, int]) -> None:
     menu = [one for one in (*COUNTED, Fault.TRAITOR) if one in scenario.protocol.faults]
     if scenario.protocol.rounds():  # there the search never restarts a node
         menu = [one for one in menu if one is not HardwareFault.EMPTY_DISK]
+    lies = lies_of(type(scenario.protocol))
     if lacking := [str(one) for one in faults if one not in scenario.protocol.faults]:
         said = f"The protocol's faults do not include {', '.join(lacking)}."
+        said = "A search tries no named lies." if lies and lacking == [Fault.TRAITOR] else said
         raise NotEnabled(said, f"A search can use: {', '.join(menu) or 'none'}.")
     unknown = [str(one) for one in faults if one not in menu]
     unknown += [str(one) for one in scenario.do if not isinstance(one, Request | Traitor)]
+    unknown += [
+        str(one) for one in scenario.do if isinstance(one, Traitor) and one.strategy in lies
+    ]
     if unknown:
         said = f"A search without time cannot start from this: {', '.join(unknown)}."
         known = ", ".join(menu)

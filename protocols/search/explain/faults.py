@@ -12,7 +12,7 @@ from protocols.kernel.common.twins import second_copy
 from protocols.kernel.common.wording import capitalised, listed
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention import Intervention
-from protocols.kernel.simulation.event import Event, channel_of
+from protocols.kernel.simulation.event import Event, channel_of, honest_name
 from protocols.run import Run
 from protocols.story.facts.faults import stops_lying
 from protocols.story.words.events import intervention_sentence, named, timer_title
@@ -124,8 +124,10 @@ def _is_of(event: Event, one: Intervention) -> bool:
     match one:
         case do.Copy(name):
             return str(event.message).partition("*")[0] == name
-        case do.Drop(name) | do.Delay(name) | do.Deliver(name) | do.Say(name):
+        case do.Drop(name) | do.Delay(name) | do.Deliver(name):
             return event.message == name
+        case do.Say(name):
+            return honest_name(event) == name
         case do.Fire(name) | do.Choose(name):
             return name in (value for _, value in event.more)
         case do.FireRunning(node, name, at):

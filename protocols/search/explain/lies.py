@@ -8,8 +8,9 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.seat import titles_of
 from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.wording import listed
+from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.scenario import intervention as do
-from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.event import Event, honest_name, lie_named
 from protocols.run import Run
 from protocols.search.counterexample.shrink import violates, with_interventions, without_unneeded
 from protocols.story.words.events import named
@@ -37,7 +38,8 @@ def deciding_lies(run: Run, name: str, end: int) -> dict[int, str]:
     for lie in (run.events[seq] for seq in _needed(run, name, end)):
         alike = [seq for seq in range(end) if content(run.events[seq]) == content(lie)]
         receivers = listed(dict.fromkeys(titles[str(run.events[seq].receiver)] for seq in alike))
-        what = f"{words(lie.body)} instead of {words(lie.honest)}"
+        instead = "" if lie.honest is NO_MESSAGE else f" instead of {words(lie.honest)}"
+        what = words(lie.body) + instead
         told[alike[0]] = f"{titles[str(lie.node)]} lies to {receivers}: {what}."
     return told
 
@@ -52,10 +54,13 @@ def _needed(run: Run, name: str, end: int) -> list[int]:
     ]
     lies: dict[do.Intervention, int] = {}
     for seq, event in enumerate(run.events[:end]):
-        if event.honest is None or event.message in written:
+        if event.honest is None or honest_name(event) in written:
             continue
+        named_lie = lie_named(event) and do.Say(str(honest_name(event)), (), lie_named(event))
         if event.kind == "message-withheld":
-            given.append(do.Say(str(event.message), None))
+            given.append(named_lie or do.Say(str(event.message), None))
+        elif named_lie:
+            lies.setdefault(named_lie, seq)
         elif event.kind == "message-sent" and event.body is not None:
             lies[do.Say(str(event.message), do.changed_fields(event.honest, event.body))] = seq
 

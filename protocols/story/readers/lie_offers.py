@@ -106,7 +106,8 @@ class LieOffers:
         if self._lies.get(node) and (event.state or event.kind.startswith("node-")):
             lies, chosen = self._lies[node], self._chosen.get(node, "")
             fitting = self._tried(fitting_lie, lies, self._speaker(node).node, chosen)
-            if (name := fitting.name if fitting else "") != self._shown.get(node, ""):
+            name = fitting.name if fitting else ""
+            if is_turn or name != self._shown.get(node, ""):
                 self._shown, found["fitting_lie"] = self._shown | {node: name}, name
             if is_turn and self._is_live and chosen in lies:
                 self._wanted += (self._needs(fitting or lies[chosen], node, event.at),)

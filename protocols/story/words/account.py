@@ -22,7 +22,7 @@ from protocols.story.facts.guesses import in_plural, is_office
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
-from protocols.story.words.lies import lie_clause
+from protocols.story.words.lies import lie_clause, strategy_title
 from protocols.story.words.tolerance import fault_warning
 from protocols.story.words.twins import TWO_COPIES, why_no_effect
 
@@ -205,11 +205,11 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
-    details += (
-        f"From tick {one.at}, it {lie_clause(protocol, lie_named(one))}."
-        for one in row.lies[1:]
-        if _named_lie(protocol, fault, row)
-    )
+    if lies := _named_lies(protocol, fault, row):
+        text += f": {_lying(protocol, fault, lies[0][1])}"
+        details += (f"From tick {at}, {_lying(protocol, fault, name)}." for at, name in lies[1:])
+    elif count := sum(isinstance(one, do.Say) and bool(one.lie) for one in fault.parts):
+        text += f": it lied in {quantity(count, 'message')}"
     if row.missed_at is not None:
         details.append("It missed a request.")
     warning = fault_warning(protocol, faults[: row.fault + 1], group.blamed)
@@ -298,16 +298,20 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         role = f"the {status}" if is_office(status) else f"“{status}”"
         named = f"{who}, {role}," if is_office(status) and not then else f"{who} ({then}{role})"
         said = said.replace(who, named, 1)
-    if clause := _named_lie(protocol, fault, row):
-        return f"{said}{when}: it {clause}"
     return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
 
 
-def _named_lie(protocol: Protocol, fault: RunFault, row: Row) -> str:
-    """What a traitor does first. Empty for one that lies only in single messages."""
-    names = (one.strategy for one in fault.parts if isinstance(one, do.Traitor))
-    chosen = next(filter(None, (lie_clause(protocol, one) for one in names)), "")
-    return lie_clause(protocol, lie_named(row.lies[0])) if chosen and row.lies else chosen
+def _named_lies(protocol: Protocol, fault: RunFault, row: Row) -> list[tuple[int, str]]:
+    """Each with the tick at which it was first told. They follow the traitor's status."""
+    turns = [one for one in fault.parts if isinstance(one, do.Traitor)]
+    chosen = [(one.at, one.strategy) for one in turns if lie_clause(protocol, one.strategy)]
+    return chosen and ([(one.at, lie_named(one)) for one in row.lies] or chosen[:1])
+
+
+def _lying(protocol: Protocol, fault: RunFault, name: str) -> str:
+    if fault.until is None:
+        return f"it {lie_clause(protocol, name)}"
+    return f"its lie was “{strategy_title(protocol, name).translate(INNER_QUOTES)}”"
 
 
 def _message(protocol: Protocol, event: Event, label: str) -> str:

@@ -67,7 +67,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     held = then = null;
     set(body, { "data-locked": null });
     diagram.update({ faults: null });
-    store.set({ hidesTwins: false });
+    store.set({ hidesTwins: false, hidesLies: false });
     markCurrent(byId("challenges"), `${scenario}#${aim}`);
     if (!aim) return panel.end();
     openTab("tab-why");
@@ -86,7 +86,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     };
     set(body, { "data-locked": locked });
     diagram.update({ faults: Object.keys(challenge.allowed).filter((kind) => challenge.allowed[kind] > 0) });
-    store.set({ hidesTwins: !challenge.allowed.twin });
+    store.set({ hidesTwins: !challenge.allowed.twin, hidesLies: !challenge.allowed.traitor });
     panel.begin({
       head: `Challenge${known ? ` · ${known.level}` : ""}${isSolved(held.link) ? " · solved before" : ""}`,
       title: known?.title ?? goalText(challenge.goal, description.properties), text: known?.text ?? "",

@@ -13,7 +13,7 @@
  * What actions are judged by. `next` is the first tick at which a change leaves alone what has
  * been seen.
  * @typedef {{trace: Trace, story: Story, description: Description, count: number, now: Now,
- *   next: number, hidesTwins?: boolean}} View
+ *   next: number, hidesTwins?: boolean, hidesLies?: boolean}} View
  */
 /** @typedef {Selection} Held */
 /** @typedef {{value: string, label: string, note?: string}} Choice a note says more of it */
@@ -95,19 +95,29 @@ const decidesOnce = ({ trace: { header, events, report } }) =>
  * @param {View} view */
 export const faultTick = (view) => (decidesOnce(view) && view.next > (view.trace.events.at(-1)?.at ?? 0) ? 0 : view.next);
 
+/** The named lie that fits the node's status at the playhead, or at its start. @param {string} id @param {View} view */
+export function fittingLie(id, { trace, description, now }) {
+  const node = now.nodes[id];
+  const name = node?.started ? node.fittingLie : trace.events.find((one) => one.node === id)?.fitting_lie;
+  return description.lies?.find((one) => one.name === name);
+}
+
 /** Whether a node that becomes a traitor lies from the next tick on. The run replays if only past messages are
  * left to lie in. @param {View} view @param {string} id */
 export function liesStartNow(view, id) {
-  const { trace: { header, events }, next } = view;
+  const { trace: { header, events }, description, next } = view;
   if (!header?.live || next === 0 || isPastLimit(view)) return false;
-  return !decidesOnce(view) || events.some(({ arrow, node, at }) => arrow && node === id && at >= next);
+  const lie = description?.lies && fittingLie(id, view);
+  if (!(lie?.replays || decidesOnce(view))) return true;
+  return events.some((one) => one.node === id && one.at >= next && (lie ? one.could_lie || one.honest : one.arrow));
 }
 
 /** When a change at the playhead takes effect.
  * @param {View} view @param {string | null} [node] whose actions include its lies, which may change the past */
 export function tickOfChange(view, node = null) {
   if (faultTick(view) < view.next) return "The run is over, so a fault replays it from the start.";
-  const lies = node && view.next > 0 && !whyNoSuchFault(view.description, "traitor") && !liesStartNow(view, node);
+  const canLie = node && (!whyNoSuchFault(view.description, "traitor") || fittingLie(node, view));
+  const lies = canLie && view.next > 0 && !liesStartNow(view, node);
   const when = `${lies ? "Lies apply from the start. Other changes take" : "Takes"} effect at tick ${view.next}`;
   return isLate(view) ? `${when}, after the last event. Step back to act earlier.` : `${when}.`;
 }

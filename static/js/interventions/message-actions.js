@@ -3,6 +3,7 @@
 import { additionOf, inForce, undoAction, whyFixed, whyNoSuchFault, withUndo } from "./intervention.js";
 import { drop, gone, NEVER } from "./one-click-actions.js";
 import { cutLink } from "./partition-actions.js";
+import { offersLies, singleLie } from "./traitor/named-lies.js";
 import { identity } from "../run/twins.js";
 import { formatValue, linkValue, nodeTitle } from "../text/format.js";
 
@@ -88,7 +89,9 @@ function byTraitor(message, { spans }) {
 }
 
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
-function lie(message, { trace, story, description }) {
+function lie(message, view) {
+  const { trace, story, description } = view;
+  if (description.lies && whyNoSuchFault(description, "traitor")) return offersLies(view) ? singleLie(message, view) : [];
   const start = `say:${message.base}:`;
   const held = inForce(trace, start);
   const isCopy = story.spans.some(({ type, node, fromSeq }) => type === "twins" && node === identity(message.from) && fromSeq < message.sent);

@@ -1,10 +1,11 @@
 // What can be done to a node.
 import {
-  additionOf, faultTick, inForce, lateHelp, liesStartNow, undoAction, whyNoSuchFault, withUndo,
+  additionOf, faultTick, fittingLie, inForce, lateHelp, liesStartNow, undoAction, whyNoSuchFault, withUndo,
 } from "./intervention.js";
 import { crash, recover, since } from "./one-click-actions.js";
 import { sideActions } from "./partition-actions.js";
-import { isSwitchedOn, stopLying, turnsOf, turnTo } from "./traitor/switch.js";
+import { hasLies } from "./traitor/named-lies.js";
+import { isSwitchedOn, stopLying, turnsOf, turnTo, undoLies } from "./traitor/switch.js";
 import { twinActions, whenField } from "./traitor/twin-actions.js";
 import { REAL_SPEED } from "../run/hardware-faults.js";
 import { identity } from "../run/twins.js";
@@ -100,19 +101,32 @@ function mergedPause(trace, id, from, to) {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 function traitor(id, view) {
-  const { trace, description } = view;
-  if (whyNoSuchFault(description, "traitor")) return [];
-  const held = turnsOf(id, trace);
-  /** @type {Action} */
-  const action = {
-    id: "traitor", label: held.length ? "Choose another strategy" : "Make it lie",
-    key: held.length ? undefined : "T",
-    fields: [strategyField(description), whenField(id, view)],
-    change: ({ strategy, when }) => turnTo(id, strategy, Boolean(when), view),
-  };
+  const hasStrategies = !whyNoSuchFault(view.description, "traitor");
+  if (!(hasStrategies || hasLies(id, view))) return [];
+  const held = turnsOf(id, view.trace);
   const stop = isSwitchedOn(id, view) ? stopLying(id, view) : null;
-  const [, ...undo] = withUndo(action, liesStartNow(view, id) ? "Undo all its lies" : "Make it honest again", held);
-  return [action, ...stop ? [{ id: "stop-lying", label: "Stop lying", change: () => stop }] : [], ...undo];
+  const label = liesStartNow(view, id) ? "Undo all its lies" : "Make it honest again";
+  return [
+    ...hasStrategies ? [chooseStrategy(id, held.length > 0, view)] : tellLie(id, view),
+    ...stop ? [{ id: "stop-lying", label: "Stop lying", change: () => stop }] : [],
+    ...held.length ? [undoAction("traitor", label, hasStrategies ? held : undoLies(id, view).remove)] : [],
+  ];
+}
+
+/** @param {string} id @param {boolean} isTraitor @param {View} view @returns {Action} */
+const chooseStrategy = (id, isTraitor, view) => ({
+  id: "traitor", label: isTraitor ? "Choose another strategy" : "Make it lie",
+  key: isTraitor ? undefined : "T",
+  fields: [strategyField(view.description), whenField(id, view)],
+  change: ({ strategy, when }) => turnTo(id, strategy, Boolean(when), view),
+});
+
+/** @param {string} id @param {View} view @returns {Action[]} */
+function tellLie(id, view) {
+  const lie = fittingLie(id, view);
+  if (!lie || isSwitchedOn(id, view)) return [];
+  const change = () => turnTo(id, lie.name, liesStartNow(view, id), view);
+  return [{ id: "traitor", label: "Make it lie", key: "T", help: lie.title, change }];
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */

@@ -32,7 +32,7 @@ export function followDescription({ store }, address = addressOf) {
 
 /** Sources are not links here, because a stranger may have chosen their addresses.
  * @param {Description} description */
-function aboutSections({ subtitle, family, timing, links, menu, essay, messages, properties, strategies, sources }) {
+function aboutSections({ subtitle, family, timing, links, menu, essay, messages, properties, strategies, lies = [], sources }) {
   const facts = [["Family", family], ["Timing", inWords(timing)], ["Links", links], ["What can go wrong", menu.map(inWords).join(", ")]];
   return [
     el("p", { class: "lead" }, subtitle),
@@ -40,7 +40,7 @@ function aboutSections({ subtitle, family, timing, links, menu, essay, messages,
     ...essay.map(({ heading, paragraphs }) => section(heading, ...paragraphs.map((text) => el("p", {}, text)))),
     legend("Messages", messages.map(({ kind, doc }) => [kind, doc])),
     legend("Properties", properties.map(({ title, sentence, type }) => [title, `${sentence} (${inWords(type)})`])),
-    legend("What a traitor may do", strategies.map(({ title, doc }) => [title, doc])),
+    legend("What a traitor may do", [...lies, ...strategies].map(({ title, doc }) => [title, doc])),
     sources.length > 0 && section("Sources", el("ul", { class: "sources" }, ...sources.map((text) => el("li", {}, text)))),
   ];
 }

@@ -106,10 +106,11 @@ function changeSentences(before, after, addedRequest) {
   const removed = before.do.filter(({ text }) => !kept.has(text));
   const [changes, prefix] = added.length > 0 ? [added, ""] : [removed, "Removed: "];
   if (changes.length > CHANGES_NAMED_MAX) return [`${prefix || "Added: "}${changes.length} faults and requests.`];
-  return changes.map(({ text, sentence }) => {
-    if (!prefix && text === addedRequest?.text) return `Parley pressed “${addedRequest.label}” for you.`;
+  const sentences = changes.map(({ text, sentence }) => {
+    if (!prefix && addedRequest?.do.includes(text)) return addedRequest.note;
     return `${prefix}${text.startsWith("request:") ? "Request to " : ""}${sentence}.`;
   });
+  return [...new Set(sentences)];
 }
 
 /** For a step that leaves the caption as it is, such as one that sets a timer. @param {State} state */

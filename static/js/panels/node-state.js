@@ -91,10 +91,11 @@ function crashNote(persisted) {
 }
 
 /** @param {import("../run/state.js").NodeState} node @param {State["description"]} description */
-function condition({ up, paused, traitor, powerLost, talksTo, stoppedLying }, description) {
+function condition({ up, paused, traitor, powerLost, talksTo, stoppedLying, fittingLie }, description) {
   if (!up) return el("span", { class: "tone tone-bad" }, powerLost ? "no power" : "down");
   if (stoppedLying) return el("span", {}, `${FAULT_WORDS.truthful.past}; still counts as faulty`);
-  const strategy = description?.strategies.find(({ name }) => name === traitor)?.title
+  const lie = description?.lies?.some(({ name }) => name === traitor) ? description.lies.find(({ name }) => name === fittingLie) : undefined;
+  const strategy = (lie ?? description?.strategies.find(({ name }) => name === traitor))?.title
     ?? (talksTo && "One of two copies. Each follows the rules");
   if (traitor !== null) return el("span", {}, el("span", { class: "tone tone-traitor" }, "traitor"), " ", strategy && `${strategy}.`);
   return el("span", { class: "muted small" }, paused ? "paused" : "up");

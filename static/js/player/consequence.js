@@ -1,5 +1,6 @@
 // Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
-// If a fault meets an idle system in free play, the main button is pressed once.
+// If a fault meets an idle system in free play, the main button is pressed once. A named lie gets the requests that
+// it needs.
 import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
@@ -48,7 +49,29 @@ function requestIfIdle({ trace: { events }, story }, tick) {
   const isBusy = eventsFrom(events, tick).some((one) => isNews(one) || (isLoud(one) && !isRetry(one)));
   if (isBusy || situationAt(events, count)?.word) return null;
   const button = latestAnnotation(events, "button", count);
-  return button?.do[0] ? { text: `${button.do[0]}@${tick + 1}`, label: button.label } : null;
+  return button?.do[0]
+    ? { do: [`${button.do[0]}@${tick + 1}`], note: `Parley pressed “${button.label}” for you.` }
+    : null;
+}
+
+/** Whether an intervention gives a node a named lie.
+ * @param {string} intervention @param {import("../store.js").State["description"]} description */
+function isNamedLie(intervention, { lies = [] }) {
+  const [kind, , strategy] = intervention.split(/[:@]/);
+  return kind === "traitor" && lies.some(({ name }) => name === strategy);
+}
+
+/** The requests that a lie needs and that the run does not have anyway.
+ * @param {Trace} trace @param {string} turn the intervention */
+function requestsForLie({ events, header }, turn) {
+  const [node, tick] = [turn.split(":")[1], Math.max(tickOf(turn), 0)];
+  const later = eventsFrom(events, tick);
+  const needed = later.flatMap(({ presses = [] }) => presses).find((one) => one.node === node);
+  if (!needed || (!needed.always && later.some((one) => one.honest && one.node === node))) return null;
+  const request = (/** @type {string} */ text) => text.split(/[:@]/).slice(0, 3).join();
+  const planned = (header?.do ?? []).filter(({ text }) => tickOf(text) >= tick).map(({ text }) => request(text));
+  const missing = needed.do.filter((one) => !planned.includes(request(one)));
+  return missing.length > 0 ? { do: missing, note: needed.note } : null;
 }
 
 /** The end of a run that comes to rest. Otherwise the tick after which it is quiet and the account stays as it is.
@@ -63,7 +86,7 @@ function settledTick({ events, accounts, report, done, partial }, tick) {
 }
 
 /** @param {{store: import("../store.js").Store, playback: ReturnType<typeof import("./playback.js").createPlayback>}} parts
- * @param {{isShown: () => boolean, extend: (until: number) => void, request: (text: string) => void}} session
+ * @param {{isShown: () => boolean, extend: (until: number) => void, request: (texts: string[]) => void}} session
  *   `isShown`: every change has come, and the playhead is at its place */
 export function createConsequence({ store, playback }, { isShown, extend, request }) {
   /** @type {Awaited | null} */
@@ -77,11 +100,12 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
 
   /** @param {string[]} added @param {boolean} plays whether a paused run is to play on */
   function expect(added, plays) {
-    const { trace, tick } = store.get();
-    const isFaultNow = (/** @type {string} */ one) => LASTING_FAULT.test(one) && tickOf(one) >= tick;
+    const { trace, tick, description } = store.get();
+    const mayNeedRequest = (/** @type {string} */ one) =>
+      isNamedLie(one, description) || (LASTING_FAULT.test(one) && tickOf(one) >= tick);
     if (added.some((one) => !one.startsWith("request:"))) store.set({ addedRequest: null });
     const pauses = awaited?.pauses ?? !playback.playing;
-    awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(isFaultNow) };
+    awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(mayNeedRequest) };
   }
 
   // The frames that follow an action's first one reach the store only after the paint.
@@ -89,7 +113,7 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
 
   function followNow() {
     if (!awaited || !isShown()) return;
-    const { trace, tick: now } = store.get();
+    const { trace, tick: now, description } = store.get();
     awaited.tick ??= now;
     const { tick, added, mayRequest } = awaited;
     const last = Math.max(tick, ...added.map(tickOf));
@@ -101,9 +125,11 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
     awaited.mayRequest = false;
-    const addedRequest = requestIfIdle(store.get(), last);
+    const turn = added.findLast((one) => isNamedLie(one, description));
+    const addedRequest = turn ? requestsForLie(trace, turn) : requestIfIdle(store.get(), last);
+    if (turn && addedRequest) awaited.added = [...added, ...addedRequest.do];
     store.set({ addedRequest });
-    if (addedRequest) request(addedRequest.text);
+    if (addedRequest) request(addedRequest.do);
     else follow();
   }
 

@@ -95,7 +95,7 @@ export function createSession(parts, fragment) {
     consequence: createConsequence(parts, {
       isShown: () => session.sent.length === 0 && session.wanted === null,
       extend: (until) => extend(session, until),
-      request: (text) => send(session, { added: [text], removed: [], sameUndo: true }),
+      request: (texts) => send(session, { added: texts, removed: [], sameUndo: true }),
     }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
     drawRest: afterPaint(() => session.draw()),
@@ -367,8 +367,8 @@ export const isAtEnd = ({ trace, count }) => trace.done && !goesOn(trace) && cou
 
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
-  const { trace, story, description, count, now, tick, hidesTwins } = store.get();
-  return { ...actingIn(trace, count, tick), story, description, count, now, hidesTwins };
+  const { trace, story, description, count, now, tick, hidesTwins, hidesLies } = store.get();
+  return { ...actingIn(trace, count, tick), story, description, count, now, hidesTwins, hidesLies };
 }
 
 /** A person moved the playhead.

@@ -28,7 +28,7 @@ const isVerdict = (event) => /^(property-|run-ended)/.test(event?.kind ?? "");
 function seqOf(events, intervention) {
   const subject = intervention.split(/[:@]/)[1];
   return events.findIndex((event) =>
-    AT_SENDING.test(intervention) ? event.message === subject : shows(event, intervention),
+    AT_SENDING.test(intervention) ? [event.message, event.replaces].includes(subject) : shows(event, intervention),
   );
 }
 

@@ -8,7 +8,7 @@
  *   `due`: the tick at which it fires
  * @typedef {{state: {[field: string]: any}, timers: readonly Timer[],
  *   started: boolean, up: boolean, paused: boolean,
- *   downSince?: number, powerLost?: boolean, stoppedLying?: boolean,
+ *   downSince?: number, powerLost?: boolean, stoppedLying?: boolean, fittingLie?: string,
  *   clockSpeed?: number, talksTo?: string[], sides?: string[][],
  *   traitor: string|null, waits?: import("../wire.js").Waiting|null,
  *   status?: import("../wire.js").Status|null}} NodeState `talksTo`: of each copy of a twin; `sides`: of the first
@@ -115,6 +115,7 @@ function step(state, event, seq) {
     ? null : (state.nodes[event.node] ??= blankNode());
   if (node && event.waits !== undefined) node.waits = event.waits;
   if (node && event.status !== undefined) node.status = event.status;
+  if (node && event.fitting_lie !== undefined) node.fittingLie = event.fitting_lie;
   if (node && event.state) Object.assign(node.state, event.state);
   STEPS[event.kind]?.(state, event, node ?? blankNode(), seq);
 }

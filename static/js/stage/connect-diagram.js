@@ -38,7 +38,7 @@ export function connectDiagram(store, receivers) {
     onDrag: () => playback.pause(),
   });
   diagram.update({ description: store.get().description, recorded });
-  store.watch(["hidesTwins"], ({ hidesTwins }) => diagram.update({ hidesTwins }));
+  store.watch(["hidesTwins", "hidesLies"], ({ hidesTwins, hidesLies }) => diagram.update({ hidesTwins, hidesLies }));
   placeViews(byId("state-views"), store);
 
   const playback = createPlayback({

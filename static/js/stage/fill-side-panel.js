@@ -29,13 +29,13 @@ import { createSelection } from "./selection.js";
  * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string,
  *   connect: import("../connection/lab-socket.js").Connect}} parts
  * @param {{actions: {closePanel: () => void, closeDrawer: () => void}
- *   & Pick<Openers, "openWithParameters" | "openChanged" | "beforeNewParameters">,
+ *   & Pick<Openers, "open" | "openWithParameters" | "openChanged" | "beforeNewParameters">,
  *   explain: (hasSelection: boolean) => void}} panels
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} loadWholeView
  */
 export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   const { store, session, diagram, branches } = parts;
-  const selection = createSelection(parts);
+  const selection = createSelection(parts, actions.open);
   createTryThis(store, { act: session.act, replay: session.replay, chosen: actions.closePanel });
   createOverview(store, {
     select: selection.take,

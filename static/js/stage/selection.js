@@ -11,13 +11,14 @@ import { withToolStyles } from "../ui/style-sheet.js";
 /** @typedef {ReturnType<typeof createSelection>} SelectionActions */
 
 /** @param {Pick<import("./parts.js").Parts, "store" | "session" | "diagram" | "history">
- *   & {toast: import("../ui/toast.js").Toast}} parts */
-export function createSelection({ store, session, diagram, history, toast }) {
+ *   & {toast: import("../ui/toast.js").Toast}} parts @param {(text: string) => void} open another scenario */
+export function createSelection({ store, session, diagram, history, toast }, open) {
   const panel = createSelectedPanel(store, {
     select: (selection) => actions.select(selection),
     act: (change) => actions.perform(change),
     desk: editTraitor,
     visit,
+    open,
     mark: (cause) => diagram.update({ cause }),
     back: (held) => (isInDiagram(held) ? diagram.focus(held) : byId("diagram").focus()),
   });

@@ -7,7 +7,7 @@ import { FAULT_WORDS } from "./fault-words.js";
 import { plural } from "./format.js";
 import { readName } from "./message-names.js";
 
-/** @typedef {Partial<Pick<import("../store.js").Description, "strategies" | "roles">>} Titles of a protocol */
+/** @typedef {Partial<Pick<import("../store.js").Description, "strategies" | "lies" | "roles">>} Titles of a protocol */
 
 /** The interventions in a scenario's text. @param {string} text @returns {string[]} */
 export const interventionsOf = (text) =>
@@ -45,15 +45,15 @@ const SHORT = {
   deliver: (rest, at) => `deliver ${message(rest)} at tick ${at}`,
   lag: (rest) => `link ${sides(rest).replace(":", " takes ").replace(":", " for ")}`,
   copy: (rest) => `duplicate ${message(rest.split(":")[0])}`,
-  say: (rest) => `${message(rest.split(":")[0])} says ${saying(rest.split(":")[1] ?? "")}`,
+  say: (rest) => `${message(rest.split(":")[0])} ${/:(nothing$|.*=)/.test(rest) ? `says ${saying(rest.split(":")[1])}` : "is a lie"}`,
   crash: (rest, at) => `crash ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
   powerloss: (rest, at) => `${FAULT_WORDS.powerloss.noun} of ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
   wipe: (rest, at) => `empty the disk of ${rest} at tick ${at}`,
   clock: (rest, at) => `clock of ${rest.replace(":", " at ")} % from tick ${at}`,
   recover: (rest, at) => `restart ${rest} at tick ${at}`,
   pause: (rest, at) => `pause ${rest} at tick ${at}`,
-  traitor: (rest, at, { strategies = [] }) =>
-    `traitor ${titled(rest, (name) => strategies.find((one) => one.name === name)?.title)}${at && ` at tick ${at}`}`,
+  traitor: (rest, at, { strategies = [], lies = [] }) =>
+    `traitor ${titled(rest, (name) => [...strategies, ...lies].find((one) => one.name === name)?.title)}${at && ` at tick ${at}`}`,
   twin: (rest, at) => `twins ${sides(rest).replace(":", " for ")} at tick ${at || 0}`,
   cut: (rest, at) => `partition ${sides(rest)} at tick ${at}`,
   hold: (rest, at) => `delay across ${sides(rest)} at tick ${at}`,

@@ -24,13 +24,15 @@ export function timerTitle(description, nodes, timer) {
 
 /** What a node is at a moment: “leader, term 2”, “down”.
  * @param {{up: boolean, paused: boolean, traitor: string | null, powerLost?: boolean, talksTo?: string[],
- *   stoppedLying?: boolean, status?: import("../wire.js").Status | null} | undefined} node @returns {string} */
+ *   stoppedLying?: boolean, fittingLie?: string, status?: import("../wire.js").Status | null} | undefined} node @returns {string} */
 export function statusText(node) {
   if (!node) return "not started";
   if (!node.up) return node.powerLost ? "no power" : "down";
   if (node.talksTo) return `${statusText({ ...node, traitor: null, talksTo: undefined })} (copy of a traitor)`;
-  if (node.stoppedLying) return FAULT_WORDS.truthful.past;
-  if (node.traitor !== null) return "traitor";
+  if (node.traitor !== null) {
+    const word = node.stoppedLying ? FAULT_WORDS.truthful.past : "traitor";
+    return node.fittingLie !== undefined && node.status ? `${word}: ${statusText({ ...node, traitor: null })}` : word;
+  }
   if (node.paused) return "paused";
   const { name = "up", detail = "" } = node.status ?? {};
   return detail ? `${name}, ${detail}` : name;

@@ -58,6 +58,7 @@ export function createLook({ store, diagram }, steps, redraw) {
     store.set({
       hidesSituation: predicting,
       hidesTwins: needed !== null && !needed.includes("twin"),
+      hidesLies: needed !== null && !needed.includes("traitor"),
       stepSituation: (run, count) => situationKnowing(known, run, count),
       taskActions: showsAll ? null : needed,
     });

@@ -6,7 +6,8 @@
  * @typedef {import("../../interventions/intervention.js").Change} Change
  */
 
-import { actionView, crashControl, traitorSwitch } from "./quick-actions.js";
+import { actionView, crashControl } from "./quick-actions.js";
+import { traitorSwitch } from "../../interventions/traitor/switch-action.js";
 import { tickAt } from "../../player/playback.js";
 import { countdownsOf, timeLeft } from "../../run/countdowns.js";
 import { identity, isSecondCopy } from "../../run/twins.js";

@@ -6,11 +6,12 @@
  * @typedef {import("../../interventions/intervention.js").View} View
  */
 
-import { additionOf, faultTick, liesStartNow, actingIn, withinLimit } from "../../interventions/intervention.js";
+import { additionOf, faultTick, actingIn, withinLimit } from "../../interventions/intervention.js";
 import { crash, drop, heal, recover } from "../../interventions/one-click-actions.js";
 import { nodesUpTo } from "../../interventions/partition-names.js";
-import { isSwitchedOn, stopLying, turnTo, undoLies, usualStrategy } from "../../interventions/traitor/switch.js";
-import { isTwin, makeTwin, offersTwins, UNDO_TWIN_HELP, undoTwin } from "../../interventions/traitor/twins.js";
+import { offersLies } from "../../interventions/traitor/named-lies.js";
+import { switchMakesTwins } from "../../interventions/traitor/switch-action.js";
+import { offersTwins } from "../../interventions/traitor/twins.js";
 import { stateAt } from "../../run/state.js";
 import { tickNow } from "../../run/ticks.js";
 import { realNodes } from "../../run/twins.js";
@@ -22,11 +23,22 @@ export const allowedFaults = ({ description, controls, faults }) =>
 /** @param {DiagramView} view */
 const allowsTwins = (view) => view.controls && offersTwins(view) && (view.faults?.includes("twin") ?? true);
 
+/** @param {DiagramView} view */
+const hidesLies = (view) => !view.controls || Boolean(view.hidesLies) || !(view.faults?.includes("traitor") ?? true);
+
 /** How many controls a node has at most. @param {DiagramView} view */
 export function nodeControlCount(view) {
+  const { description, trace } = view;
+  if (!description) return Number(allowsTwins(view));
   const faults = allowedFaults(view);
   const crashes = faults.includes("crash") || faults.includes("recover");
-  return Number(crashes) + Number(allowsTwins(view) || faults.includes("traitor"));
+  const allowed = {
+    description: { ...description, menu: faults },
+    trace,
+    hidesTwins: !allowsTwins(view),
+    hidesLies: hidesLies(view),
+  };
+  return Number(crashes) + Number(faults.includes("traitor") || offersLies(allowed) || switchMakesTwins(allowed));
 }
 
 /** What actions are judged by, with only the faults that the viewer may add; null if they may change nothing.
@@ -35,24 +47,18 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
   const { trace, story, description, count } = view;
   const menu = allowedFaults(view);
   const hidesTwins = !allowsTwins(view);
-  if (!description || (menu.length === 0 && hidesTwins)) return null;
+  if (!description || (menu.length === 0 && hidesTwins && !offersLies({ description, hidesLies: hidesLies(view) })))
+    return null;
   const acting = actingIn(trace, count, tickNow(trace, count, view.fraction));
-  return { ...acting, story, description: { ...description, menu }, count, now, hidesTwins };
-}
-
-/** The strategy that the traitor switch applies. Without one it makes twins. @param {View} view */
-const switchStrategy = ({ description }) => (description.menu.includes("traitor") ? description.default_strategy : "");
-
-/** @param {string} id @param {View} view @returns {Action & {checked: boolean} | null} */
-export function traitorSwitch(id, view) {
-  const strategy = switchStrategy(view);
-  const on = { id: "traitor", label: "Traitor", checked: true };
-  const off = { id: "traitor", label: "Traitor", checked: false };
-  if (isTwin(id, view) && offersTwins(view)) return { ...on, help: UNDO_TWIN_HELP, change: () => undoTwin(id, view) };
-  if (!strategy) return offersTwins(view) ? { ...off, change: () => makeTwin(id, view) } : null;
-  if (isSwitchedOn(id, view)) return { ...on, change: () => stopLying(id, view) ?? undoLies(id, view) };
-  const change = () => turnTo(id, usualStrategy(id, view), liesStartNow(view, id), view);
-  return isTwin(id, view) ? null : { ...off, change };
+  return {
+    ...acting,
+    story,
+    description: { ...description, menu },
+    count,
+    now,
+    hidesTwins,
+    hidesLies: hidesLies(view),
+  };
 }
 
 /** Crash, or Restart for a node that is down. @param {string} id @param {View} view @returns {Action | null} */

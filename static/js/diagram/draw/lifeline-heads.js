@@ -6,9 +6,10 @@
  * @typedef {import("../../types.js").HeaderNode} HeaderNode
  * @typedef {{id: string, title: string, initial: string, word: string, status: string,
  *   detail: string, lasts: string, waits: string, hue?: number|null, filled?: boolean,
- *   powerLost?: boolean, clock?: string, ownWord?: string, side?: string, timed: boolean}} Head
+ *   powerLost?: boolean, clock?: string, ownWord?: string, side?: string, briefDetail?: string, timed: boolean}} Head
  *   `detail` continues the `word`; `clock` tells of a fast or slow one. A copy of a twin has `ownWord`, its status
- *   in the protocol, and `side`, which says whom it talks to. `timed`: a timeout runs down
+ *   in the protocol, and `side`, which says whom it talks to. `timed`: a timeout runs down. `briefDetail` stays where
+ *   `detail` has no room
  * @typedef {import("../layout/head-texts.js").Fitted} Fitted
  * @typedef {import("../layout/head-texts.js").Room} Room
  */
@@ -74,6 +75,11 @@ function statusOf(node) {
   const fault = (/** @type {string} */ word, detail = "") => ({ status: word, word, detail, lasts: "" });
   if (node?.powerLost && !node.up) return { ...fault("down", `since tick ${node.downSince}`), word: "no power", powerLost: true };
   if (node && !node.up) return fault("down", `since tick ${node.downSince}`);
+  if (node && node.traitor !== null && node.fittingLie !== undefined && node.status && !node.talksTo) {
+    const { name, detail } = node.paused ? { name: "paused", detail: "" } : node.status;
+    const word = node.stoppedLying ? FAULT_WORDS.truthful.past : "traitor";
+    return { ...fault("traitor", [name, detail].filter(Boolean).join(", ")), word, briefDetail: name };
+  }
   if (node?.stoppedLying) return { ...fault("traitor", "still faulty"), word: FAULT_WORDS.truthful.past };
   if (node && node.traitor !== null) return fault("traitor", node.talksTo && RUNS_TWICE);
   if (node?.paused) return fault("paused");
@@ -135,9 +141,10 @@ const makeHead = (head) => html("button", {
 /** The status that fits below a title, and the largest ring that takes no word from it.
  * @param {Head} head @param {Fitted} title @param {Room} whole @param {boolean} brief without its detail */
 function fitBelow(head, title, whole, brief) {
-  const detail = head.clock ?? (brief ? "" : head.detail);
+  const detail = head.clock ?? (brief ? (head.briefDetail ?? "") : head.detail);
   const line = head.status === "down" ? head.word : statusLine({ ...head, detail });
-  const texts = { line, word: head.word, strong: Boolean(head.lasts) };
+  const shorter = head.briefDetail && statusLine({ ...head, detail: head.briefDetail });
+  const texts = { line, shorter, word: head.word, strong: Boolean(head.lasts) };
   const room = { ...whole, lines: whole.lines - title.lines.length };
   const status = fitStatus(texts, room);
   const width = room.width - 2 * RING_PX.large;

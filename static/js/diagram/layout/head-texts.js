@@ -38,13 +38,15 @@ export function fitTitles(heads, whole) {
   return heads.map(({ title, initial }) => fit(title, inOneLine ?? type, room) ?? fit(initial, type, room) ?? NO_TEXT);
 }
 
-/** @param {{line: string, word: string, strong: boolean}} status `line` is the word with its detail
+/** @param {{line: string, shorter?: string, word: string, strong: boolean}} status `line` is the word with its
+ *   detail, and `shorter` with a part of that
  * @param {Room} room @returns {Fitted} */
-export function fitStatus({ line, word, strong }, room) {
+export function fitStatus({ line, shorter, word, strong }, room) {
   const [usual, ...smaller] = TYPES.slice(strong ? 1 : 2);
-  const stacked = word + line.slice(word.length).replace(" ", "\n");
-  const texts = [stacked, line, word].flatMap((text) =>
+  const stacked = (/** @type {string} */ text) => word + text.slice(word.length).replace(" ", "\n");
+  const texts = [stacked(line), line, ...(shorter ? [stacked(shorter), shorter] : []), word].flatMap((text) =>
     [usual, ...smaller].flatMap((type) => fit(text, type, room) ?? []),
   );
-  return fit(line, usual, { ...room, lines: 1 }) ?? texts[0] ?? NO_TEXT;
+  const inOneLine = [line, shorter || line].flatMap((text) => fit(text, usual, { ...room, lines: 1 }) ?? []);
+  return inOneLine[0] ?? texts[0] ?? NO_TEXT;
 }

@@ -186,10 +186,11 @@ function reserveFoldButtons({ folds, settings, marked, ground, lanes, scale }) {
   }
 }
 
-/** Whether the node of an event is such a traitor by then.
+/** Whether the node of an event is such a traitor by then. One with a named lie is not, because its steps are true.
  * @param {Story} story @param {number} seq @param {"traitor"|"twins"} kind */
 const isTraitorAt = ({ spans, events }, seq, kind) =>
-  spans.some(({ type, node, fromSeq }) => type === kind && node === identity(events[seq]?.node ?? "") && fromSeq <= seq);
+  spans.some(({ type, node, fromSeq }) => type === kind && node === identity(events[seq]?.node ?? "") && fromSeq <= seq
+    && (kind === "twins" || events[fromSeq].fitting_lie === undefined));
 
 /** @param {Marks} marks @param {Story} story @param {import("../../node-state/chips.js").Chips} fields
  * @param {number} count of the events that are to have their marks */

@@ -26,6 +26,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {boolean} [recorded] nobody can change the run, so no caption asks for it
  * @property {string[]|null} faults the kinds of fault that have a control; null: all of the protocol's
  * @property {boolean} [hidesTwins] a task or a game does not allow them
+ * @property {boolean} [hidesLies] the same for named lies
  * @property {boolean} countdowns whether timeouts have rings
  * @property {boolean} [stepped] the playhead came here by a step or a jump, and not by play
  * @property {boolean} [marksCurrent] false: no ring, because it would suggest an answer or accuse a player

@@ -9,18 +9,19 @@ import { secondCopy } from "../../run/twins.js";
 export const PERSON = "person";
 
 /** @param {string} text */
-const tickOf = (text) => Number(text.split("@")[1] ?? 0);
+export const tickOfTurn = (text) => Number(text.split("@")[1] ?? 0);
 /** @param {string} text */
 export const strategyOf = (text) => text.split(":")[2].split("@")[0];
 
 /** The interventions that give the node a strategy, the earliest first.
  * @param {string} id @param {View["trace"]} trace */
-export const turnsOf = (id, trace) => inForce(trace, `traitor:${id}:`).sort((one, two) => tickOf(one) - tickOf(two));
+export const turnsOf = (id, trace) =>
+  inForce(trace, `traitor:${id}:`).sort((one, two) => tickOfTurn(one) - tickOfTurn(two));
 
 /** Whether the node is a traitor and has not stopped lying. @param {string} id @param {View} view */
 export function isSwitchedOn(id, view) {
   const turns = turnsOf(id, view.trace);
-  const current = liesStartNow(view, id) ? turns.filter((one) => tickOf(one) <= view.next) : turns;
+  const current = liesStartNow(view, id) ? turns.filter((one) => tickOfTurn(one) <= view.next) : turns;
   const strategies = current.map(strategyOf);
   return strategies.length > 0 && (strategies.at(-1) !== PERSON || strategies.every((one) => one === PERSON));
 }
@@ -39,14 +40,14 @@ export function usualStrategy(id, { description, story }) {
 /** The node follows the strategy from the start, or from the next tick on; earlier lies then stay.
  * @param {string} id @param {string} strategy @param {boolean} fromNow @param {View} view @returns {Change} */
 export function turnTo(id, strategy, fromNow, { trace, next }) {
-  const remove = turnsOf(id, trace).filter((one) => !fromNow || tickOf(one) >= next);
+  const remove = turnsOf(id, trace).filter((one) => !fromNow || tickOfTurn(one) >= next);
   return { add: `traitor:${id}:${strategy}${fromNow ? `@${next}` : ""}`, remove };
 }
 
 /** Stops the lies from now on. Null where the run replays, or has no strategy's lies before the playhead.
  * @param {string} id @param {View} view @returns {Change | null} */
 export function stopLying(id, view) {
-  const hasLied = turnsOf(id, view.trace).some((one) => tickOf(one) < view.next && strategyOf(one) !== PERSON);
+  const hasLied = turnsOf(id, view.trace).some((one) => tickOfTurn(one) < view.next && strategyOf(one) !== PERSON);
   return hasLied && liesStartNow(view, id) ? turnTo(id, PERSON, true, view) : null;
 }
 

@@ -1,6 +1,7 @@
 // The actions of a node that make it twins, change their sides, and undo that.
 import { isTwin, makeTwin, nodesToDivide, offersTwins, sidesWith, twinsOf, undoTwin, usualSides } from "./twins.js";
 import { liesStartNow } from "../intervention.js";
+import { switchMakesTwins } from "./switch-action.js";
 import { nodeTitle } from "../../text/format.js";
 import { RUNS_TWICE } from "../../text/twins.js";
 
@@ -18,19 +19,19 @@ export function whenField(id, view) {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 export function twinActions(id, view) {
-  const { trace, description, next } = view;
+  const { trace, next } = view;
   const undo =
     twinsOf(id, trace).length > 0
       ? [{ id: "undo-twin", label: "Replay without this traitor", change: () => undoTwin(id, view) }]
       : [];
   if (!offersTwins(view)) return undo;
-  const hasStrategies = description.menu.includes("traitor");
+  const isUsual = switchMakesTwins(view);
   const title = nodeTitle(trace, id);
   /** @type {Action} */
   const action = {
     id: "twin",
     label: "Change whom the copies talk to",
-    key: hasStrategies ? undefined : "T",
+    key: isUsual ? "T" : undefined,
     fields: [
       {
         name: "second",
@@ -44,10 +45,10 @@ export function twinActions(id, view) {
     change: ({ second, when }) => makeTwin(id, view, sidesWith(id, second.split(","), view), when ? next : 0),
   };
   if (isTwin(id, view)) return [action, ...undo];
-  const label = hasStrategies ? "Run it as two copies" : "Make it a traitor";
+  const label = isUsual ? "Make it a traitor" : "Run it as two copies";
   const start = next > 0 && !liesStartNow(view, id) ? ", from the start" : "";
   return [
-    { ...action, label, quick: true, help: `${hasStrategies ? "another kind of traitor" : RUNS_TWICE}${start}` },
+    { ...action, label, quick: true, help: `${isUsual ? RUNS_TWICE : "another kind of traitor"}${start}` },
     ...undo,
   ];
 }

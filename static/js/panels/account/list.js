@@ -10,6 +10,7 @@ import { faultNumber, withFaultNumbers } from "./number.js";
  * @typedef {object} Hands
  * @property {(line: Line) => void} visit
  * @property {(row: Line) => HTMLElement | null} [buttonOf] a fault's row
+ * @property {import("../../wire.js").ScenarioLink} [scenario] in which another protocol tolerates a traitor
  * @property {HTMLElement} [afterNewest] an `<li>` that ends the newest fault's lines, which are then tinted
  */
 
@@ -98,8 +99,18 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
   );
 }
 
+/** A visitor's code may have chosen the query, so it must not lead to another site.
+ * @param {import("../../wire.js").ScenarioLink} scenario */
+const scenarioLink = ({ label, query }) =>
+  /^[a-z][a-z0-9-]*\/\?/.test(query) &&
+  el(
+    "a",
+    { class: "account-scenario", href: `/${query}`, target: "_blank", rel: "noopener", "data-needs": "pages" },
+    label,
+  );
+
 /** @param {Line} line @param {string | undefined} note @param {Hands} hands */
-function lineItem(line, note, { visit, buttonOf }) {
+function lineItem(line, note, { visit, buttonOf, scenario }) {
   const { key, sort, tick, seq, changes } = line;
   return el(
     "li",
@@ -112,6 +123,7 @@ function lineItem(line, note, { visit, buttonOf }) {
       el("span", { class: "account-detail" }),
     ),
     buttonOf?.(line),
+    line.is_unexpected && scenario && scenarioLink(scenario),
     note ? sendersNote(note) : null,
   );
 }

@@ -75,7 +75,12 @@ export function createAccountSection(store, hands) {
     set(byId("account"), { "data-empty": isEmpty, "aria-labelledby": !isEmpty && "account-heading" });
     const hasOnlyNotes = account.lines.length > 0 && account.lines.every(({ sort }) => sort === "note");
     setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Your faults");
-    drawAccount(list, account.lines, state, { visit, buttonOf, afterNewest });
+    drawAccount(list, account.lines, state, {
+      visit,
+      buttonOf,
+      afterNewest,
+      scenario: store.get().description.tolerant_scenario,
+    });
   });
   store.watch(
     ["trace", "account", "watchEnd", "hidesSituation"],
@@ -93,8 +98,8 @@ export function createAccountSection(store, hands) {
 function addedRequestNote(store) {
   const note = el("p", { id: "added-request", class: "muted" });
   store.watch(["addedRequest", "scenario"], ({ addedRequest, scenario }) => {
-    show(note, interventionsOf(scenario).includes(addedRequest?.text ?? ""));
-    setText(note, addedRequest ? `Parley pressed “${addedRequest.label}” for you.` : "");
+    show(note, interventionsOf(scenario).includes(addedRequest?.do[0] ?? ""));
+    setText(note, addedRequest?.note ?? "");
   });
   return note;
 }

@@ -2,11 +2,12 @@
 // person can do.
 import { subjectOf, stateOfSubject } from "./selected-texts.js";
 import { chainOf, mainCause, reasonOf, selectionOf } from "./reasons.js";
-import { traitorSwitch } from "../../diagram/controls/quick-actions.js";
 import { clockText } from "../../diagram/draw/clock-labels.js";
 import { drawActions, keyInActions } from "../../interventions/action-list.js";
 import { actionsFor, viewFor } from "../../interventions/actions.js";
 import { tickOfChange } from "../../interventions/intervention.js";
+import { noLieOf } from "../../interventions/traitor/named-lies.js";
+import { traitorSwitch } from "../../interventions/traitor/switch-action.js";
 import { viewOf } from "../../player/session.js";
 import { clocksOf } from "../../run/clocks.js";
 import { identity } from "../../run/twins.js";
@@ -27,6 +28,7 @@ import { nodeDetails } from "../node-state.js";
  * @property {(seq: number) => void} visit goes to an event and selects it
  * @property {(cause: Selection | null) => void} mark gives the cause its number in the diagram
  * @property {(id: string) => void} desk opens the editor of what a traitor sends
+ * @property {(text: string) => void} open another scenario
  * @property {(selection: Selection) => void} back gives the focus back to the diagram
  */
 
@@ -80,7 +82,16 @@ export function createSelectedPanel(store, hands) {
       traitor() && button({ class: "button node-switch", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
       cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
       button({ class: "button", "data-key": "more" }, more, "More…"),
+      traitor()?.help && el("p", { class: "muted" }, traitor()?.help),
     ];
+  }
+
+  /** Why a role has no switch, and the scenario that shows its misbehaviour. @param {State} state @param {string} id */
+  function noLieHint(state, id) {
+    const { hint, scenario } = (!state.hidesLies && noLieOf(id, state)) || {};
+    if (!(hint || scenario)) return null;
+    const link = scenario && button({ class: "button button-small", "data-key": "scenario", "data-needs": "python" }, () => hands.open(scenario.query), scenario.label);
+    return el("div", { class: "no-lie" }, el("p", { class: "muted" }, hint), link);
   }
 
   /** @param {State} state */
@@ -108,7 +119,8 @@ export function createSelectedPanel(store, hands) {
     const text = subject.text && el("p", { class: "muted" }, subject.text);
     const why = whyOf(state, subject.seq);
     const above = selection.type === "node" ? 0 : 2;
-    fill(byId("selected-what"), selection.type === "message" ? bodyOf(state, selection.name) : text, clockOf(state, subject.seq));
+    fill(byId("selected-what"), selection.type === "message" ? bodyOf(state, selection.name) : text,
+      selection.type === "node" && noLieHint(state, selection.id), clockOf(state, subject.seq));
     fill(byId("selected-why"), ...why.slice(0, above));
     fill(byId("selected-more"), selection.type === "message" && text, ...why.slice(above), cause !== undefined && button(
       { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
@@ -165,12 +177,18 @@ function clockOf({ trace: { events, header }, clocks: kind, textbookClocks, sele
 function bodyOf({ story, trace }, name) {
   const message = story.byName.get(name);
   if (!message) return null;
-  const lied = message.honest ? Object.entries(message.body).filter(([field, value]) =>
-    labelValue(value) !== labelValue(message.honest?.[field])) : [];
   const end = message.end === null ? undefined : trace.events[message.end];
   const lost = message.fate === "dropped" && end?.text;
   return el("div", { class: "message-body" },
     lost && el("p", { class: "bad" }, lost),
-    ...lied.map(([field]) => el("p", { class: "traitor" },
-      `This is a lie. An honest node would send ${field.replaceAll("_", " ")}: ${labelValue(message.honest?.[field])}.`)));
+    ...honestVersions(message, trace.events[(story.byName.get(message.base) ?? message).sent])
+      .map((honest) => el("p", { class: "traitor" }, `This is a lie. An honest node would ${honest}.`)));
+}
+
+/** @param {import("../../types.js").StoryMessage} message @param {import("../../types.js").WireEvent} sent */
+function honestVersions({ body, honest }, { follows, replaces, honest_label: label, arrow }) {
+  if (follows) return ["not send this message"];
+  if (replaces || (label && label !== arrow?.label)) return [`send “${label}”`];
+  return Object.keys(honest ? body : {}).filter((field) => labelValue(body[field]) !== labelValue(honest?.[field]))
+    .map((field) => `send ${field.replaceAll("_", " ")}: ${labelValue(honest?.[field])}`);
 }

@@ -54,7 +54,7 @@ export function createGame({ stage, place, socket, reins }) {
     const { description } = stage.store.get();
     const menu = description.menu.filter((one) => one !== "traitor");
     stage.diagram.update({ description: now ? { ...description, menu } : description });
-    stage.store.set({ hidesTwins: now });
+    stage.store.set({ hidesTwins: now, hidesLies: now });
     if (host) reins.held = now ? () => PLAYED : null;
   }
 

@@ -68,7 +68,8 @@ export function createStudentTask({ stage, place, socket, explore }, currentPage
     status.toggleAttribute("data-solved", work.solved);
     // A task that asks for one given change lists no faults.
     const allowed = Object.keys((open && task?.allowed) || {});
-    stage.store.set({ hidesTwins: allowed.length > 0 && !allowed.includes("twin") });
+    const hides = (/** @type {string} */ fault) => allowed.length > 0 && !allowed.includes(fault);
+    stage.store.set({ hidesTwins: hides("twin"), hidesLies: hides("traitor") });
     const parameters = task?.parameters ?? {};
     fillChanged(actions, [
       open && task && mayExplore() && !hasSettings(joinUntil(stage.store.get()), parameters)
