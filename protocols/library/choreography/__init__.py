@@ -118,7 +118,7 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
 
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     CANCELLED,
@@ -143,7 +143,7 @@ def _has_charged(_: Choreography, view: View) -> bool:
     return view.get("payment", Payment).charged > 0
 
 
-class Choreography(Protocol, parts=(display, situation)):
+class Choreography(Protocol, parts=(display, lies, situation)):
     """Orders that pass through several services, with three precautions to turn on."""
 
     title = "Choreography"

@@ -15,6 +15,7 @@ from .rules import (
     Ack,
     Customer,
     Event,
+    Inventory,
     Mail,
     Order,
     Payment,
@@ -55,8 +56,10 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
         return Problem("Broken", way_out=None if protocol.dedup else DEDUPLICATE)
     customer = view.get("customer", Customer)
     order = customer.instance
-    records = view_of_order(view, order)
+    records, has_lies = view_of_order(view, order), bool(view.lies(Message))
     if customer.news:
+        if has_lies and (belief := _false_belief_in_any_order(protocol, view)):
+            return Problem("Inconsistent", str(belief), kind="false belief")
         refusing = [one.title for one in view.each(Step) if one.refuses]
         said, payment = protocol.result_of(view), records.get("payment", Payment)
         if refusing and customer.news == CANCELLED:
@@ -68,6 +71,10 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)
     problem = _stopped(protocol, view, records, order)
+    if has_lies and not problem and (belief := _false_belief(protocol, records)):
+        return Problem(
+            "Inconsistent", f"Order {order}: " * (order > 1) + belief, kind="false belief"
+        )
     return problem or _repeated(view) or _from_outbox(view) or stage.format(order)
 
 
@@ -106,6 +113,28 @@ def _contradiction(protocol: Choreography, view: View) -> str | None:
         return None
     effect = "shipped" if shipped else "paid"
     return f"The order was cancelled, but a duplicate event has left the order {effect}."
+
+
+def _false_belief(protocol: Choreography, view: View) -> str | None:
+    """What a node has concluded about one order, if the records of the services contradict it."""
+    order, payment = view.get("order", Order), view.get("payment", Payment)
+    inventory, shipped = view.get("inventory", Inventory), view.get("shipping", Shipping).shipped
+    is_paid = payment.charged > payment.refunded
+    truth = "the parcel is shipped" if shipped else "the payment is not refunded" * is_paid
+    if shipped and payment.refunded:
+        return "The Customer has received a refund, but the parcel is shipped."
+    if view.get("customer", Customer).news == CANCELLED and (truth or order.status != CANCELLED):
+        return f"The Customer was told “cancelled”, but {truth or 'the order is still open'}."
+    if order.status == CANCELLED and truth:
+        return f"Order Service has cancelled the order, but {truth}."
+    if "OrderShipped failed" in inventory.done and shipped:
+        return "Inventory Service has released the goods, but the parcel is shipped."
+    if "InventoryReserved failed" in payment.done and inventory.reserved > 0:
+        return "The Customer has received a refund for missing goods, but the goods are reserved."
+    return None
+
+
+_false_belief_in_any_order = for_each_order(_false_belief)
 
 
 def _stopped(
@@ -166,6 +195,12 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
     if lost and not protocol.redelivery:
         said = f"“{message_name(lost[-1].message)}” is lost and never repeated, so {effect}."
         return Problem("Stuck", said, REDELIVER, said)
+    # With either precaution, the order goes on after a false failure.
+    lies = [] if protocol.compensation or protocol.redelivery else view.lies(Event)
+    for sender, _, event, _ in lies:
+        if event.instance == order and sender != "broker":
+            said = f"{view.name_of(sender)} has done its step but reported a failure, so {effect}."
+            return Problem("Stuck", said, kind="false failure")
     if not protocol.compensation and (protocol.redelivery or _has_failed(records)):
         said = f"A step has failed and no service has subscribed to failures, so {effect}."
         return Problem("Stuck", said, COMPENSATE, "no compensation")
