@@ -150,7 +150,7 @@ from protocols.services.workflow_situation import next_customer
 from protocols.services.workflow_view import wrong_effects
 
 from .._shared.workflow_timeouts import Server
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     CANCELLED,
@@ -180,7 +180,7 @@ def _has_ended(_: DurableExecution, view: View) -> bool:
     return view.get("server", Server).result is not None
 
 
-class DurableExecution(WorkflowProtocol, parts=(display, situation)):
+class DurableExecution(WorkflowProtocol, parts=(display, lies, situation)):
     """Orders, each of which a workflow with four activities processes."""
 
     title = "Durable execution"
@@ -294,7 +294,7 @@ class DurableExecution(WorkflowProtocol, parts=(display, situation)):
             return None
         nouns = ("payment", "reservation", "parcel")
         paid, reserved, shipped = map(quantity_or_no, books, nouns)
-        said = f"The result is “{result}”, but there are {paid}, {reserved} and {shipped}."
+        said = f"The result is “{result}”, but the order has left {paid}, {reserved} and {shipped}."
         cells = wrong_effects(display.EFFECTS, books, good)
         return Violation(said, "server.result", *BOOKS, cells=cells)
 

@@ -8,10 +8,11 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services import workflow_history
 from protocols.services.workflow_messages import REFUSED
 from protocols.services.workflow_orders import Server
-from protocols.services.workflow_situation import current_order, order_situation
+from protocols.services.workflow_situation import current_order
 
+from .._shared.workflow_lies import situation_with_lies
 from .._shared.workflow_timeouts import answers_too_late
-from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, Coder, Notification
+from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, TELL, Coder, Notification
 
 if TYPE_CHECKING:
     from . import DurableExecution
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
-    stated = order_situation(view, "The workflow of order {order} pauses before shipping.")
+    stated = situation_with_lies(view, "The workflow of order {order} pauses before shipping.")
     server, code = view.get("server", Server), view.get("worker", Coder).code
     if isinstance(stated, Problem):
         return stated
@@ -44,6 +45,9 @@ def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
         return None
     if any(one.detail == REFUSED for one in server.history):
         return None  # a refusal is no fault, and the usual sentence names it
+    if all(one.name != TELL for one in server.history):
+        said = f"Order {server.instance} is shipped, but its workflow has ended without the email."
+        return Problem("Lost", said, kind="email skipped")
     said = f"Order {server.instance} is shipped, but the Server has given up on the email about it."
     return Problem("Lost", said, WayOut("Retry without a limit", parameters="attempts=0"))
 
