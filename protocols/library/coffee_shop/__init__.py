@@ -124,7 +124,7 @@ from protocols.services.workflow_orders import Client, GetResult
 from protocols.services.workflow_situation import next_customer
 from protocols.services.workflow_view import wrong_effects
 
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     BREW,
@@ -168,7 +168,7 @@ def _has_ended(_: CoffeeShop, view: View) -> bool:
     return view.get("server", Counter).result is not None
 
 
-class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
+class CoffeeShop(WorkflowProtocol, parts=(display, lies, situation)):
     """Coffee orders, each of which a workflow with four activities processes."""
 
     title = "Coffee shop"
@@ -287,9 +287,14 @@ class CoffeeShop(WorkflowProtocol, parts=(display, situation)):
         right_stock = used in (barista.brewed, min(barista.brewed, 1))
         if result is None or ((min(paid, 1), min(drinks, 1)) == good and right_stock):
             return None
-        payments, coffees = quantity_or_no(paid, "payment"), quantity_or_no(drinks, "coffee")
-        said = f"The result is “{result}”, but there are {payments}, {coffees} and "
-        said += f"ingredients used for {quantity_or_no(used, 'coffee')}."
+        if min(paid, 1) != good[0]:
+            wrong = "the payment is not refunded" if paid else "the customer has not paid"
+        elif min(drinks, 1) != good[1]:
+            wrong = "the brewed coffee is not discarded" if drinks else "no coffee has been brewed"
+        else:
+            brewed = quantity_or_no(barista.brewed, "coffee")
+            wrong = f"the shop has brewed {brewed} and taken ingredients for {used}"
+        said = f"The result is “{result}”, but {wrong}."
         expected = (good[0], barista.brewed, good[1])
         cells = wrong_effects(display.EFFECTS, (paid, used, drinks), expected)
         return Violation(said, "server.result", *BOOKS, cells=cells)

@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.workflow_situation import current_order, order_situation
+from protocols.services.workflow_situation import current_order
 
+from .._shared.workflow_lies import situation_with_lies
 from .._shared.workflow_timeouts import answers_too_late
-from .rules import CANCELLED, EXPIRED, Counter, Payment
+from .rules import CANCELLED, EXPIRED, PICKED_UP, SERVED, Counter, Payment
 
 if TYPE_CHECKING:
     from . import CoffeeShop
@@ -20,7 +21,7 @@ REFUND_LATE = WayOut("Refund after brewing", parameters="refund_late=1")
 @situation
 def how_things_stand(protocol: CoffeeShop, view: NetworkView) -> str | Problem:
     """How far the current order is, or which node it waits for."""
-    stated = order_situation(view, "The coffee of order {order} is ready for pickup.")
+    stated = situation_with_lies(view, "The coffee of order {order} is ready for pickup.")
     if isinstance(stated, Problem):
         return stated
     return answers_too_late(view) or _paid_for_nothing(protocol, view) or stated
@@ -36,6 +37,8 @@ def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None
     if server.result == EXPIRED:
         way_out = None if 0 < protocol.comes <= protocol.pickup else COME_SOONER
         return Problem("Lost", f"{order} has expired without a pickup. {loss}", way_out, EXPIRED)
+    if server.result == SERVED and all(one.name != PICKED_UP for one in server.history):
+        return Problem("Lost", f"{order} is “served” without a pickup. {loss}", kind=SERVED)
     if server.result == CANCELLED and not protocol.refund_late:
         said = f"{order} was cancelled too late for a refund. {loss}"
         return Problem("Lost", said, REFUND_LATE, CANCELLED)
