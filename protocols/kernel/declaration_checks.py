@@ -560,7 +560,8 @@ def _lies(protocol: Kind) -> Wrong:
     for name, one in vars(protocol).items():
         if not isinstance(one, NamedLie | NoLie):
             continue
-        for role in one.roles if isinstance(one, NamedLie) else (one.role,):
+        roles: tuple[object, ...] = one.roles if isinstance(one, NamedLie) else (one.role,)
+        for role in roles:
             if not (isinstance(role, type) and any(issubclass(r, role) for r in protocol.roles)):
                 said = (
                     f"`{name}` is about {getattr(role, '__name__', repr(role))}, which is no role."

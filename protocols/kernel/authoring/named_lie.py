@@ -70,10 +70,11 @@ def lie_of(
     roles = role if isinstance(role, tuple) else (role,)
     if not _are_classes(roles, Node) or not _are_classes(kinds, Message):
         raise Misdeclared(f"@lie_of needs a role, and then kinds of message. Write {EXAMPLE}.")
-    if not (when is None or callable(when)):
+    given: dict[str, object] = {"when": when, "needs": needs}
+    if not (when is None or callable(given["when"])):
         example = '`when=lambda me: me.role == "leader"`'
         raise Misdeclared(f"`when` of @lie_of is a function of the node. Write {example}.")
-    if not (needs is None or callable(needs) or isinstance(needs, tuple | list)):
+    if not (needs is None or callable(needs) or isinstance(given["needs"], tuple | list)):
         example = '`needs=("write",)`, with the comma'
         raise Misdeclared(f"`needs` of @lie_of is a tuple of requests. Write {example}.")
 

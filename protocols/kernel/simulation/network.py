@@ -89,8 +89,8 @@ def _send_lie(
             _count_unsent(live, send.message)
         world.sent += 1
         event = Event(world.now, "message-sent", node, last, node, receiver, said, honest)
-        reason = {} if honest is NO_MESSAGE else {"why": send.why, "rule": send.rule}
-        live.events.append(event._replace(cause=cause, more=tuple(more.items()), **reason))
+        why, rule = ("", "") if honest is NO_MESSAGE else (send.why, send.rule)
+        live.events.append(event._replace(cause=cause, why=why, rule=rule, more=(*more.items(),)))
         _fly(live, last, pair, (node, receiver), said, place)
         if last in live.schedule.copies:
             _duplicate(live, last, pair, (node, receiver), said, place)

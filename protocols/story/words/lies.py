@@ -25,4 +25,5 @@ def strategy_title(protocol: Protocol, name: str) -> str:
 
 def assumes_no_traitors(protocol: Protocol) -> str:
     """“Raft assumes no traitors.”"""
-    return f"{protocol.title} assume{'' if is_plural_title(protocol.title) else 's'} no traitors."
+    name = protocol.title.partition(":")[0]
+    return f"{name} assume{'' if is_plural_title(name) else 's'} no traitors."
