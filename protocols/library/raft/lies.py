@@ -5,22 +5,17 @@ from __future__ import annotations
 from protocols.kernel import Lie, Message, lie_of
 from protocols.services.raft_core import LEADER
 
+from .._shared.raft_lies import rejection_in_next_term, with_other_commands
 from .rules import AppendEntries, AppendReply, Server
 
 
-@lie_of(Server, AppendEntries, when=lambda me: me.role == LEADER)
+@lie_of(Server, AppendEntries, when=lambda me: me.role == LEADER, needs=("submit",))
 def other_command(lie: Lie) -> Message:
     """Sends some followers another command."""
-    message = lie.message
-    assert isinstance(message, AppendEntries)
-    if not lie.deceives:
-        return message
-    return message.but(entries=tuple(f"{entry[:-1]}z" for entry in message.entries))
+    return with_other_commands(lie.message) if lie.deceives else lie.message
 
 
-@lie_of(Server, AppendReply, when=lambda me: me.role != LEADER)
+@lie_of(Server, AppendReply, when=lambda me: me.role != LEADER, needs=())
 def higher_term(lie: Lie) -> Message:
-    """Claims a higher term."""
-    message = lie.message
-    assert isinstance(message, AppendReply)
-    return message.but(term=message.term + 1)
+    """Rejects the leader by claiming a higher term."""
+    return rejection_in_next_term(lie)

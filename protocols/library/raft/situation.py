@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.raft_situation import RaftCluster
 
+from .._shared.raft_lies import warned_of_false_term
 from .initial_logs import NAMED_LOGS
-from .rules import Server
+from .rules import AppendReply, Server
 
 if TYPE_CHECKING:
     from . import Raft
@@ -22,7 +23,7 @@ class _Cluster(RaftCluster[Server]):
 
 @situation
 def how_things_stand(protocol: Raft, view: NetworkView) -> str | Problem:
-    stated, term = _Cluster(view, Server).situation(), protocol.initial_term
+    stated, term = warned_of_false_term(_Cluster(view, Server), AppendReply), protocol.initial_term
     is_given = protocol.logs not in NAMED_LOGS and isinstance(stated, str)
     if is_given and not view.down and all(one.term == term for one in view.each(Server)):
         return f"All servers are followers in term {term}. Select one to let it time out first."
