@@ -137,7 +137,7 @@ from protocols.services.raft_properties import newest_leader
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.honest_nodes import among_honest_nodes, trusting
-from . import display, situation
+from . import display, lies, situation
 from .client import Client
 from .disruptions import disruptions
 from .messages import (
@@ -168,7 +168,7 @@ def _has_execution(_: RaftKv, view: View) -> bool:
     return any(one.executed for one in view.honest(Server))
 
 
-class RaftKv(RaftProtocol, parts=(display, situation)):
+class RaftKv(RaftProtocol, parts=(display, lies, situation)):
     """A store with one key on Raft: clients, reads, PreVote, CheckQuorum and leader transfer."""
 
     title = "Key-value store on Raft"

@@ -11,8 +11,10 @@ from protocols.services.raft_core import LEADER, shown
 from protocols.services.raft_situation import RaftCluster
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.raft_lies import warned_of_false_term
 from .client import Client
 from .display import is_skipped_duplicate, result_of
+from .messages import AppendReply
 from .rules import Server
 
 if TYPE_CHECKING:
@@ -125,7 +127,7 @@ def how_things_stand(protocol: RaftKv, view: NetworkView) -> str | Problem:
         return Problem("Broken", way_out=repair)
     if view.broken == {"linearizable"} and protocol.reads != "index":
         return Problem("Broken", way_out=WayOut("Read with ReadIndex", parameters="reads=index"))
-    return _Store(protocol, view).situation()
+    return warned_of_false_term(_Store(protocol, view), AppendReply)
 
 
 @try_this(
