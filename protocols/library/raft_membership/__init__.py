@@ -135,7 +135,7 @@ from protocols.services.raft_properties import newest_leader
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.honest_nodes import among_honest_nodes
-from . import display, situation
+from . import display, lies, situation
 from .configuration import as_text
 from .narration import names
 from .presets import PRESETS
@@ -146,7 +146,7 @@ def _has_commit(_: RaftMembership, view: View) -> bool:
     return any(one.commit for one in view.up(Server))
 
 
-class RaftMembership(RaftProtocol, parts=(display, situation)):
+class RaftMembership(RaftProtocol, parts=(display, lies, situation)):
     """Raft with membership changes, learners and snapshots."""
 
     title = "Raft: membership and snapshots"

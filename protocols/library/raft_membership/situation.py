@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING, Any
 from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services import quorums
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import CANDIDATE, AppendEntries
+from protocols.services.raft_core import CANDIDATE, NO_OP, AppendEntries, AppendReply, command_of
 from protocols.services.raft_situation import RaftCluster
 
+from .._shared.raft_lies import warned_of_false_term
 from .configuration import configuration_from
 from .display import result_of, voters_and_majority
 from .narration import names
@@ -66,6 +67,7 @@ class _Cluster(RaftCluster[Server]):
         if leader.commit < leader.last_index():
             return super().progress(leader)
         result, failed = result_of(self.protocol, self.view), self.not_added(leader)
+        failed = failed or self.deposed_from_outside(leader)
         return as_far_as_fits(failed, result) if failed else result
 
     def not_added(self, leader: Server) -> str:
@@ -81,6 +83,18 @@ class _Cluster(RaftCluster[Server]):
                 return f"{spare.title} did not catch up, so it was not added."
         return ""
 
+    def deposed_from_outside(self, leader: Server) -> str:
+        """The change ends with the deposed leader. Said until the next leader gets a request."""
+        for claim in self.view.lies(AppendReply):
+            deposed = self.view.get(claim.receiver, Server)
+            before = max((t for s in self.servers for t in s.led if t < leader.term), default=0)
+            is_latest = not claim.cause and claim.message.term > before and before in deposed.led
+            is_outside = claim.sender not in (leader.id, *leader.recipients())
+            if is_latest and is_outside and command_of(leader.entry_at(leader.commit)) == NO_OP:
+                name = self.view.name_of(claim.sender)
+                return f"{name} deposed {deposed.title} with a higher term, and is not a voter."
+        return ""
+
     def _with_removed(self, leader: Server, said: str | Problem) -> str | Problem:
         """A leader does not tell a server that it has removed the server."""
         outside = (one for one in self.view.up(Server) if one.id not in leader.recipients())
@@ -93,7 +107,7 @@ class _Cluster(RaftCluster[Server]):
 
 @situation
 def how_things_stand(protocol: RaftMembership, view: NetworkView) -> str | Problem:
-    return _Cluster(protocol, view).situation()
+    return warned_of_false_term(_Cluster(protocol, view), AppendReply)
 
 
 @try_this(
