@@ -141,7 +141,7 @@ from protocols.services.replicated_log import common_prefix
 from protocols.services.replicated_log import term_of as epoch_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .controller import Controller
 from .messages import (
     BROKERS,
@@ -174,7 +174,7 @@ def _has_commit(_: Kafka, view: View) -> bool:
     return any(one.high_watermark for one in view.honest(Broker))
 
 
-class Kafka(Protocol, parts=(display, situation)):
+class Kafka(Protocol, parts=(display, lies, situation)):
     """One partition with its brokers, one producer and one controller."""
 
     title = "Kafka replication"

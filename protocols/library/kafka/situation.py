@@ -6,11 +6,13 @@ from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.leader_situation import absent_from, as_far_as_fits
+from protocols.services.replicated_log import common_prefix
+from protocols.services.replicated_log import term_of as epoch_of
 from protocols.services.verb_agreement import with_verb
 
 from .controller import Controller
 from .display import most_repeated, result_of
-from .messages import CONTROLLER, PRODUCER
+from .messages import CONTROLLER, PRODUCER, Fetch, Fetched
 from .narration import names, records_in_words
 from .producer import Producer
 from .rules import LEADER, STARTING, STOPPED, Broker
@@ -25,6 +27,8 @@ CONFIRMED_TICKS: Final = 6  # after a record is sent, all brokers know that it i
 def how_things_stand(protocol: Kafka, view: NetworkView) -> str | Problem | None:
     if view.broken:
         return Problem("Broken", way_out=_safer_setting(protocol))
+    if problem := _different_records(view):
+        return problem
     controller = view.get(CONTROLLER, Controller)
     running = protocol.running_brokers(view)
     leader = next((one for one in running if one.id == controller.leader), None)
@@ -47,8 +51,50 @@ def how_things_stand(protocol: Kafka, view: NetworkView) -> str | Problem | None
     return (
         _if_awaited(protocol, view, _cannot_commit(protocol, view, leader))
         or _isolated_producer(protocol, view, leader)
+        or _false_offset(protocol, view, leader)
         or _in_service(protocol, view, leader)
     )
+
+
+def _different_records(view: NetworkView) -> Problem | None:
+    """Epochs cannot reveal this difference, and Log matching covers only committed records."""
+    for lie in view.lies(Fetched):
+        sender, follower = view.get(lie.sender, Broker), view.get(lie.receiver, Broker)
+        at = common_prefix(sender.log, follower.log)
+        if at < min(len(sender.log), len(follower.log)):
+            false, true = follower.log[at], sender.log[at]
+            if epoch_of(false) == epoch_of(true):
+                both = f"{false} on {follower.title}, but {true} on {sender.title}"
+                return Problem("Inconsistent", f"The record at offset {at} is {both}.", kind="logs")
+    return None
+
+
+def _false_offset(protocol: Kafka, view: NetworkView, leader: Broker) -> str | Problem | None:
+    """A leader believes an offset within its log, and from then on ignores lower ones."""
+    for lie in view.lies(Fetch):
+        follower, fetch = view.get(lie.sender, Broker), lie.message
+        stored, believed = len(follower.log), leader.stored_by(follower.id)
+        epochs = (leader.leader_epoch, follower.broker_epoch)
+        if (fetch.leader_epoch, fetch.broker_epoch) != epochs or follower.id in view.down:
+            continue
+        if stored < believed and leader.fetched[follower.id][0] == follower.broker_epoch:
+            name, record = follower.title, leader.log[stored][-1]
+            said = (
+                f"{leader.title} believes that {name} stores record {record}, but {name} does not."
+            )
+            risk = f"{name} may become the leader." if follower.id in leader.isr else ""
+            return Problem("Inconsistent", f"{said} {risk}".strip(), kind=("offset", follower.id))
+        is_rejected = believed < stored == len(leader.log) < fetch.offset
+        if is_rejected and view.connected(leader, follower):
+            claims = f"{follower.title} claims a record that {leader.title} does not have"
+            if leader.high_watermark < stored:
+                said = f"{claims}, so {leader.title} cannot commit record {leader.log[-1][-1]}."
+                return Problem("Waiting", said, kind=("rejected", follower.id))
+            if follower.id not in leader.isr:
+                return as_far_as_fits(
+                    f"{claims}, and is not in the ISR.", result_of(protocol, view)
+                )
+    return None
 
 
 def _if_awaited(
