@@ -114,8 +114,9 @@ from protocols.kernel import (
 )
 from protocols.services.service_calls import ServiceCalls
 
-from . import display, situation
+from . import display, lies, situation
 from .messages import (
+    CAPTURED,
     FAILED,
     REFUND,
     REFUNDED,
@@ -169,7 +170,7 @@ def _can_reconcile(protocol: Payments, view: View) -> bool:
     return is_settled and (bool(book) or _has_charged(protocol, view))
 
 
-class Payments(ServiceCalls, parts=(display, situation)):
+class Payments(ServiceCalls, parts=(display, lies, situation)):
     """Payments through a gateway to two providers; each precaution can be switched off."""
 
     title = "Payment gateway"
@@ -338,6 +339,11 @@ class Payments(ServiceCalls, parts=(display, situation)):
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
         if booked == taken or not _can_reconcile(self, view):
             return None
+        for one in view.each(Provider):
+            for key in (key for key in one.charges if book.get(key) == FAILED):
+                if one.charges[key] == CAPTURED:
+                    said = f"The gateway has recorded “failed” for {display.payment_of(key)}"
+                    said += f", but {one.title} has charged the card."
         return Violation(said, cells={display.CHARGED: "", display.RECORDED: ""})
 
     @safety(
