@@ -97,10 +97,11 @@ from protocols.kernel import (
 )
 from protocols.services.saga import CONFIRMED, PENDING
 
-from . import display, situation
+from . import display, lies, situation
 from .names import key_of, named
 from .presets import PRESETS
 from .rules import (
+    CENTS,
     Client,
     Confirm,
     CreateOrder,
@@ -135,7 +136,7 @@ def _has_result(_: Orders, view: View) -> bool:
     return any(one.results for one in view.honest(Client))
 
 
-class Orders(Protocol, parts=(display, situation)):
+class Orders(Protocol, parts=(display, lies, situation)):
     """Orders that several services fill together; each precaution can be switched off."""
 
     title = "Order services"
@@ -307,6 +308,11 @@ class Orders(Protocol, parts=(display, situation)):
         return {part[1]: int(part[0]) for part in self.basket.split("-")}
 
     @cached_property
+    def price(self) -> int:
+        """Of a basket, in cents."""
+        return sum(CENTS[sku] * count for sku, count in self.items.items())
+
+    @cached_property
     def path(self) -> list[str]:
         """The steps forward; without the conditional update Order reads each stock first."""
         verbs = ("read", "reserve") if self.reads or not self.conditional else ("reserve",)
@@ -366,10 +372,8 @@ class Orders(Protocol, parts=(display, situation)):
             cells = {(f"Order {one}", sku): "" for sku in self.items if (one, sku) in gone}
             cells[f"Order {one}", "status"] = f"{order.status[one]}, but keeps its items"
             return Violation(said, cells=cells)
-        for one, cents in (pair for each in view.honest(Payment) for pair in each.taken.items()):
-            if one not in good or cents != order.cents[one]:
-                said = f"The customer has paid the wrong amount for {named(one)}."
-                return Violation(said, cells={(f"Order {one}", "pay"): "wrong amount paid"})
+        for one, said in display.wrong_payments(self, view):
+            return Violation(said, cells={(f"Order {one}", "pay"): "wrong amount paid"})
         return None
 
     @liveness(
@@ -395,7 +399,8 @@ class Orders(Protocol, parts=(display, situation)):
             for key, told in client.results.items():
                 if (told == CONFIRMED) != (key in good):
                     said = f"{client.title} was told “{told}”, but Order Service"
-                    said += f" has confirmed {'a' if key in good else 'no'} copy of the order."
+                    what = f"{'a' if key in good else 'no'} copy of the order"
+                    said += f" has confirmed {'the order' if good.get(key) == key else what}."
                     return Violation(said, cells={(f"Order {good.get(key, key)}", "status"): ""})
         return None
 

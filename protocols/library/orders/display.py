@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -37,7 +37,6 @@ from protocols.services.verb_agreement import quantity_or_no
 
 from .names import by_number, client_of, dollars, named, number_of
 from .rules import (
-    CENTS,
     CLIENTS,
     Client,
     CreateOrder,
@@ -65,7 +64,7 @@ SHOWN_ORDERS_MAX = 10  # the view shows so many of the latest orders
 DONE = {
     "user": "The customer of the order is active",
     "read": "The stock of item {sku} is {number}",
-    "reserve": "I have reserved item {sku} for the order",
+    "reserve": "I have reserved item {sku}{price} for the order",
     "confirm": "The items of the order are sold",
     "pay": "The customer has paid for the order",
     "release": "The order has no reserved items any more",
@@ -113,7 +112,8 @@ def reply_in_words(message: Reply, name_of: Callable[[str], str]) -> str:
 @display_of(Ok).in_words
 def ok_in_words(message: Ok, name_of: Callable[[str], str]) -> str:
     verb, _, sku = message.step.partition(" ")
-    return DONE[verb].format(sku=sku, number=message.number)
+    price = message.says.removeprefix("reserved") if verb == "reserve" else ""
+    return DONE[verb].format(sku=sku, number=message.number, price=price)
 
 
 @display_of(Ok).drawn_as
@@ -256,6 +256,19 @@ def is_in_doubt(view: View, order: str) -> bool:
     return was_never_paid or order not in view.get("product", Product).closed
 
 
+def wrong_payments(protocol: Orders, view: View) -> Iterator[tuple[str, str]]:
+    """Each finished order that has taken other money than it should, with a sentence."""
+    statuses = view.get("order", Order).status
+    for order, cents in (pair for one in view.honest(Payment) for pair in one.taken.items()):
+        status, paid = statuses.get(order, "unknown"), f"customer has paid {dollars(cents)}"
+        if status not in (CONFIRMED, PENDING):
+            end = "has failed" if status == FAILED else f"is {status}"
+            yield order, f"{order_title(protocol, order)} {end}, but the {paid} for it."
+        elif status == CONFIRMED and cents != protocol.price:
+            cost = f"the items cost {dollars(protocol.price)}"
+            yield order, f"The {paid} for {order_name(protocol, order)}, but {cost}."
+
+
 def result_of(protocol: Orders, view: View) -> str:
     """How the orders have ended, and the stock of the ordered items."""
     ends = Counter(view.get("order", Order).status.values())
@@ -289,12 +302,12 @@ def books(protocol: Orders, view: Scene) -> Grid:
     for order, step in view.get("order", Order).step.items():
         if order in rows and rows[order]["status"].text == PENDING and step not in protocol.path:
             rows[order]["status"] = Cell("undoing", named(order))
-    price = sum(CENTS[sku] * count for sku, count in protocol.items.items())
+    price = protocol.price
     for sent in (*view.sent("product"), *view.sent("payment")):
         if (
             isinstance(ok := sent.message, Ok)
             and ok.order in rows
-            and ok.says in ("reserved", "paid")
+            and ok.says.startswith(("reserved", "paid"))
         ):
             column = ok.step.removeprefix("reserve ")
             rows[ok.order][column] = Cell(

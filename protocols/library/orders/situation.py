@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.circuit_breaker import CLOSED, OPEN
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING
+from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING, REJECTED
 
 from .._shared.breaker_texts import open_breaker
-from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words
+from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words, wrong_payments
 from .names import by_number, key_of
 from .narration import step_in_words
-from .rules import CENTS, GAVE_UP, Client, Order, Payment, Product, Reply
+from .rules import GAVE_UP, Client, Ok, Order, Payment, Product, Refused, Reply
 
 if TYPE_CHECKING:
     from . import Orders
@@ -34,6 +34,8 @@ def how_things_stand(protocol: Orders, view: NetworkView) -> str | Problem:
     if problem := _no_result(protocol, view) or _no_service(protocol, view):
         return problem
     if problem := _answers_too_late(protocol, view):
+        return problem
+    if problem := _wrong_payment(protocol, view) or _wrong_rejection(protocol, view):
         return problem
     return _running(protocol, view) or as_far_as_fits(
         _settled(protocol, view), _next_order(protocol, view)
@@ -101,6 +103,26 @@ def _answers_too_late(protocol: Orders, view: NetworkView) -> Problem | None:
             said = f"{view.name_of(service)} answers test calls only after the timeout"
             longer = WAIT_LONGER if protocol.timeout < LONG_TIMEOUT else None
             return Problem("Waiting", f"{said}, so its circuit breaker cannot close.", longer, said)
+    return None
+
+
+def _wrong_payment(protocol: Orders, view: NetworkView) -> Problem | None:
+    """After a false answer, no compensation follows. Atomicity is judged only once all is idle."""
+    if view.lies(Ok) or view.lies(Refused):
+        for order, said in wrong_payments(protocol, view):
+            return Problem("Inconsistent", said, kind=f"payment for {order}")
+    return None
+
+
+def _wrong_rejection(protocol: Orders, view: NetworkView) -> Problem | None:
+    """Until the client places its next order."""
+    statuses, current = view.get("order", Order).status, {one.key for one in view.each(Client)}
+    for sender, _, refusal, cause in view.lies(Refused):
+        order = refusal.order
+        is_rejected = statuses.get(order) == REJECTED and key_of(order) in current
+        if sender == "user" and is_rejected and not cause:
+            said = f"{_end(protocol, view, order)} after the answer “inactive”"
+            return Problem("Inconsistent", f"{said}, but the customer is active.", kind=order)
     return None
 
 
@@ -200,9 +222,11 @@ def _why_stopped(protocol: Orders, view: NetworkView, order: str) -> str:
 
 def _why_cancelled(protocol: Orders, view: NetworkView, order: str) -> str:
     """The failed step is not stored, but the price shows which items were reserved."""
-    price = sum(CENTS[sku] * count for sku, count in protocol.items.items())
-    if view.get("order", Order).cents[order] < price:
+    quoted = view.get("order", Order).cents[order]
+    if quoted < protocol.price:
         return "a reservation was not confirmed"
+    if quoted > protocol.price:  # a false price does not show which step has failed
+        return "a step has failed, so Order Service undid the steps"
     if not protocol.payment:
         return "its reservation had expired"
     if order in view.get("payment", Payment).closed:
