@@ -101,7 +101,7 @@ from protocols.services import publish_subscribe
 from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import QUEUE
 
-from . import display, situation
+from . import display, lies, situation
 from .narration import named
 from .presets import PRESETS
 from .rules import (
@@ -160,7 +160,7 @@ def _has_answer_or_work(_: EventDriven, view: View) -> bool:
     return has_answer or bool(client.todo or view.get("users", Users).committed)
 
 
-class EventDriven(Protocol, parts=(display, situation)):
+class EventDriven(Protocol, parts=(display, lies, situation)):
     """Users, notes and emails; each precaution can be switched off."""
 
     title = "Event-driven services"

@@ -32,6 +32,7 @@ from protocols.services.publish_subscribe import QUEUE, SYNC, Ack, Deliver, Nack
 from protocols.services.side_effect_texts import how_often
 from protocols.services.verb_agreement import quantity_or_no
 
+from .lies import INVENTED_USER
 from .rules import (
     CREATED,
     Answer,
@@ -234,6 +235,12 @@ def _first_shown(view: Scene) -> int:
     return 0
 
 
+def _invented_events(view: Scene) -> list[str]:
+    """Those that have reached a subscriber, although no command stands behind them."""
+    handled = (event for one in view.each(Subscriber) for event in one.handled)
+    return sorted(event for event in handled if INVENTED_USER in event)
+
+
 @state_view("Was each event applied once?")
 def events(protocol: EventDriven, view: Scene) -> Grid:
     """A column for each recent command follows its event down to the subscribers."""
@@ -242,7 +249,8 @@ def events(protocol: EventDriven, view: Scene) -> Grid:
     stops = ("Database", *between, *protocol.subscribers_of("UserCreated"))
     rows: dict[str, dict[str, Cell]] = {stop: {} for stop in stops}
     sent = (one.message for one in view.sent("client")[_first_shown(view) :])
-    for event in dict.fromkeys(event_for(m.wish) for m in sent if isinstance(m, Command)):
+    commanded = (event_for(one.wish) for one in sent if isinstance(one, Command))
+    for event in dict.fromkeys((*commanded, *_invented_events(view))):
         column = plain_name(event)
         owner = view.get("users" if event.startswith("User") else "notes", Owner)
         stored, missing = Cell("stored", column, FINAL), Cell("not stored", state=MISSING)

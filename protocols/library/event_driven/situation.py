@@ -228,7 +228,8 @@ def _under_way(view: NetworkView) -> str:
                 missing = f"The Broker has no Ack from {subscriber} for {_quoted(event)}"
                 return f"{missing} and repeats the event."
     if queued := [event for line in broker.queue.values() for _, event, _ in line]:
-        return f"The Broker delivers {_quoted(queued[0])} to its subscribers."
+        changed = (one.message.event for one in view.lies(Deliver) if one.cause == "is on its way")
+        return f"The Broker delivers {_quoted(next(changed, queued[0]))} to its subscribers."
     for owner in view.each(Owner):
         if owner.pending():
             return f"{owner.title} publishes {_quoted(owner.pending()[0])}."
