@@ -114,7 +114,7 @@ from protocols.kernel import (
 )
 from protocols.services.replicated_log import common_prefix
 
-from . import display, situation
+from . import display, lies, situation
 from .lines import author_of
 from .narration import STAMP, named, quoted
 from .presets import PRESETS
@@ -133,7 +133,7 @@ def _is_quiet_after_broadcast(protocol: object, view: View) -> bool:
     return view.quiet and _has_broadcast(protocol, view)
 
 
-class CausalBroadcast(Protocol, parts=(display, situation)):
+class CausalBroadcast(Protocol, parts=(display, lies, situation)):
     """The protocol of Birman, Schiper and Stephenson, for a group with fixed members."""
 
     title = "Causal broadcast"

@@ -9,7 +9,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import result_of
-from .lines import author_of, text_of
+from .lines import author_of, line_of, text_of
 from .narration import first_missing, quoted
 from .rules import BUTTON_WORDS, Peer, Post
 
@@ -26,6 +26,8 @@ def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Prob
     live = view.up(Peer)
     if not live:
         return "All nodes are down, and have forgotten their deliveries."
+    if problem := _invented_dependency(view):
+        return problem
     # With this bug the vectors count broadcasts that were never made.
     if not protocol.mutated("counts-receipts") and (problem := _never_delivered(view, live)):
         return problem
@@ -39,6 +41,22 @@ def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Prob
     is_split = not all(view.reaches(one, other) for one in running for other in running)
     new = ("A new broadcast would not reach every node.", "The network is split.") * is_split
     return _behind_partition(view) or as_far_as_fits(_progress(protocol, view), *new)
+
+
+def _invented_dependency(view: NetworkView) -> Problem | None:
+    """A timestamp counts more broadcasts of its sender than the sender had made."""
+    for sender, receiver, post, _ in view.lies(Post):
+        author, me = view.get(sender, Peer), view.get(receiver, Peer)
+        own = [line for line in author.delivered if author_of(line) == sender]
+        # A crash erases the sender's broadcasts; then only the latest false one is known.
+        numbers = {} if sender in view.faulty else {line: n for n, line in enumerate(own, 1)}
+        for line, stamp in me.buffer.items() if receiver not in view.down else ():
+            is_latest = line == line_of(sender, post.text) and stamp == list(post.stamp)
+            if is_latest or (line in numbers and stamp[author.index] > numbers[line]):
+                held = f"{me.title} holds back {quoted(line)} forever"
+                missing = f"an earlier broadcast that {author.title} never sent"
+                return Problem("Stuck", f"{held}: it waits for {missing}.", kind=(held, missing))
+    return None
 
 
 def _behind_partition(view: NetworkView) -> Problem | None:
