@@ -128,7 +128,8 @@ from protocols.kernel import (
     witness,
 )
 
-from . import display, situation
+from . import display, lies, situation
+from .account import operation_text
 from .deliveries import find_disorder, find_divergence, not_delivered, place_of
 from .member import Broadcast, Member
 from .notation import count_of, member_id, sender_of
@@ -150,7 +151,7 @@ def _is_quiet_after_broadcast(_: object, view: View) -> bool:
     )
 
 
-class TotalOrderBroadcast(Protocol, parts=(display, situation)):
+class TotalOrderBroadcast(Protocol, parts=(display, lies, situation)):
     """The ISIS algorithm, a fixed sequencer, or no ordering, for a group with fixed members."""
 
     title = "Total-order broadcast"
@@ -244,6 +245,12 @@ class TotalOrderBroadcast(Protocol, parts=(display, situation)):
         one, other = pair
         balances = f"{one.title} has balance {one.balance} and {other.title} has {other.balance}"
         said = f"After the same broadcasts, {balances}."
+        for name in (name for name in one.delivered if name in other.delivered):
+            first, second = (operation_text(member.operations[name]) for member in pair)
+            if first != second:
+                said = f"{one.title} has applied {name} as {first}, but {other.title} as {second}."
+                said += f" Their balances are {one.balance} and {other.balance}."
+                break
         return Violation(said, f"{one.id}.balance", f"{other.id}.balance")
 
     @liveness(
