@@ -116,7 +116,7 @@ from protocols.kernel import (
 )
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .initial_coins import EQUAL, MONEY, read_coins
 from .narration import SEND, in_coins
 from .presets import PRESETS
@@ -136,7 +136,7 @@ def _has_begun_snapshot(_: object, view: View) -> bool:
     return any(one.recorded is not None for one in best_informed(view.up(Bank)))
 
 
-class ChandyLamport(Protocol, parts=(display, situation)):
+class ChandyLamport(Protocol, parts=(display, lies, situation)):
     """Snapshots of banks that send money to each other."""
 
     title = "Chandy-Lamport"
@@ -273,7 +273,8 @@ class ChandyLamport(Protocol, parts=(display, situation)):
         snapshot = complete_snapshot(view)
         if snapshot is None:
             return None
-        return f"{display.snapshot_in_words(snapshot)} The banks have {in_coins(self.all_coins)}."
+        have = "have" if snapshot.coins == self.all_coins else "began with"
+        return f"{display.snapshot_in_words(snapshot)} The banks {have} {in_coins(self.all_coins)}."
 
     mutations = {
         "accounts-only": Mutation(

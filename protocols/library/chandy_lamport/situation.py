@@ -19,6 +19,10 @@ if TYPE_CHECKING:
 def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Problem:
     if harm := _lost_coins(protocol, view):
         return Problem("Lost", harm, kind=harm)
+    if view.lies(Transfer) and (coins := _existing_coins(view)) > protocol.all_coins:
+        said = f"The accounts and channels hold {in_coins(coins)}"
+        began = f"the banks began with {in_coins(protocol.all_coins)}"
+        return Problem("Inconsistent", f"{said}, but {began}.", kind="too many coins")
     banks = in_latest_snapshot(view)
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)
@@ -86,13 +90,16 @@ def _has_forgotten_a_marker(view: NetworkView, me: Bank, banks: list[Bank]) -> b
     return me.id in view.faulty and not sent.isdisjoint(_needed_from(view, me, banks))
 
 
+def _existing_coins(view: NetworkView) -> int:
+    moving = sum(one.message.amount for one in view.in_flight(Transfer))
+    return moving + sum(one.money if one.saved is None else one.saved for one in view.each(Bank))
+
+
 def _lost_coins(protocol: ChandyLamport, view: NetworkView) -> str:
     """Empty unless coins have left one account and will never reach another."""
     if not view.lost(Transfer):
         return ""
-    moving = sum(one.message.amount for one in view.in_flight(Transfer))
-    accounts = sum(one.money if one.saved is None else one.saved for one in view.each(Bank))
-    missing = protocol.all_coins - accounts - moving
+    missing = protocol.all_coins - _existing_coins(view)
     are = "is" if missing == 1 else "are"
     return f"{in_coins(missing)} {are} gone: no bank repeats a transfer." if missing > 0 else ""
 
