@@ -54,6 +54,7 @@ class Status(TypedDict):
     colour: str
     hue: Hue
     filled: bool
+    office: NotRequired[bool]
     since: int
 
 

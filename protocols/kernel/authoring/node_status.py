@@ -31,6 +31,9 @@ class Status(NamedTuple):
     the `reason` (“waits for the Coordinator”). `colour` is what the colour of the bar stands for
     (“term 2”), as for a Cell. The map tints a node that has a colour, and fills one that is
     `filled` or HOLDING.
+
+    `office` says whether the name is a noun for what only one node should be at a time, so that a
+    sentence may say “S1 is now the leader”. By default Parley guesses that from the name.
     """
 
     name: str
@@ -39,3 +42,4 @@ class Status(NamedTuple):
     reason: str = ""
     colour: str = ""
     filled: bool = False
+    office: bool | None = None

@@ -30,11 +30,19 @@ class Weight(IntEnum):
     HOLDER = auto()
 
 
+class Held(NamedTuple):
+    """A status that others may want. The name is empty if a node has none."""
+
+    name: str = ""
+    is_office: bool = False
+
+
 class Step(NamedTuple):
     """What these nodes do in one tick. `kind` does not depend on its values.
 
     `name` is that of the message, of the timer, or of the status that the nodes take or give up.
     `sent` has the message, its receiver, and the message that the sender was handling.
+    `is_office`: that status is one.
     """
 
     at: int
@@ -46,6 +54,7 @@ class Step(NamedTuple):
     name: str
     is_honest: bool
     sent: tuple[Message, str, Message | None] | None = None
+    is_office: bool = False
 
 
 class Finding(NamedTuple):
@@ -147,7 +156,7 @@ class Row(NamedTuple):
     """
 
     fault: int
-    held: tuple[tuple[str, str], ...] = ()
+    held: tuple[tuple[str, Held], ...] = ()
     hit: tuple[Event, str] | None = None
     has_more_hits: bool = False
     is_late: bool = False  # that message arrived after its round

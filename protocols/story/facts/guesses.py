@@ -7,6 +7,8 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Final
 
+from protocols.kernel.authoring.node_status import Lasting, Status
+
 VALUE: Final = re.compile(r"“.*?”|\S*\d\S*|\b[a-zA-Z]\b")
 VALUE_LIST: Final = re.compile(r"#(?:(?:,| and| or|,? then)? #)+")
 NUMBER: Final = r"\w*\d\w*(?:\.\d+)?\*?"
@@ -66,9 +68,13 @@ def kind_of_label(text: str) -> str:
     return VALUE_LIST.sub("#", VALUE.sub("#", text))
 
 
-def is_office(status_name: str) -> bool:
-    """Whether the status is a noun, such as “leader”."""
-    return bool(re.fullmatch(r"[a-z]+(?<!ed)(?<!ing)(?<!inside)", status_name))
+def is_office(status: Status) -> bool:
+    """As declared; else whether it is a held noun, such as “leader”, or any “token holder”."""
+    if status.office is not None:
+        return status.office
+    name = status.name.lower()
+    is_noun = re.fullmatch(r"[a-z]+(?<!ed)(?<!ing)(?<!inside)", name)
+    return bool(is_noun and status.lasts == Lasting.HOLDING) or name.endswith(" holder")
 
 
 def is_plural_title(title: str) -> bool:

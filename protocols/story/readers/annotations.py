@@ -566,6 +566,8 @@ def _status(found: Status | None, old: Shown | None, now: int, palette: Palette)
         return None
     shown = {**found._asdict(), "lasts": str(found.lasts or ""), "hue": palette[found.colour]}
     shown["colour"] = palette.name_of(found.colour)
+    if found.office is None:
+        del shown["office"]
     goes_on = old is not None and all(old[key] == shown[key] for key in ("name", "lasts"))
     return {**shown, "since": old["since"] if old is not None and goes_on else now}
 

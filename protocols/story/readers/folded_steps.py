@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from protocols.story.facts.account import Step
-from protocols.story.facts.guesses import in_plural, is_office
+from protocols.story.facts.guesses import in_plural
 
 WORDS_MAX_CHARS: Final = 34
 """of a fold, after its ticks: more do not fit a phone"""
@@ -45,7 +45,7 @@ class FoldedSteps(NamedTuple):
 
 def unmarked_label(step: Step) -> str:
     """Its label, or else the status that it gains."""
-    return step.label or (f"becomes {step.name}" if is_office(step.name) else step.name)
+    return step.label or (f"becomes {step.name}" if step.is_office else step.name)
 
 
 def short_label(label: str, cell_text: str) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
-from protocols.kernel.authoring.node_status import Lasting, Status
+from protocols.kernel.authoring.node_status import Lasting
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import Problem
@@ -113,7 +113,7 @@ class TwinSentences:
     def _rivals(self) -> str:
         """If a copy has an office, such as leader, and is not alone in it."""
         past = self._moments.past
-        offices = {node: name for node, one in past.statuses.items() if (name := _office(one))}
+        offices = {node: one.name for node, one in past.statuses.items() if one and is_office(one)}
         for copy, name in offices.items():
             holders = [one for one in offices if offices[one] == name]
             if identity(copy) in past.twins and holders[1:]:
@@ -147,14 +147,6 @@ def _is_safe(protocol: Protocol, view: View) -> bool:
         return not failure(protocol, Nature.SAFETY, view)
     except (LookupError, ValueError):  # a property looks for what only the other copy has
         return False
-
-
-def _office(status: Status | None) -> str:
-    """An idle “token holder” has no bar on its lifeline, but is meant to be the only one too."""
-    if status is None:
-        return ""
-    has_bar = status.lasts is Lasting.HOLDING and is_office(status.name)
-    return status.name if has_bar or status.name.endswith(" holder") else ""
 
 
 def _first_fitting(texts: Sequence[str], word: str = "") -> str:

@@ -12,7 +12,6 @@ from protocols.kernel.common.twins import identity
 from protocols.kernel.scenario.intervention import Traitor, Twin, kind_of
 from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import BLOCKED, FaultSet, Finding, Group, NoEffect, Step, Weight
-from protocols.story.facts.guesses import is_office
 from protocols.story.readers.situation import TOLERANCE_TICKS
 from protocols.story.replay.causes import minimal_sets
 from protocols.story.replay.history import CALM_TICKS, History
@@ -185,13 +184,13 @@ class Comparison:
             for one in self._group.episodes
             if one.end and (one.word in BLOCKED or (one.is_repaired and one.word == "Inconsistent"))
         ]
-        signs = sorted([*self._progress, *(one for one in holders if is_office(one.name))])
+        signs = sorted([*self._progress, *(one for one in holders if one.is_office)])
         # What follows a later request may belong to that one.
         spans = [
             range(end, min(end + TOLERANCE_TICKS + 1, self._next_request(end))) for end in ends
         ]
         after = (one for one in signs if any(one.at in span for span in spans))
-        if back := next((one for one in after if one.label or is_office(one.name)), None):
+        if back := next((one for one in after if one.label or one.is_office), None):
             new = [*(one for one in new if one.at < back.at or one.weight is Weight.HOLDER), back]
         new = list({(one.at, one.label or one.name): one for one in new}.values())
         if len(new) > REACTIONS_MAX:

@@ -20,7 +20,7 @@ from protocols.kernel.simulation.event import Event, channel_of
 from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
-from protocols.story.facts.account import Step, Weight
+from protocols.story.facts.account import Held, Step, Weight
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.muted import may_print, muted
 from protocols.story.readers.network_views import Moments
@@ -61,7 +61,7 @@ class Tick(NamedTuple):
     at: int
     length: int
     problem: ProblemKey | None
-    holders: Mapping[str, str]
+    holders: Mapping[str, Held]
     latest: Mapping[tuple[str, ...], int]
     used: Mapping[AnyFault, int]
     pending: str | None
@@ -277,11 +277,12 @@ class Replay:
             return self._labels.concerns(event)
         return self._labels.of_idle_step(self.past, event) is not None
 
-    def _holders(self) -> dict[str, str]:
-        return {one: name for one in self.past.machine.places if (name := held_by(self.past, one))}
+    def _holders(self) -> dict[str, Held]:
+        past = self.past
+        return {one: held for one in past.machine.places if (held := held_by(past, one)).name}
 
     def _tick(
-        self, length: int, holders: Mapping[str, str], latest: Mapping[tuple[str, ...], int]
+        self, length: int, holders: Mapping[str, Held], latest: Mapping[tuple[str, ...], int]
     ) -> Tick:
         live, situation = self._simulation.live, self._situation
         world, names = live.world, situation.moments.pending

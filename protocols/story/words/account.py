@@ -18,7 +18,7 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, lie_named
 from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
 from protocols.story.facts.faults import Incident, RunFault, Setting, repair_for
-from protocols.story.facts.guesses import in_plural, is_office
+from protocols.story.facts.guesses import in_plural
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
@@ -140,7 +140,7 @@ def step_clause(protocol: Protocol, step: Step) -> str:
         return f"{capitalised(who)} {plural if is_plural else step.label}"
     if not step.label:
         when = "now" if step.weight is Weight.HOLDER else "no longer"
-        if is_office(step.name) and not is_plural:
+        if step.is_office and not is_plural:
             return f"{capitalised(who)} is {when} the {step.name}"
         return (
             f"{capitalised(who)} {when} {'have' if is_plural else 'has'} the status “{step.name}”"
@@ -251,9 +251,9 @@ def _circumstances(scenario: Scenario, fault: Incident, row: Row) -> Iterator[st
             node, sides, at = [one for one in fault.parts if isinstance(one, do.Twin)][-1]
             if at > fault.onset.tick:
                 yield f"Since tick {at}, {sides_named(protocol, node, sides)}."
-        case do.Cut(groups) | do.Hold(groups), [(holder, status)] if is_office(status):
+        case do.Cut(groups) | do.Hold(groups), [(holder, status)] if status.is_office:
             if holder in min(groups, key=len):
-                yield f"{capitalised(nodes_named(protocol, [holder]))} was the {status}."
+                yield f"{capitalised(nodes_named(protocol, [holder]))} was the {status.name}."
         case do.Delay() | do.Deliver(), _ if row.is_late:
             yield "It came too late for its round, so it counts as lost."
         case do.Delay(), _ if scenario.network.fifo:
@@ -292,11 +292,11 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
         when = f" (to tick {first.at})"
     held = dict(row.held)
     if (node := getattr(first, "node", "")) in held:
-        who, status = nodes_named(protocol, [node]), held[node]
+        who, (status, is_office) = nodes_named(protocol, [node]), held[node]
         successors = (o for o in reactions if o.weight is Weight.HOLDER and node not in o.nodes)
         then = "then " * (until is not None or any(one.at >= at for one in successors))
-        role = f"the {status}" if is_office(status) else f"“{status}”"
-        named = f"{who}, {role}," if is_office(status) and not then else f"{who} ({then}{role})"
+        role = f"the {status}" if is_office else f"“{status}”"
+        named = f"{who}, {role}," if is_office and not then else f"{who} ({then}{role})"
         said = said.replace(who, named, 1)
     return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
 

@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import chain
 from typing import Any, Final, NamedTuple
 
-from protocols.kernel.authoring.node_status import Lasting
+from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.state_view import FINAL, HELD
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.common.wording import capitalised
@@ -329,8 +329,13 @@ class Outlook:
         return {dict(one.more)["property"]: seq for seq, one in events}
 
     def offices(self, seqs: range) -> list[Step]:
-        """The holdings whose name is a noun, such as “leader”."""
-        return [one for one in self.holdings(seqs) if is_office(one.value)]
+        """The holdings that are offices, such as “leader”."""
+
+        def status_of(step: Step) -> Status:
+            declared = self.run.beside(step.seq)["status"].get("office")
+            return Status(step.value, lasts=Lasting.HOLDING, office=declared)
+
+        return [one for one in self.holdings(seqs) if is_office(status_of(one))]
 
     def holdings(self, seqs: range) -> list[Step]:
         """The steps in which a node takes a status that others may want, which is their value."""
