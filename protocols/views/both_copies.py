@@ -3,6 +3,7 @@
 A view knows one node for each id, so it is called once for each side and needs no code for twins.
 A twin gets two rows or two columns. Any other row is shown twice if it depends on the copy; in a
 Grid, only if the copies contradict each other. In a Dag, the blocks of both copies share a row.
+In a Ledger, a line that the copies have inherited, or have got in the same step, stands once.
 """
 
 from __future__ import annotations
@@ -31,12 +32,28 @@ from protocols.views.rows import Rows
 
 
 def with_both_copies(
-    first: Content | None, second: Content | None, titles: Mapping[str, str], retained: Rows
+    first: Content | None,
+    second: Content | None,
+    titles: Mapping[str, str],
+    retained: Rows,
+    separate: frozenset[Hashable],
 ) -> Content | None:
-    """`titles` has the nodes and their second copies. `retained` rows and columns stay."""
+    """`titles` has the nodes and their second copies. `retained` rows and columns stay.
+
+    `separate` is from `separate_lines`.
+    """
     if first is None or type(first) is not type(second):
         return first or second
-    return _Join(first, second, titles, retained).content()
+    return _Join(first, second, titles, retained, separate).content()
+
+
+def separate_lines(
+    first: Content | None, second: Content | None, before: frozenset[Hashable]
+) -> frozenset[Hashable]:
+    """The keys of the lines of a Ledger that one copy has had while the other did not."""
+    if not (isinstance(first, Ledger) and isinstance(second, Ledger)):
+        return before
+    return before.intersection(first.rows) | (first.rows.keys() ^ second.rows.keys())
 
 
 def copies_together(rows: Rows) -> Rows:
@@ -51,11 +68,12 @@ class _Join:
     second: Any
     titles: Mapping[str, str]
     retained: Rows
+    separate: frozenset[Hashable]
 
     def content(self) -> Content:
         first, second = self.first, self.second
         shared: dict[str, Any] = {
-            "caption": first.caption if first.caption == second.caption else "",
+            "caption": self._caption(),
             "moments": _united(first.moments, second.moments, self._twins),
         }
         if isinstance(first, Dag):
@@ -80,6 +98,12 @@ class _Join:
             **self._other_fields(),
         )
         return joined
+
+    def _caption(self) -> str:
+        """One that depends on the copy is left out, except a tree's note on the second copy."""
+        caption: str = self.second.caption
+        is_note = isinstance(self.second, Tree) and self._copies in caption
+        return caption if is_note or caption == self.first.caption else ""
 
     @cached_property
     def _twins(self) -> set[str]:
@@ -133,12 +157,16 @@ class _Join:
             if key in self.first.rows or other_key == key:
                 yield key, one
             is_alike = bool(given[1:]) and self._are_alike(one, two)
-            may_be_shared = is_of_no_node or key in self._in_columns
+            may_be_shared = is_of_no_node or key in self._in_columns or self._is_common_line(key)
             if other_key != key and (
                 other_key in self.retained or not (is_alike and may_be_shared)
             ):
                 is_line = isinstance(self.first, Ledger)
                 yield other_key, (self._marked(two[0]), two[1]) if is_line else two
+
+    def _is_common_line(self, key: Hashable) -> bool:
+        """A line with the id of a twin as its key is that copy's state, and no past event."""
+        return isinstance(self.first, Ledger) and key not in self._twins | self.separate
 
     def _fit_one_row(self, one: Any, two: Any) -> bool:
         """A retained row could not be divided later, when the copies contradict each other."""
@@ -161,13 +189,20 @@ class _Join:
             case Intervals():
                 return {"results": _united(first.results, second.results, self._twins)}
             case Ledger():
-                others = {
-                    self._marked(words): cell
-                    for words, cell in second.totals.items()
-                    if first.totals.get(words) != cell or self._marked(words) in self.retained
-                }
-                return {"totals": {**first.totals, **others}}
+                return {"totals": dict(self._totals())}
         return {}
+
+    def _totals(self) -> Iterator[tuple[str, Cell]]:
+        for words in {**self.first.totals, **self.second.totals}:
+            one, two = self.first.totals.get(words), self.second.totals.get(words)
+            is_doubled = two and (one != two or self._marked(words) in self.retained)
+            if one and is_doubled:
+                note = "; ".join(filter(None, [str(one.note), f"without {self._copies}"]))
+                one = one._replace(note=note)
+            if one:
+                yield words, one
+            if is_doubled:
+                yield self._marked(words), two
 
     def _title(self, key: Any, new_key: Any) -> str:
         title: str = self.second.titles.get(key) or self.titles.get(key) or text(key)

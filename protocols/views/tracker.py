@@ -29,7 +29,7 @@ from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.common.values import freeze, shallow_copy, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
-from protocols.views.both_copies import copies_together, with_both_copies
+from protocols.views.both_copies import copies_together, separate_lines, with_both_copies
 from protocols.views.interval_map import IntervalMap
 from protocols.views.past import Past, concerns_node
 from protocols.views.rows import (
@@ -76,6 +76,7 @@ class ViewTracker:
         self.past = past
         self._rows: Rows = {}
         self._moments: frozenset[Hashable] = frozenset()
+        self._separate: frozenset[Hashable] = frozenset()
         self._overlaps: tuple[frozenset[CellKey], ...] = ()  # lasting intervals of each violation
         self._nodes = {one: self._thawed(one) for one in past.states}
         self._results: dict[str, dict[Any, Any]] = {}
@@ -162,7 +163,9 @@ class ViewTracker:
             return self._content(self._scene_of(second=is_second_copy(self.node)))
         first, second = (self._content(self._scene_of(second=one)) for one in (False, True))
         keeps = self.declared.keep or isinstance(first, Intervals)
-        return with_both_copies(first, second, past.titles, self._rows if keeps else {})
+        self._separate = separate_lines(first, second, self._separate)
+        retained = self._rows if keeps else {}
+        return with_both_copies(first, second, past.titles, retained, self._separate)
 
     def _scene_of(self, *, second: bool) -> Scene:
         """With the first or the second copy of each twin."""

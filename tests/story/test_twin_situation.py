@@ -81,7 +81,7 @@ def test_a_partition_stays_the_cause_beside_a_twin():
 
 def test_the_decision_of_one_copy_is_not_told_as_the_decision_of_all():
     text = Player("two-generals/?live=1&until=40&do=twin:b:/a@0").situation["text"]
-    assert text.endswith("This leaves out the state of General B.")
+    assert text.endswith("This leaves out the traitor's first copy.")
 
 
 @pytest.mark.parametrize(

@@ -212,7 +212,7 @@ def block_tree(protocol: Nakamoto, view: Scene) -> Tree | None:
             rows.setdefault(
                 first, (GENESIS, Cell(named(first), _colour(first, None), GONE, "payment lost"), ())
             )
-    return Tree(rows, caption=_caption(chains))
+    return Tree(rows, caption=_caption(view, chains))
 
 
 @state_view(
@@ -243,7 +243,7 @@ def newest_blocks(protocol: Nakamoto, view: Scene) -> Tree | None:
                     )
     if len({one[shared] for one in whole.values() if one[shared:]}) > 1:
         rows = _with_branches(rows, [one[shared:] for one in whole.values() if one[shared:]])
-    return Tree(rows, caption=_caption(chains))
+    return Tree(rows, caption=_caption(view, chains))
 
 
 def _with_branches(rows: Rows, branches: list[list[str]]) -> Rows:
@@ -299,7 +299,12 @@ def _followed_blocks(protocol: Nakamoto, view: Scene, chains: dict[str, list[str
     return rows
 
 
-def _caption(chains: dict[str, list[str]]) -> str:
+def _caption(view: Scene, chains: dict[str, list[str]]) -> str:
+    """Each copy of a twin mines as fast as the whole node did, which no real miner can."""
+    miners = (one for one in view.each(Miner) if one.protocol.odds(one.id))
+    if copies := [one.title for one in miners if one.is_second_copy]:
+        extra = f"The extra computing power of {', '.join(copies)} exists only in this simulation"
+        return f"{extra}: a real cheater must split its power."
     caption = "Each node follows the chain with the most work that it knows."
     if len({chain[-1] for chain in chains.values()}) > 1:
         caption += " Under a block: the nodes whose chain ends there."

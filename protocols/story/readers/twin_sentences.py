@@ -6,14 +6,16 @@ The copy that takes part in the latest request tells what happens. The other one
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import cached_property
 
+from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.node_status import Lasting
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.situation import Problem
-from protocols.kernel.common.sentences import fits, fitted, without_remark
+from protocols.kernel.authoring.situation import DeclaredSituation, Problem
+from protocols.kernel.common.sentences import fits, fitted, parts_of, without_remark
 from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
@@ -39,8 +41,8 @@ class TwinSentences:
 
     def of_problem(self, word: str) -> str:
         """What the honest nodes lack while they wait or are stuck."""
-        said, missing = self._said, self._missing(self._active) or self._missing(self._other)
-        waits = self._waits()
+        said, waits = self._said_by_name, self._waits()
+        missing = self._missing_by_name() or self._missing(self._other)
         if missing and not (waits or self._missing(self._view)) and self._any_waits(traitor=True):
             return _with_remark(missing, ["Only the traitor waits."], word)
         own = said.sentence if isinstance(said, Problem) and said.word == word else ""
@@ -50,23 +52,65 @@ class TwinSentences:
     def plain(self) -> str:
         """While there is no problem that trials confirm."""
         if rivals := self._rivals():
-            harms = [self._missing(self._active), self._withheld()]
+            harms = [self._missing_by_name(), self._withheld()]
             return _with_remark(rivals, harms)
         if (honest := self._protocol._honest_result(self._view)) and not self._missing(self._view):
             return honest
         own = self._sentence(self._said, self._active)
         if not own:
-            texts = [self._waits(), self._missing(self._active), "No property is violated now."]
+            texts = [self._waits(), self._missing_by_name(), "No property is violated now."]
             return _with_remark(_first_fitting(texts), [self._withheld()])
-        if (unused := self._unused_copies()) and ". " not in without_remark(own):
+        if unused := self._unused_copies():
             return fitted(own, unused)
-        if own != self._sentence(self._other_said, self._other):
-            return _with_remark(own, [self._withheld(), self._counted_copies()])
+        if own != (other := self._sentence(self._other_said, self._other)):
+            return self._of_differing_copies(own, other)
         if self._missing(self._active):
             return _with_remark(own, [self._withheld()])
         # A run that decides once ends with one more decision in its diagram than is counted.
         is_over = self._view.idle and not self._moments.usual_request
         return _with_remark(own, ["A traitor's two copies count as one node."] * is_over)
+
+    def _of_differing_copies(self, own: str, other: str) -> str:
+        """What the other copy has done has happened too, and the active one does not know it."""
+        remarks = [self._withheld(), self._counted_copies()]
+        named = self._sentence(self._said_by_name, self._active_by_name) or own
+        if self._moments.twin_activity.used.isdisjoint(self._other_copies):
+            return _with_remark(named, remarks)
+        sentence, shared = without_remark(own), parts_of(other)
+        if sentence not in shared:
+            return fitted(without_remark(named), *remarks)
+        if sentence != shared[0]:  # the other copy says the same, after something weightier
+            return fitted(shared[0], sentence)
+        return fitted(sentence, *(one for one in parts_of(own)[1:] if one in shared), *remarks)
+
+    @cached_property
+    def _active_by_name(self) -> View:
+        """With the titles of the active copies: “S2′”. The other views must be comparable."""
+        if not self._is_second:
+            return self._active
+        past, view = self._moments.past, self._active
+        places, copies = past.machine.places, map(second_copy, past.twins)
+        nodes = {identity(one): places[one].thawed(past.states[one], None) for one in copies}
+        return View({**view.nodes, **nodes}, *view[1:])
+
+    @cached_property
+    def _said_by_name(self) -> Stated:
+        """The title of the node, if both copies say the same."""
+        declared = declared_in(type(self._protocol), DeclaredSituation)
+        if not (self._is_second and declared and self._said) or self._said == self._other_said:
+            return self._said
+        moments = self._moments
+        network = (moments.traffic, moments.past.paused, frozenset[str](), moments.requested)
+        return declared.describe(self._protocol, NetworkView(self._active_by_name, *network))
+
+    def _missing_by_name(self) -> str:
+        missing = self._missing(self._active)
+        is_shared = missing == self._missing(self._other)
+        return missing if is_shared else self._missing(self._active_by_name)
+
+    @property
+    def _other_copies(self) -> list[str]:
+        return [one if self._is_second else second_copy(one) for one in self._moments.past.twins]
 
     def _unused_copies(self) -> str:
         """Second copies at rest, once the first has talked and withheld nothing."""
@@ -93,9 +137,12 @@ class TwinSentences:
         return said or (self._protocol.result_of(view) if view.idle else "")
 
     def _counted_copies(self) -> str:
-        twins = self._moments.past.twins
-        other = self._named(twins if self._is_second else map(second_copy, twins))
-        return f"This leaves out the state of {other}."
+        """A first copy has the title of its node, which the sentence may contain too."""
+        if not self._is_second:
+            return f"This leaves out the state of {self._named(self._other_copies)}."
+        return (
+            f"This leaves out {'each' if self._other_copies[1:] else 'the'} traitor's first copy."
+        )
 
     def _missing(self, view: View) -> str:
         return capitalised(failure(self._protocol, Nature.LIVENESS, view))
@@ -154,5 +201,5 @@ def _first_fitting(texts: Sequence[str], word: str = "") -> str:
 
 
 def _with_remark(text: str, remarks: Iterable[str], word: str = "") -> str:
-    """The protocol's own second sentence says more, and there is no room for a third."""
-    return text if ". " in text else fitted(text, *remarks, word=word)
+    """The protocol's own remark says more, and there is no room for another."""
+    return text if text != without_remark(text) else fitted(text, *remarks, word=word)
