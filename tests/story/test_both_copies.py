@@ -78,3 +78,10 @@ def test_the_extra_power_of_a_second_miner_is_admitted():
 def test_a_full_stop_in_a_sentence_does_not_cost_it_the_remark():
     assert _with_remark("St. Anna leads.", ["Remark."]) == "St. Anna leads. Remark."
     assert _with_remark(fitted("A leads.", "B is down."), ["Remark."]) == "A leads. B is down."
+
+
+def test_only_the_account_says_that_the_causes_are_unknown():
+    player = Player("raft/?n=5&t=6&h=3&seed=8&live=1&until=101&do=crash:s1@39")
+    player.add("cut:s1,s2,s3,s4/s5@53", "twin:s3:s1,s2/s4,s5@61")
+    assert "cannot tell" in player.account[-1]
+    assert not player.situation["causes"]["parts"]

@@ -46,7 +46,7 @@ def causes_by_number(finding: Finding, word: str = "") -> Parts:
 
 def cause_line(protocol: Protocol, finding: Finding, word: str) -> Parts:
     """“Cause: 2 the partition and 3 the crash of S4.” It says as much as fits on one line."""
-    if not finding.faults:
+    if not finding.faults or finding.tried == "none":  # the account says that they are unknown
         return ()
     options = [_main_causes(finding)]
     if finding.causes and not finding.sets[1:]:
