@@ -85,3 +85,8 @@ def test_only_the_account_says_that_the_causes_are_unknown():
     player.add("cut:s1,s2,s3,s4/s5@53", "twin:s3:s1,s2/s4,s5@61")
     assert "cannot tell" in player.account[-1]
     assert not player.situation["causes"]["parts"]
+
+
+def test_a_chosen_value_stays_chosen_when_the_later_proposer_crashes():
+    player = Player(f"{PAXOS}&do=twin:a2:a1,p1/a3,p2@0&do=crash:p2@7")
+    assert player.situation["text"].startswith("Value x is chosen in ballot 1.")

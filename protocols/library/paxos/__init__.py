@@ -427,6 +427,11 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
         """Every value that a phase 2 quorum has accepted in one ballot, at any time."""
         return paxos_ballots.chosen_votes(_votes(view), self.sizes.votes)
 
+    def _honest_result(self, view: View) -> str:
+        """One copy of an acceptor does not know what the other has helped to choose."""
+        has_twin_acceptor = not view.traitors.isdisjoint(self.acceptor_ids)
+        return self.result_of(view) if has_twin_acceptor and self.chosen(view) else ""
+
     free_play = FreePlay("do=request:p1:propose:value=x@0")
 
     presets = PRESETS
