@@ -51,7 +51,8 @@ finishes both phases if delays are short. Random waits guarantee nothing if dela
 adversary delivers every message, but after each delivery both values can still be chosen.
 
 Paxos tolerates no traitor. Two majorities may have only one acceptor in common, and if this
-acceptor hides its vote, a second value can be chosen.
+acceptor hides or misreports its vote, a second value can be chosen. A proposer can do the same harm
+alone, by proposing two values in one ballot.
 
 ## Flexible quorums
 
@@ -140,7 +141,7 @@ from protocols.services.paxos_ballots import Vote
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display, initial_votes, narration, situation
+from . import display, initial_votes, lies, narration, situation
 from .initial_votes import NOTHING_ACCEPTED, Disk
 from .presets import PRESETS
 from .quorum_sizes import ACCEPTORS_MAX, CHOICES, QuorumSizes, size_of
@@ -165,7 +166,7 @@ def _someone_must_learn(protocol: Paxos, view: View) -> bool:
     return any(one.wish or one.learnt for one in view.up(Proposer))
 
 
-class Paxos(AcceptorProtocol, parts=(display, situation)):
+class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
     """Single-decree Paxos, with separate nodes for proposers, acceptors and learners."""
 
     title = "Paxos"
@@ -378,16 +379,15 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
     )
     def one_value_a_ballot(self, view: View) -> str | None:
         """Each ballot number belongs to one proposer, which uses the number once."""
-        asked = _asked(view)
-        if view.traitors:  # a traitor's proposals count once honest acceptors have accepted them
-            asked += [(one.id, vote) for one in view.honest(Acceptor) for vote in one.votes]
-        if found := paxos_ballots.ballot_with_two_values(asked):
+        # A traitor's proposals count once honest acceptors have accepted them.
+        accepted = [(one.id, vote) for one in view.honest(Acceptor) for vote in one.votes]
+        if found := paxos_ballots.ballot_with_two_values([*_asked(view), *accepted]):
             said = "In ballot {}, both value {} and value {} were proposed.".format(*found)
             return Violation(said, cells=_cells_of(view, [(found[0], v) for v in found[1:]]))
         return None
 
     @safety(
-        "Only a value that a proposer has proposed can be chosen",
+        "Only a value that some proposer has wanted can be chosen",
         title="Validity",
         premise=_has_choice_of_honest_proposers,
     )
@@ -397,7 +397,7 @@ class Paxos(AcceptorProtocol, parts=(display, situation)):
             return None  # a traitor may have proposed any value
         wished = {value for one in view.each(Proposer) for value in one.wished}
         odd = [value for _, value in self.chosen(view) if value not in wished]
-        return f"Value {odd[0]} is chosen, but no proposer has proposed it." if odd else None
+        return f"Value {odd[0]} is chosen, but no proposer has wanted it." if odd else None
 
     @liveness(
         "If a value is proposed, every live learner learns a value; without learners, every live "
