@@ -119,7 +119,7 @@ from protocols.services import paxos_ballots, quorums
 from protocols.services.paxos_acceptors import Nack
 from protocols.services.paxos_ballots import Vote
 
-from . import display, situation
+from . import display, lies, situation
 from .display import CHOSEN_ROW
 from .narration import commands_in_words
 from .presets import PRESETS
@@ -157,7 +157,7 @@ def _has_execution(_: MultiPaxos, view: View) -> bool:
     return any(one.executed for one in view.honest(Replica))
 
 
-class MultiPaxos(Protocol, parts=(display, situation)):
+class MultiPaxos(Protocol, parts=(display, lies, situation)):
     """Each replica is proposer, acceptor and learner; a replica sends no messages to itself."""
 
     title = "Multi-Paxos"
@@ -259,7 +259,7 @@ class MultiPaxos(Protocol, parts=(display, situation)):
         return _replaced_choice(view.honest(Replica), self.majority)
 
     @safety(
-        "At most one command is proposed for each slot in one ballot",
+        "An honest leader proposes at most one command for each slot in one ballot",
         title="Ballot uniqueness",
         premise=_has_proposal,
     )

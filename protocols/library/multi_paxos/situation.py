@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.leader_situation import (
@@ -13,17 +13,56 @@ from protocols.services.leader_situation import (
     partition_around,
     successors,
 )
+from protocols.services.paxos_acceptors import Nack
 from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.invented_values import never_requested
 from .display import result_of
-from .rules import ASKING, LEADING, NO_OP, Replica
+from .rules import ASKING, LEADING, NO_OP, Accept, Replica
 
 if TYPE_CHECKING:
     from . import MultiPaxos
 
+NO_TAKEOVER: Final = "no takeover"
+
 
 @situation
 def how_things_stand(protocol: MultiPaxos, view: NetworkView) -> str | Problem | None:
+    stated = _leadership(protocol, view)
+    # After a false refusal, a takeover would only be refused again.
+    if isinstance(stated, Problem) and stated.kind != NO_TAKEOVER:
+        return stated
+    return _invented_command(view) or _invented_ballot(view) or stated
+
+
+def _invented_command(view: NetworkView) -> Problem | None:
+    """The next leader can adopt a false command, which all replicas then execute."""
+    if not view.lies(Accept):
+        return None
+    replicas = list(view.each(Replica))
+    for slot, command in sorted({pair for one in replicas for pair in one.chosen.items()}):
+        votes = (vote for one in replicas for vote in one.votes.get(slot, ()))
+        first = min((vote for vote in votes if vote[1] == command), default=None)
+        all_agree = all(one.learnt.get(slot, command) == command for one in replicas)
+        if all_agree and not any(first in one.asked.get(slot, ()) for one in replicas):
+            learners = [one for one in replicas if one.chosen.get(slot) == command]
+            return never_requested(learners, f"learned command {command}")
+    return None
+
+
+def _invented_ballot(view: NetworkView) -> Problem | None:
+    """Lasts until a replica really starts a ballot."""
+    for lie in view.lies(Nack):
+        deposed, claimed = view.get(lie.receiver, Replica), lie.message.promised
+        is_latest = all(one.ballot <= lie.message.ballot for one in view.each(Replica))
+        if is_latest and deposed.promised == claimed:
+            stepped_down = f"{deposed.title} has stopped leading because of ballot {claimed}"
+            sentence = f"{stepped_down}, which no replica has started."
+            return Problem("Inconsistent", sentence, kind="invented ballot")
+    return None
+
+
+def _leadership(protocol: MultiPaxos, view: NetworkView) -> str | Problem | None:
     ids, leader = list(view.nodes), protocol.newest_leader(view)
     loyal = [
         one.id
@@ -111,7 +150,7 @@ def _change_of_leader(
     heir = max(able, key=lambda one: (one.phase != LEADING, one.promised))
     take_over = WayOut(f"Let {heir.title} take over", (f"request:{heir.id}:take_over",))
     sentence = "No leader has a majority, and without a leader timeout no replica takes over."
-    return Problem("Waiting", sentence, take_over, "no takeover")
+    return Problem("Waiting", sentence, take_over, NO_TAKEOVER)
 
 
 def _after_accept(view: NetworkView) -> int:
