@@ -145,7 +145,7 @@ from protocols.services import quorums
 from protocols.services.replicated_log import common_prefix
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .connections import Ping, Pong
 from .election import Leading, Vote
 from .narration import PAPER
@@ -185,7 +185,7 @@ def _has_had_leader(_: Zab, view: View) -> bool:
     return any(one.led for one in view.honest(Server))
 
 
-class Zab(Protocol, parts=(display, situation)):
+class Zab(Protocol, parts=(display, lies, situation)):
     """ZooKeeper's election, discovery, synchronisation and broadcast, with local reads."""
 
     title = "Zab (ZooKeeper)"

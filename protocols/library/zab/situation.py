@@ -15,8 +15,9 @@ from protocols.services.leader_situation import (
 from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.invented_values import never_requested
 from .display import result_of
-from .reads import Client
+from .reads import Client, Value
 from .rules import Propose, Server
 from .state import DISCOVERY, FOLLOWER, LEADER, LOOKING
 from .transactions import order, zxid_of
@@ -27,9 +28,40 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: Zab, view: NetworkView) -> str | Problem | None:
-    """A leader without a majority gives up by itself."""
     if "durability" in view.broken and not protocol.force_sync:
         return Problem("Broken", way_out=WayOut("Flush the history", parameters="force_sync=1"))
+    stated = _leadership(protocol, view)
+    if isinstance(stated, Problem):
+        return stated
+    return _invented_write(view) or _invented_read(view) or stated
+
+
+def _invented_write(view: NetworkView) -> Problem | None:
+    """A follower with a false transaction can become the leader, and commit it."""
+    for lie in view.lies(Propose):
+        false = lie.message.transaction
+        servers = [one for one in view.each(Server) if false in one.ever_committed]
+        if servers and _commits_with_zxid_of(view, false) == {false}:
+            return never_requested(servers, f"committed {false}")
+    return None
+
+
+def _invented_read(view: NetworkView) -> Problem | None:
+    seen = view.get("client", Client).seen
+    if not (seen and view.lies(Value)) or seen in (commits := _commits_with_zxid_of(view, seen)):
+        return None
+    true = min(commits, default="")
+    truth = f"but the servers committed value {true[-1]}" if true else "which no server committed"
+    return Problem("Inconsistent", f"The Reader has read value {seen[-1]}, {truth}.", kind="read")
+
+
+def _commits_with_zxid_of(view: NetworkView, transaction: str) -> set[str]:
+    commits = (one for server in view.each(Server) for one in server.ever_committed)
+    return {one for one in commits if zxid_of(one) == zxid_of(transaction)}
+
+
+def _leadership(protocol: Zab, view: NetworkView) -> str | Problem | None:
+    """A leader without a majority gives up by itself."""
     running, majority = view.up(Server), protocol.majority
     leader = protocol.newest_leader(running)
     if leader and sum(view.connected(leader, one) for one in running) >= majority:
