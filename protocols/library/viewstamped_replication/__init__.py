@@ -129,7 +129,7 @@ from protocols.services.client_updates import value_of
 from protocols.services.replicated_log import common_prefix
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .client import Client
 from .display import EXECUTED
 from .messages import (
@@ -156,7 +156,7 @@ def _has_execution(_: ViewstampedReplication, view: View) -> bool:
     return any(one.executed for one in view.honest(Replica))
 
 
-class ViewstampedReplication(Protocol, parts=(display, situation)):
+class ViewstampedReplication(Protocol, parts=(display, lies, situation)):
     """Normal operation, view change, recovery and state transfer, without reconfiguration."""
 
     title = "Viewstamped Replication"

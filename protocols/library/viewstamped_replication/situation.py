@@ -13,9 +13,10 @@ from protocols.services.leader_situation import (
 )
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.invented_values import never_requested
 from .client import Client
 from .display import result_of
-from .messages import RecoveryResponse, Reply
+from .messages import Prepare, RecoveryResponse, Reply, StartViewChange
 from .rules import Replica
 from .states import NORMAL, RECOVERING, VIEW_CHANGE
 
@@ -25,9 +26,26 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: ViewstampedReplication, view: NetworkView) -> str | Problem | None:
-    """A replica that is down or recovering has lost its log, and counts for no majority."""
     if view.broken and not protocol.saves_view:
         return Problem("Broken", way_out=WayOut("Save the view number", parameters="saves_view=1"))
+    stated = _service(protocol, view)
+    if isinstance(stated, Problem):
+        return stated
+    return _invented_operation(view) or stated
+
+
+def _invented_operation(view: NetworkView) -> Problem | None:
+    """A view change can choose the log with a false operation, which all replicas then execute."""
+    for lie in view.lies(Prepare):
+        false, number = lie.message.entry, lie.message.number
+        replicas = [one for one in view.each(Replica) if len(one.executed) >= number]
+        if {one.executed[number - 1] for one in replicas} == {false}:
+            return never_requested(replicas, f"executed operation {value_of(false)}")
+    return None
+
+
+def _service(protocol: ViewstampedReplication, view: NetworkView) -> str | Problem | None:
+    """A replica that is down or recovering has lost its log, and counts for no majority."""
     running = view.up(Replica)
     intact = [one for one in running if one.status != RECOVERING]
     if len(intact) < protocol.majority:
@@ -115,12 +133,20 @@ def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list
     if latest.status == VIEW_CHANGE:
         changing = (o.title for o in able if (o.status, o.view) == (VIEW_CHANGE, latest.view))
         change = f"the change to view {latest.view}, whose primary is {primary.title}"
-        return f"{with_verb(changing)} started {change}."
+        started = f"{with_verb(changing)} started {change}."
+        return as_far_as_fits(started, _without_timeout(view, latest))
     state = "is paused" if primary.id in view.paused else "has lost its majority"
     if primary.id in view.down or primary.status == RECOVERING:
         state = "has crashed"
     cause = f"{primary.title}, the primary, {state}."
     return f"{cause} The backups wait for their view timeout."
+
+
+def _without_timeout(view: NetworkView, changing: Replica) -> str:
+    for lie in view.lies(StartViewChange):
+        if lie.message.view == changing.view and not lie.cause:
+            return f"{view.name_of(lie.sender)} asked for view {changing.view} without a timeout."
+    return ""
 
 
 def _too_many_crashes(
