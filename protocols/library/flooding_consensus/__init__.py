@@ -115,7 +115,7 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import nodes_with_verb, still_missing
 
-from . import display, situation
+from . import display, lies, situation
 from .constants import (
     ALL_VALUES,
     DELAY_MAX_TICKS,
@@ -135,7 +135,7 @@ def _has_correct_node(_: object, view: View) -> bool:
     return bool(view.correct(Peer))
 
 
-class FloodingConsensus(Protocol, parts=(display, situation)):
+class FloodingConsensus(Protocol, parts=(display, lies, situation)):
     """Consensus in a synchronous system with crashes: in rounds, or with a timeout."""
 
     title = "Flooding consensus"

@@ -137,5 +137,8 @@ def known_values(protocol: FloodingConsensus, view: Scene) -> Grid:
         row = rows[one.id] = {value: Cell(heard[value], _colour(value)) for value in one.known}
         if one.decision is not None:
             row[DECISION] = Cell(one.decision, _colour(one.decision), FINAL)
-    columns: list[int | str] = [*sorted(protocol.proposals), DECISION]
-    return Grid(rows, {one: str(one) for one in columns})
+    values = set(protocol.proposals).union(*(one.known for one in view.each(Peer)))
+    columns: list[int | str] = [*sorted(values), DECISION]
+    invented = values.difference(protocol.proposals)
+    caption = f"No node has proposed {named(invented)}." if invented else ""
+    return Grid(rows, {one: str(one) for one in columns}, caption=caption)
