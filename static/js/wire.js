@@ -492,6 +492,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} colour
  * @property {0|1|2|3|4|5|null} hue
  * @property {boolean} filled
+ * @property {boolean} [office]
  * @property {number} since
  */
 

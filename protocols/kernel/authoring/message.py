@@ -70,12 +70,16 @@ class Arrow(NamedTuple):
 
 
 class Sending(NamedTuple):
-    """One send. `cause` is the message that the sender is handling; `name_of` gives a title."""
+    """One send. `cause` is the message that the sender is handling; `name_of` gives a title.
+
+    A lie is never quiet, so with `is_lie` the label should say what is false.
+    """
 
     sender: str
     receiver: str
     cause: Message | None
     name_of: Callable[[str], str]
+    is_lie: bool = False
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(among, whole, signed))

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-from protocols.kernel import Lie, Message, Problem
+from protocols.kernel import Lie, Message, Problem, Sent
 from protocols.services.raft_core import AppendEntries
 from protocols.services.raft_situation import RaftCluster
 
-if TYPE_CHECKING:
-    from protocols.kernel.authoring.network_view import Sent
+from .invented_values import other_letter
 
 _COMMAND: Final = re.compile(r"^(\d+)([a-z])\b")  # neither a no-op nor a configuration
 
@@ -24,7 +23,7 @@ def with_other_commands(message: Message) -> Message:
 
 
 def _other_command(entry: re.Match[str]) -> str:
-    return entry[1] + ("y" if entry[2] == "z" else "z")
+    return entry[1] + other_letter(entry[2])
 
 
 def rejection_in_next_term(lie: Lie) -> Message:

@@ -33,7 +33,6 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import term_of as epoch_of
 
 from .controller import Controller
-from .lies import INVENTED
 from .messages import (
     CONTROLLER,
     PRODUCER,
@@ -74,13 +73,11 @@ def fetch_in_words(message: Fetch, name_of: Callable[[str], str]) -> str:
 
 @display_of(Fetch).drawn_as
 def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
-    """A lie is never quiet and shows its label, so the label names an offset that may be false."""
     cause, epoch = sending.cause, f"epoch {message.leader_epoch}"
-    label = f"Fetch at offset {message.offset}"
-    if cause is None or (isinstance(cause, Fetched) and not cause.records):
-        may_be_false = message.offset > message.high_watermark + 1
-        return Arrow(label if may_be_false else "heartbeat or repeated fetch", epoch, quiet=True)
-    return Arrow(label, epoch, reply=True)
+    is_idle = cause is None or (isinstance(cause, Fetched) and not cause.records)
+    if is_idle and not sending.is_lie:
+        return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
+    return Arrow(f"Fetch at offset {message.offset}", epoch, reply=True)
 
 
 @display_of(Fetched).in_words
@@ -93,15 +90,12 @@ def fetched_in_words(message: Fetched, name_of: Callable[[str], str]) -> str:
 
 @display_of(Fetched).drawn_as
 def fetched_drawn_as(message: Fetched, sending: Sending) -> Arrow:
-    """An idle follower's repeated fetch often crosses a new record, which then travels twice.
-
-    The label names an invented record even then, because a lie is never quiet.
-    """
+    """An idle follower's repeated fetch often crosses a new record, which then travels twice."""
     epoch, fetch = f"epoch {message.fetch[0]}", sending.cause
     is_repeated = (
         isinstance(fetch, Fetch) and fetch.offset == fetch.high_watermark == message.high_watermark
     )
-    if is_repeated and not any(one.endswith(INVENTED) for one in message.records):
+    if is_repeated and not sending.is_lie:
         return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
     if message.records:
         return Arrow(f"Fetch reply: {records_in_words(message.records)}", epoch)

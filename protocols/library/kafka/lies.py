@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 from protocols.kernel import Lie, Message, lie_of
 
+from .._shared.invented_values import other_letter
 from .messages import Fetch, Fetched
 from .rules import LEADER, Broker
-
-INVENTED: Final = "z"
 
 
 @lie_of(Broker, Fetched, when=lambda me: me.role == LEADER, needs=("produce",))
@@ -19,7 +16,7 @@ def other_record(lie: Lie) -> Message:
     assert isinstance(reply, Fetched)
     if not lie.deceives:
         return reply
-    records = (one[:-1] + ("y" if one[-1] == INVENTED else INVENTED) for one in reply.records)
+    records = (one[:-1] + other_letter(one[-1]) for one in reply.records)
     return reply.but(records=tuple(records))
 
 

@@ -387,7 +387,7 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
         return None
 
     @safety(
-        "Only a value that some proposer has wanted can be chosen",
+        "Only a value that a proposer was asked to propose can be chosen",
         title="Validity",
         premise=_has_choice_of_honest_proposers,
     )
@@ -397,7 +397,7 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
             return None  # a traitor may have proposed any value
         wished = {value for one in view.each(Proposer) for value in one.wished}
         odd = [value for _, value in self.chosen(view) if value not in wished]
-        return f"Value {odd[0]} is chosen, but no proposer has wanted it." if odd else None
+        return f"Value {odd[0]} is chosen, but no proposer was asked for it." if odd else None
 
     @liveness(
         "If a value is proposed, every live learner learns a value; without learners, every live "

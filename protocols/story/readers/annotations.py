@@ -224,7 +224,7 @@ class _Reader:
             hasattr(one.seat.role, "_only_repeats") for one in machine.places.values()
         )
         self._delivery: Event | None = None
-        self._arrows: dict[tuple[Message, str, str, Message | None], Shown] = {}
+        self._arrows: dict[tuple[Message, str, str, Message | None, bool], Shown] = {}
         # Where colour has no other meaning, it tells the kinds of message apart.
         self._by_kind = all(
             not k.tint and k.drawn_as is Message.drawn_as for k in protocol.messages
@@ -480,12 +480,13 @@ class _Reader:
     def _arrow(self, event: Event) -> Shown:
         message, cause = event.body or event.honest, handled_message(event, self._delivery)
         assert message is not None
-        key = (message, event.sender or "", event.receiver or "", cause)
+        is_lie = bool(event.body and event.honest)
+        key = (message, event.sender or "", event.receiver or "", cause, is_lie)
         shown = self._arrows.get(key)
         if shown is None:
             if len(self._arrows) >= ARROWS_MAX:
                 self._arrows.clear()
-            sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
+            sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__, is_lie)
             arrow = message.drawn_as(sending)
             colour = str(arrow.colour or (message.kind if self._by_kind else ""))
             colour = self._past.palette.name_of(colour)

@@ -91,6 +91,7 @@ class Violated(NamedTuple):
     """A safety property, the tick and sentence with which its violation began, and its last one.
 
     `is_answered`: the user has made a request or repaired something since it began.
+    `needs_liar`: the honest nodes alone do not violate it.
     """
 
     at: int
@@ -98,6 +99,7 @@ class Violated(NamedTuple):
     reason: str
     is_over: bool = False
     is_answered: bool = False
+    needs_liar: bool = False
 
 
 class SituationReader:
@@ -224,9 +226,10 @@ class SituationReader:
         for one in self._protocol.properties:
             if old := self._violated.get(one.name):
                 self._violated[one.name] = self._judged(one, old)
+        in_order = sorted(self._violated.items(), key=lambda p: (p[1].is_over, p[1].needs_liar))
         return {
             name: f"At tick {one.at}: {one.first_reason}" if one.is_over else str(one.reason)
-            for name, one in sorted(self._violated.items(), key=lambda pair: pair[1].is_over)
+            for name, one in in_order
             if not (self._is_live and one.is_over and one.is_answered)
         }
 
@@ -239,13 +242,13 @@ class SituationReader:
             return old  # as in `_general`
         if not reason:
             return old._replace(is_over=True)
-        if liars := self._moments.past.liars:
-            view = self._moments.moment()
-            reason = among_honest_nodes(one, self._protocol, view, liars) or reason
+        liars = self._moments.past.liars
+        honest = liars and among_honest_nodes(one, self._protocol, self._moments.moment(), liars)
+        reason, needs_liar = honest or reason, bool(liars and not honest)
         # After a repair, old timers and messages can bring a violation back for a moment.
         is_same = self._was_repaired or not old.is_over
         began = (self._moments.now, reason) if old.is_over else (old.at, old.first_reason)
-        return Violated(*began, reason, is_answered=old.is_answered and is_same)
+        return Violated(*began, reason, False, old.is_answered and is_same, needs_liar)
 
     def _unreported_violation(self, events: Sequence[Event], number: int) -> str:
         """The sentence of a violation that exists now, and has its event at the end of the tick.

@@ -148,7 +148,9 @@ class Comparison:
         """The first ones of each kind that the replay lacks."""
         firsts: dict[object, int] = {}
         parts = (part for one in self._group.acting for part in self._history.faults[one].parts)
-        twins = {one.node for one in parts if isinstance(one, Twin)}
+        is_expected = Fault.TRAITOR in self._history.scenario.protocol.faults
+        kinds = Twin if is_expected else Twin | Traitor  # traitors whose own steps are true
+        traitors = {one.node for one in parts if isinstance(one, kinds)}
         # Steps during a problem that lasts would seem to follow from its causes, or to solve it.
         stop = next((one.at for one in self._group.episodes if one.end is None), self._now)
         # Nor is it news that nodes time out and try again until a repair.
@@ -158,7 +160,7 @@ class Comparison:
             one
             for one in self._steps
             if one.weight > Weight.LABEL or one.at not in futile
-            if one.is_honest or identity(one.nodes[0]) in twins
+            if one.is_honest or identity(one.nodes[0]) in traitors
             if one.at <= stop or one.weight is Weight.HOLDER
             if one.kind not in self._usual and firsts.setdefault(one.kind, one.at) == one.at
         ]

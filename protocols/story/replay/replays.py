@@ -229,7 +229,8 @@ class Replay:
         if has_changes:
             deeds.update(one.name for one in events[start:] if one.kind == "request-made")
             deeds.update(holders.items() ^ before.holders.items())
-        told = tuple(s for s in steps if s.is_honest or identity(s.nodes[0]) in self.past.twins)
+        true = self.past.liars.union(self.past.twins)  # traitors whose own steps are true
+        told = tuple(s for s in steps if s.is_honest or identity(s.nodes[0]) in true)
         decisive = tuple(one for one in told if one.is_honest and one.weight >= Weight.DECISIVE)
         tick = self._tick(before.length + len(events) - start, holders, latest)._replace(
             problems=tuple(problems), steps=told, decisive=decisive, deeds=frozenset(deeds)
