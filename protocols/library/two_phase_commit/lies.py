@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
-from protocols.services.atomic_commitment import NO, YES, Vote
+from protocols.services.atomic_commitment import Vote
 
+from .._shared.false_votes import with_opposite_vote
 from .rules import Coordinator, Decision, Participant
 
 
@@ -20,6 +21,4 @@ def split_decision(lie: Lie) -> Message:
 @lie_of(Participant, Vote)
 def opposite_vote(lie: Lie) -> Message:
     """Sends the opposite vote."""
-    message = lie.message
-    assert isinstance(message, Vote)
-    return message.but(vote=NO if message.vote == YES else YES)
+    return with_opposite_vote(lie)

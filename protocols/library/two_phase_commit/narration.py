@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Explanation
+from protocols.kernel import Explanation, listed
 from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, VERB, WORKING
 from protocols.services.verb_agreement import with_verb
 
@@ -41,12 +41,12 @@ def why_ignore_late_vote(me: Coordinator) -> str:
 
 
 def why_abort_after_no(me: Coordinator, voter: str) -> Explanation:
-    why = f"{me.name_of(voter)} has voted no, and a single no vote is enough to abort"
+    why = f"a no vote has arrived from {me.name_of(voter)}, and a single one is enough to abort"
     return Explanation(why, DECIDING)
 
 
 def why_commit(me: Coordinator) -> Explanation:
-    return Explanation(f"{me.everybody()} voted yes, so {me.title} commits", DECIDING)
+    return Explanation(f"a yes vote has arrived from {me.everybody()}", DECIDING)
 
 
 def why_need_more_votes(me: Coordinator) -> Explanation:
@@ -88,7 +88,7 @@ def why_announce(me: Coordinator, receivers: Sequence[str]) -> Explanation:
     verb, rule = ("made", DECIDING) if is_unlogged else ("logged", logging_rule)
     why = f"{me.title} has {verb} the decision to {VERB[me.state]}"
     if refused := [me.name_of(one) for one in me.others if one not in receivers]:
-        why += f"; {with_verb(refused)} voted no and needs no message"
+        why += f"; it has a no vote from {listed(refused)}, which therefore gets no message"
     return Explanation(why, rule)
 
 
@@ -189,7 +189,7 @@ def why_follow_decision(me: Participant, sender: str, outcome: str) -> Explanati
     if sender != COORDINATOR:
         why = f"{name} has {outcome}, and all nodes must make the same decision"
         return Explanation(why, HELPING)
-    why = f"{name} has decided to {VERB[outcome]}, and every participant follows this decision"
+    why = f"{name} has sent “{VERB[outcome]}”, and every participant follows the coordinator"
     confirms = me.protocol.acks and not (me.protocol.presume and outcome == ABORTED)
     return Explanation(why, LOGGING if confirms else DECIDING)
 

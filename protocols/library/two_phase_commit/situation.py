@@ -14,6 +14,7 @@ from protocols.services.shortened_lists import (
     nodes_with_verb,
 )
 
+from .._shared.false_votes import false_no_voters, needless_abort
 from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Participant
 
 if TYPE_CHECKING:
@@ -28,6 +29,8 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
     in_doubt = [one for one in view.up(Participant) if one.state == PREPARED]
     if blocked := _blocked(protocol, view, in_doubt):
         return _blocking(protocol, view, blocked)
+    if aborted := needless_abort(view):
+        return aborted
     transaction = f"transaction {coordinator.instance}"
     if COORDINATOR in view.paused and not coordinator.decided:
         return Problem("Waiting", f"The Coordinator cannot decide {transaction}.", kind="undecided")
@@ -52,6 +55,8 @@ def _why_aborted(view: NetworkView) -> str:
     coordinator, sites = view.get(COORDINATOR, Coordinator), list(view.each(Participant))
     for one in sites:
         if coordinator.votes.get(one.id) == NO:
+            if one.id in false_no_voters(view):
+                return f"The yes vote of {one.title} arrived as a no."
             doubt = f" while in doubt about transaction {one.instance}"
             return f"{one.title} voted no{doubt if one.instance < coordinator.instance else ''}."
     if view.down or _earlier(view, sites):  # the result names these sites

@@ -1,0 +1,34 @@
+"""What two- and three-phase commit share about a site that sends the opposite of its vote."""
+
+from __future__ import annotations
+
+from protocols.kernel import Lie, Message, NetworkView, Problem
+from protocols.services.atomic_commitment import ABORTED, COORDINATOR, NO, PREPARED, YES, Vote
+from protocols.services.transactions import TransactionSite
+
+
+def with_opposite_vote(lie: Lie) -> Message:
+    """The honest Vote with no for yes, and yes for no."""
+    message = lie.message
+    assert isinstance(message, Vote)
+    return message.but(vote=NO if message.vote == YES else YES)
+
+
+def false_no_voters(view: NetworkView) -> list[str]:
+    """The sites whose yes vote in the latest transaction has arrived as a no."""
+    latest = view.get(COORDINATOR, TransactionSite).instance
+    arrived = (one for one in view.lies(Vote) if not one.cause and one.message.instance == latest)
+    return [one.sender for one in arrived if one.message.vote == NO]
+
+
+def needless_abort(view: NetworkView) -> Problem | None:
+    """No property forbids an abort, even if every site has logged a yes vote."""
+    coordinator, voters = view.get(COORDINATOR, TransactionSite), false_no_voters(view)
+    if not voters or ABORTED not in (*coordinator.log, coordinator.state):
+        return None
+    sites = (view.get(one, TransactionSite) for one in coordinator.others)
+    if not all(one.instance == coordinator.instance and PREPARED in one.log for one in sites):
+        return None
+    aborts = f"Every site can commit, but transaction {coordinator.instance} aborts"
+    said = f"{aborts}: the yes vote of {view.name_of(voters[0])} arrived as a no."
+    return Problem("Lost", said, kind="needless abort")
