@@ -116,7 +116,7 @@ from protocols.services.atomic_commitment import Vote
 from protocols.services.transactions import Transactions
 
 from .._shared.honest_sites import among_honest_sites
-from . import display, situation
+from . import display, lies, situation
 from .narration import SKEEN
 from .presets import PRESETS
 from .rules import (
@@ -134,7 +134,7 @@ from .rules import (
 )
 
 
-class ThreePhaseCommit(Transactions, parts=(display, situation)):
+class ThreePhaseCommit(Transactions, parts=(display, lies, situation)):
     """With Skeen's termination protocol."""
 
     title = "Three-phase commit"

@@ -59,7 +59,7 @@ def why_follow_outcome(me: Leader, sender: str, message: Message, outcome: str) 
     name = me.name_of(sender)
     ending = f", but has already {me.state}" if me.decided else f" and {VERB[outcome]}s"
     narration = f"{me.title} receives {message.kind} from {name}{ending}."
-    return Explanation(f"{name} has {outcome}", OBEYING, narration)
+    return Explanation(f"{name} reports that it has {outcome}", OBEYING, narration)
 
 
 def why_answer_earlier_inquiry(me: Leader, asker: str) -> Explanation:
@@ -113,7 +113,7 @@ def why_wait_for_votes(me: Coordinator) -> str:
 
 
 def why_abort_after_no(me: Coordinator, voter: str) -> Explanation:
-    why = f"{me.name_of(voter)} has voted no, and a single no vote is enough to abort"
+    why = f"a no vote has arrived from {me.name_of(voter)}, and a single one is enough to abort"
     return Explanation(why, VOTING)
 
 
@@ -123,7 +123,8 @@ def why_need_more_votes(me: Coordinator) -> Explanation:
 
 
 def why_precommit(me: Coordinator) -> Explanation:
-    return Explanation(f"{me.everybody()} voted yes, and every participant must know this", BUFFER)
+    why = f"a yes vote has arrived from {me.everybody()}, and every participant must know this"
+    return Explanation(why, BUFFER)
 
 
 def why_abort_without_vote(me: Coordinator) -> Explanation:

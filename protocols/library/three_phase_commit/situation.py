@@ -10,6 +10,7 @@ from protocols.services.atomic_commitment import ABORTED, COMMITTED, COORDINATOR
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
+from .._shared.false_votes import needless_abort
 from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 from .states import LOST, PRE
 
@@ -27,7 +28,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         return Problem("Broken", as_far_as_fits(differ, design) if differ else "")
     undecided = [one for one in view.up(Leader) if not one.decided]
     if not undecided:
-        return as_far_as_fits(protocol.result_of(view), _why_aborted(view))
+        return needless_abort(view) or as_far_as_fits(protocol.result_of(view), _why_aborted(view))
     running = [one for one in undecided if one.id not in view.paused]
     if not running:
         said = f"{_article(undecided)}{named_or_counted(undecided)} cannot decide."
@@ -35,7 +36,7 @@ def how_things_stand(protocol: ThreePhaseCommit, view: NetworkView) -> str | Pro
         others = f"{_article(decided)}{nodes_with_verb(decided)} decided. " if decided else ""
         return Problem("Waiting", others + said, kind=tuple(one.id for one in undecided))
     if any(one.state != LOST for one in running):
-        return _progress(view, running)
+        return needless_abort(view) or _progress(view, running)
     restarted = _article(running) + nodes_with_verb(running)
     if any(_will_learn(protocol, view, one) for one in running):
         return f"{restarted} restarted and must ask the other nodes for the outcome."
@@ -67,7 +68,7 @@ def _progress(view: NetworkView, undecided: list[Leader]) -> str:
     if coordinator in undecided and coordinator.state == WORKING:
         return f"The Coordinator collects the votes for {transaction}."
     if coordinator in undecided and coordinator.state == PRE:
-        return f"All sites voted yes in {transaction}. The Coordinator waits for their Acks."
+        return f"The Coordinator has a yes from every site for {transaction}, and waits for Acks."
     told = [one for one in undecided if _is_being_told(view, one)]
     if told and coordinator.decided and told[0].instance == coordinator.instance:
         who = nodes_with_verb(told, "waits", "wait")
