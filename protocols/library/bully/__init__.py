@@ -120,7 +120,7 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import nodes_with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .narration import SOURCE
 from .presets import PRESETS
 from .rules import NOTHING, AreYouThere, Coordinator, Election, Here, Ok, Peer
@@ -142,7 +142,7 @@ def _has_live_node(_: object, view: View) -> bool:
     return bool(view.up(Peer))
 
 
-class Bully(Protocol, parts=(display, situation)):
+class Bully(Protocol, parts=(display, lies, situation)):
     """The textbook form with three kinds of message: Election, Ok and Coordinator."""
 
     title = "Bully election"

@@ -8,7 +8,7 @@ from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, t
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .rules import Coordinator, Election, Peer
+from .rules import A_COORDINATOR, Coordinator, Election, Peer
 
 if TYPE_CHECKING:
     from . import Bully
@@ -29,7 +29,8 @@ def how_things_stand(protocol: Bully, view: NetworkView) -> str | Problem:
         said = f"{who} cannot get {needed} from {highest.title}, the highest running node."
         said = as_far_as_fits(said, "That starts an election." * protocol.checks)
         return Problem("Waiting", said, _election(view), ("apart", *(one.id for one in apart)))
-    if progress := _election_progress(protocol, view, running):
+    misled = _false_leader(view, running) or _missing_announcement(view, running)
+    if progress := misled or _election_progress(protocol, view, running):
         return progress
     if not astray:
         return protocol.result_of(view)
@@ -57,10 +58,42 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
         return f"{lead}, until the announcement of {top.title} arrives."
     lower = "the lower ones" if leaders[3:] else named_or_counted(leaders[:-1])
     said = f"{lead}: {lower} heard from no higher node in time."
+    if any(one.sender == leaders[0].id for one in view.lies(Election)):  # it may have asked no node
+        said = as_far_as_fits(f"{lead}.", _followers(view.up(Peer), leaders[0], "."))
     kind = ("leaders", *(one.id for one in leaders[:-1]))
     if view.broken:
         return Problem("Broken", said, way_out, kind)
     return Problem("Inconsistent", said, None if is_ending else way_out, kind)
+
+
+def _followers(nodes: list[Peer], leader: Peer, ending: str) -> str:
+    """“Nodes 1 and 2 follow Node 3” with that ending; empty if none of the nodes does."""
+    found = [one for one in nodes if one.leader == leader.id != one.id]
+    return f"{nodes_with_verb(found, 'follows', 'follow')} {leader.title}{ending}" if found else ""
+
+
+def _false_leader(view: NetworkView, running: list[Peer]) -> Problem | None:
+    """Nodes follow a node that has announced itself without a win, although a higher node runs."""
+    claimants = {one.sender for one in view.lies(Coordinator) if not one.cause}
+    for one in (one for one in running[:-1] if one.id in claimants):
+        if said := _followers(running, one, f", although {running[-1].title} is running."):
+            return Problem("Inconsistent", said, kind=("leaders", one.id))
+    return None
+
+
+def _missing_announcement(view: NetworkView, running: list[Peer]) -> Problem | None:
+    """A node that gets an Ok but no announcement never ends its election."""
+    withheld = [one for one in view.lies(Coordinator) if one.cause == "was withheld"]
+    if not (withheld and running and running[-1].id == running[-1].leader == withheld[0].sender):
+        return None
+    told = {one.receiver for one in view.in_flight(Coordinator)}
+    untold = {one.receiver for one in withheld} - told
+    waiting = [one for one in running if one.id in untold and one.electing == A_COORDINATOR]
+    if not waiting:
+        return None
+    get = nodes_with_verb(waiting, "gets", "get")
+    said = f"{get} an Ok but no announcement from {running[-1].title}, so the election restarts."
+    return Problem("Stuck", said, kind="unannounced")
 
 
 def _apart(protocol: Bully, view: NetworkView, running: list[Peer]) -> list[Peer]:
@@ -77,17 +110,20 @@ def _election_progress(protocol: Bully, view: NetworkView, running: list[Peer]) 
     messages = (*view.in_flight(Election), *view.in_flight(Coordinator))
     if not electing and not any(view.reaches(*one[:2]) for one in messages):
         return ""
-    if electing and protocol.checks and not (view.faulty or view.requested or view.lost(Message)):
+    may_be_late = electing and protocol.checks and not view.lies(Message)
+    if may_be_late and not (view.faulty or view.requested or view.lost(Message)):
         hold = nodes_with_verb(electing, "holds", "hold")
         return f"{hold} an election, because a leader check got no answer within the “Ok timeout”."
-    if electing and protocol.checks and running[-1] in protocol.live_leaders(view):
+    if may_be_late and running[-1] in protocol.live_leaders(view):
         hold = f"{running[-1].title} leads, but {nodes_with_verb(electing, 'holds', 'hold')}"
         return f"{hold} an election. A late answer to a leader check can start one."
     return "An election is running: a node wins if no node with a higher id answers."
 
 
-def _election(view: NetworkView) -> WayOut:
+def _election(view: NetworkView) -> WayOut | None:
     """At the highest node that can take a request, because this election is the shortest."""
+    if any(one.cause == "was withheld" for one in view.lies(Coordinator)):
+        return None  # the winner may withhold its next announcement too
     starter = max(view.up(Peer), key=lambda one: (one.id not in view.paused, one.index))
     request = f"request:{starter.id}:elect"
     if view.partitioned:
