@@ -135,7 +135,7 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.shortened_lists import named_or_counted
 
 from .._shared.honest_nodes import without_traitors
-from . import display, situation
+from . import display, lies, situation
 from .given_order import read_order
 from .narration import PAPER
 from .presets import PRESETS
@@ -154,7 +154,7 @@ def _has_started(_: object, view: View) -> bool:
     return bool(view.up(Member)) and any(one.is_participant() for one in view.each(Member))
 
 
-class RingElection(ElectionRing, parts=(display, situation)):
+class RingElection(ElectionRing, parts=(display, lies, situation)):
     """The algorithm of Chang and Roberts, and that of Hirschberg and Sinclair as a variant."""
 
     title = "Ring election"

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation
 
-from .rules import HS, Member
+from .._shared.false_winners import false_announcement
+from .rules import HS, Elected, Member
 
 if TYPE_CHECKING:
     from . import RingElection
@@ -22,4 +23,4 @@ def how_things_stand(protocol: RingElection, view: NetworkView) -> str | Problem
         progress = f"Election {latest} is in phase {phase}: the candidates probe both sides."
     elif candidates:
         progress = f"Election {latest} is running: only the highest number can pass every node."
-    return protocol.situation_with(view, progress)
+    return false_announcement(view, Elected) or protocol.situation_with(view, progress)
