@@ -109,7 +109,7 @@ from protocols.services.election_ring import Ack, ElectionRing, skip_timeout
 from protocols.services.shared_accidents import accidents_of
 
 from .._shared.honest_nodes import without_traitors
-from . import display, situation
+from . import display, lies, situation
 from .narration import PAPER
 from .presets import PRESETS
 from .rules import LEADER, Elected, Member, Number
@@ -125,7 +125,7 @@ def _has_live_node(_: object, view: View) -> bool:
     return bool(view.up(Member))
 
 
-class PetersonRing(ElectionRing, parts=(display, situation)):
+class PetersonRing(ElectionRing, parts=(display, lies, situation)):
     """The first version of Peterson's algorithm, with an announcement of the leader."""
 
     title = "Peterson's ring election"

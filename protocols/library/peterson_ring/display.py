@@ -103,6 +103,14 @@ def _in_latest_election(view: View) -> list[Member]:
     return [one for one in view.each(Member) if one.instance == latest]
 
 
+def _winners(view: View, members: list[Member]) -> set[int]:
+    """Only the announcement tells of a winner that has crashed, but it can name a wrong node."""
+    live = [one for one in members if one.id not in view.down]
+    unelected = {one.number for one in live if one.mode not in (LEADER, RESTARTED)}
+    announced = {one.leader for one in members if one.leader is not None}
+    return (announced - unelected) | {one.number for one in live if one.mode == LEADER}
+
+
 def _numbers_received(view: Scene, member: Member) -> list[int]:
     """In the node's current election, in order."""
     before, election = member.before, member.instance
@@ -206,7 +214,7 @@ def phases(protocol: PetersonRing, view: Scene) -> Grid:
     """The latest election. Nodes may still compare numbers after it is won; that has no mark."""
     members = _in_latest_election(view)
     compared = [one for member in members for one in _comparisons(view, member)]
-    winners = {one.leader for one in members if one.leader is not None}
+    winners = _winners(view, members)
     rows = _number_rows(protocol, compared, winners)
     reached = (at for row in rows.values() for at in row if isinstance(at, int))
     last = max([int(log2(protocol.n)), *reached])

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation
 
-from .rules import Member
+from .._shared.false_winners import false_announcement
+from .rules import Elected, Member
 
 if TYPE_CHECKING:
     from . import PetersonRing
@@ -22,4 +23,4 @@ def how_things_stand(protocol: PetersonRing, view: NetworkView) -> str | Problem
         progress = f"Election {election} is in phase 1: the nodes compare neighbouring numbers."
     elif most <= 1:
         progress = f"In election {election}, the last remaining number travels to its owner."
-    return protocol.situation_with(view, progress)
+    return false_announcement(view, Elected) or protocol.situation_with(view, progress)
