@@ -122,7 +122,7 @@ from protocols.kernel import (
     witness,
 )
 
-from . import display, situation
+from . import display, lies, situation
 from .narration import CALL, LISTED, named
 from .presets import PRESETS
 from .rules import (
@@ -146,7 +146,7 @@ from .rules import (
     Reply,
     Tell,
 )
-from .versions import age
+from .versions import age, is_invented
 
 ROUNDS = 60  # 64 nodes need about 21 rounds if the network loses half of all messages
 ENDLESS_ROUNDS = 1_000_000  # more than any run reaches
@@ -176,7 +176,7 @@ def _has_spread(_: object, view: View) -> bool:
     return any(str(age(item)[1]) != node for node in knows for item in knows[node])
 
 
-class Gossip(Protocol, parts=(display, situation)):
+class Gossip(Protocol, parts=(display, lies, situation)):
     """Telephone calls in a fixed order, and rounds with random contacts."""
 
     title = "Gossip"
@@ -288,7 +288,7 @@ class Gossip(Protocol, parts=(display, situation)):
         return list(view.each(Person))
 
     @safety(
-        "No node forgets its own secret, or a version that it has written, while another node "
+        "No version is invented, and no node forgets its own secret or version while another node "
         "knows it",
         title="Integrity",
         premise=_has_spread,
@@ -299,14 +299,13 @@ class Gossip(Protocol, parts=(display, situation)):
         known = set().union(*knows.values())
         lost = {item for item in known if item not in knows.get(str(age(item)[1]), known)}
         pairs = ((node, item) for node in knows for item in sorted(lost & knows[node], key=age))
-        return next(
-            (
-                f"{view.nodes[node].title} knows {named([item])}, but "
-                f"{view.nodes[str(age(item)[1])].title} does not."
-                for node, item in pairs
-            ),
-            None,
-        )
+        for node, item in pairs:
+            title, writer = view.nodes[node].title, view.nodes[str(age(item)[1])].title
+            if is_invented(item, knows[node]):
+                version = f"version {age(item)[0]} by {writer}"
+                return f"{title} accepts {version}, which {writer} never wrote."
+            return f"{title} knows {named([item])}, but {writer} does not."
+        return None
 
     @liveness(
         "Every live node eventually knows everything that any node knows",

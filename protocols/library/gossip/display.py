@@ -25,7 +25,7 @@ from protocols.kernel import (
 
 from .narration import named
 from .rules import TELEPHONE, Call, Compare, Connect, Operator, Peer, Person, Push, Reply, Tell
-from .versions import age
+from .versions import age, is_invented
 
 if TYPE_CHECKING:
     from . import Gossip
@@ -99,7 +99,7 @@ def labels(protocol: Gossip, step: Step) -> Cell | str | None:
     if isinstance(me, Peer) and me.holds and me.holds != was.holds:
         version, verb = age(me.holds)[0], "writes" if step.request else "learns"
         is_tie = was.holds and age(was.holds)[0] == version
-        name = _version_name(me.holds) if is_tie else f"version {version}"
+        name = _held_name(me) if is_tie or _holds_invented(me) else f"version {version}"
         return Cell(f"v{version}", _version_name(me.holds), FINAL, f"{verb} {name}")
     if isinstance(me, Person) and len(was.known) < len(me.known) == protocol.n:
         return Cell("✓", SECRETS, FINAL, "knows all secrets")
@@ -126,8 +126,19 @@ def peer_shown_as(me: Peer) -> Status:
     """The newest version that the peer knows, and its writer."""
     if me.holds is None:
         return Status("uninformed")
-    name = _version_name(me.holds)
-    return Status(name, colour=name, filled=True)
+    return Status(_held_name(me), colour=_version_name(me.holds), filled=True)
+
+
+def _holds_invented(peer: Peer) -> bool:
+    return peer.holds is not None and is_invented(peer.holds, peer.known)
+
+
+def _held_name(peer: Peer) -> str:
+    """Names no writer for a version that has none."""
+    assert peer.holds
+    if _holds_invented(peer):
+        return f"invented version {age(peer.holds)[0]}"
+    return _version_name(peer.holds)
 
 
 def _version_name(item: str) -> str:
@@ -151,8 +162,22 @@ def _secret_cells(person: Person) -> dict[str, Cell]:
     return {one: known if one in person.known else unknown for one in person.protocol.people}
 
 
+def invented_versions(view: View) -> str:
+    """How many peers hold the newest version that no peer has written; empty if none does."""
+    peers = list(view.each(Peer))
+    numbers = [age(one.holds)[0] for one in peers if one.holds and _holds_invented(one)]
+    if not numbers:
+        return ""
+    count = numbers.count(max(numbers))
+    share = f"All {count}" if count == len(peers) else f"{count} of {len(peers)}"
+    verb = "holds" if count == 1 else "hold"
+    return f"{share} peers {verb} version {max(numbers)}, which no peer has written."
+
+
 def result_of(protocol: Gossip, view: View) -> str:
     """How many live nodes know all secrets, or hold the newest version."""
+    if invented := invented_versions(view):
+        return invented
     if protocol.mode == TELEPHONE:
         informed = [len(one.known) == protocol.n for one in view.up(Person)]
         calls = quantity(sum(one.calls for one in view.each(Person)), "call")
@@ -188,13 +213,12 @@ def latest_news(protocol: Gossip, view: Scene) -> Grid | None:
     if protocol.mode == TELEPHONE:
         return None
     holds = {one.id: one.holds or "" for one in view.each(Peer)}
-    versions = set(holds.values()) - {""}
+    versions = {one.holds: _held_name(one) for one in view.each(Peer) if one.holds}
     newest, cells = max(versions, key=age), {"": Cell(state=MISSING)}
-    for version in versions:
-        name = _version_name(version)
-        cells[version] = Cell(name, name, FINAL if version == newest else HELD)
+    for version, name in versions.items():
+        cells[version] = Cell(name, _version_name(version), FINAL if version == newest else HELD)
     informed = list(holds.values()).count(newest)
-    caption = f"The newest, {_version_name(newest)}, has reached {informed} of {protocol.n} peers."
+    caption = f"The newest, {versions[newest]}, has reached {informed} of {protocol.n} peers."
     if sum(age(one)[0] == age(newest)[0] for one in versions) > 1:
         caption += " The higher writer wins a tie."
     rows = {peer: {"holds": cells[version]} for peer, version in holds.items()}

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted
 
+from .display import invented_versions
 from .narration import named
 from .rules import ANTI_ENTROPY, BY_HAND, PULL, RANDOM, TELEPHONE, Peer, Person
 from .versions import age
@@ -30,6 +31,8 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     lacking = [one for one in live if one.known != everything]
     if not live:
         return protocol.result_of(view)
+    if invented := invented_versions(view):
+        return Problem("Inconsistent", invented, kind="invented version")
     if not lacking:
         return protocol.result_of(view)
     if protocol.mode == TELEPHONE and protocol.schedule != RANDOM:
@@ -77,6 +80,11 @@ def _after_schedule(
             f"A call does not arrive, so {_lack(lacking)} a secret.",
             view.repair(heal=True),
         )
+    if short := [one for one in view.lies(Message) if not one.cause]:
+        # No way out of its own: a further call to that person may tell as little.
+        told = f"{view.name_of(short[-1].sender)} told only its own secret in a call"
+        said = f"No call is planned, and {_lack(lacking)} a secret. {told}."
+        return Problem("Waiting" if protocol.schedule == BY_HAND else "Stuck", said)
     repair = view.repair(people, heal=True)
     calls = [call for one in people for call in _missing_calls(one, people)]
     label = "Repair and call" if repair else "Make the missing calls"
