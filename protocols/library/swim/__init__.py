@@ -108,7 +108,7 @@ from protocols.kernel import (
 )
 from protocols.services.shortened_lists import named_or_counted
 
-from . import display, situation
+from . import display, lies, situation
 from .member_status import DEAD, MemberStatus
 from .narration import PAPER, VERBS
 from .presets import PRESETS
@@ -140,7 +140,7 @@ def _has_crash_to_detect(_: object, view: View) -> bool:
     return bool(view.down and view.up(Member))
 
 
-class Swim(Protocol, parts=(display, situation)):
+class Swim(Protocol, parts=(display, lies, situation)):
     """SWIM with suspicion; members ping random members or all members in turn."""
 
     title = "SWIM"

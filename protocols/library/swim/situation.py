@@ -8,7 +8,8 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .display import wrong_verdicts
-from .rules import Ack, Member
+from .member_status import DEAD, MemberStatus
+from .rules import Ack, Member, Ping
 
 if TYPE_CHECKING:
     from . import Swim
@@ -64,8 +65,20 @@ def _declared_dead(
             return (
                 view.blocked(f"{one.title} cannot rejoin", one, judges, kind=one.id) or f"{said}."
             )
+    if reported := [one for one in wronged if _is_falsely_reported(view, live, one)]:
+        said = f"{_are(reported)} up, but wrongly declared dead."
+        return Problem("Inconsistent", said, kind="false report")
     overrides = f"{said}. A higher incarnation number overrides that."
     return _unheard_restart(view, live, wronged) or overrides
+
+
+def _is_falsely_reported(view: NetworkView, live: list[Member], member: Member) -> bool:
+    """Accuracy says nothing about a member that has crashed before."""
+    news = [dict(one.message.news) for one in view.lies(Ping) if not one.cause]
+    news += [dict(one.message.news) for one in view.lies(Ack) if not one.cause]
+    verdict = MemberStatus(DEAD, member.incarnation)
+    is_believed = any(one.status_of(member.id) == verdict for one in live)
+    return is_believed and any(one.get(member.id) == verdict for one in news)
 
 
 def _unheard_restart(view: NetworkView, live: list[Member], doubted: list[Member]) -> str:
