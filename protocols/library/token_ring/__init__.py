@@ -99,7 +99,7 @@ from protocols.services.critical_section import (
 )
 from protocols.services.shared_accidents import accidents_of
 
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     ACCEPTED,
@@ -127,7 +127,7 @@ def _has_request(_: object, view: View) -> bool:
     return any(one.section == WAITING or one.entries for one in view.up(Station))
 
 
-class TokenRing(Protocol, parts=(display, situation)):
+class TokenRing(Protocol, parts=(display, lies, situation)):
     """A token ring with a switch for each precaution."""
 
     title = "Token ring"

@@ -62,7 +62,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
         return gap
     if not places:
         return "The token is lost. The first node that times out will create a new one."
-    progress = _rival_tokens(view) or _progress(protocol, view, places)
+    progress = _rival_tokens(view) or _copied_token(view) or _progress(protocol, view, places)
     return as_far_as_fits(progress, _resource_out_of_reach(view) if has_fault else "")
 
 
@@ -75,6 +75,16 @@ def _rival_tokens(view: NetworkView) -> str:
         return ""
     creator = view.name_of(str(max(origins)[1]))
     return f"{len(origins)} tokens exist: {creator} timed out before an older token reached it."
+
+
+def _copied_token(view: NetworkView) -> str:
+    """After a lie, while no copy has reached a node that knows its number."""
+    if not view.lies(Token):
+        return ""
+    count = sum(len(one.hand) for one in view.up(Station)) + len(view.in_flight(Token))
+    if count < 2:
+        return ""
+    return as_far_as_fits(f"{count} tokens exist.", unfinished_requests(view.up(Station)))
 
 
 def _progress(protocol: TokenRing, view: NetworkView, places: list[str]) -> str:
