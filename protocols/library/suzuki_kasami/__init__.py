@@ -82,7 +82,7 @@ from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import ASCENDING, CYCLIC, Peer, Request, Token
 
@@ -95,7 +95,7 @@ def _has_entry(_: object, view: View) -> bool:
     return any(one.section == INSIDE for one in view.honest(Peer))
 
 
-class SuzukiKasami(MutualExclusionWithN, parts=(display, situation)):
+class SuzukiKasami(MutualExclusionWithN, parts=(display, lies, situation)):
     """The algorithm, in which every node can send the token to every other node."""
 
     title = "Suzuki-Kasami"
