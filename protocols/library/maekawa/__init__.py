@@ -103,7 +103,7 @@ from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
-from . import display, situation
+from . import display, lies, situation
 from .narration import PAPER
 from .presets import PRESETS
 from .rules import Fail, Inquire, Locked, Peer, Release, Request, Yield
@@ -113,7 +113,7 @@ def _has_grant(_: object, view: View) -> bool:
     return any(one.locks for one in view.honest(Peer))
 
 
-class Maekawa(MutualExclusionProtocol, parts=(display, situation)):
+class Maekawa(MutualExclusionProtocol, parts=(display, lies, situation)):
     """The algorithm with quorums from perfect difference sets."""
 
     title = "Maekawa"

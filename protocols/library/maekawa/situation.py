@@ -8,6 +8,7 @@ from protocols.kernel import NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import OUTSIDE, WAITING
 from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
+from .._shared.entry_lies import without_past_entries
 from .rules import Locked, Peer, Release, Request, Yield
 
 if TYPE_CHECKING:
@@ -16,7 +17,8 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: Maekawa, view: NetworkView) -> str | Problem | None:
-    return entry_situation(view, Peer, lambda me: me.quorum, _lock_that_never_comes)
+    stated = entry_situation(view, Peer, lambda me: me.quorum, _lock_that_never_comes)
+    return without_past_entries(protocol, view, stated)
 
 
 def _lock_that_never_comes(view: NetworkView, me: Peer) -> str:
