@@ -80,12 +80,12 @@ from protocols.services.critical_section import MutualExclusionWithN
 
 from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import Ack, Peer, Release, Request
 
 
-class LamportMutex(MutualExclusionWithN, parts=(display, situation)):
+class LamportMutex(MutualExclusionWithN, parts=(display, lies, situation)):
     """The algorithm, with a switch for the acknowledgements that are not needed."""
 
     title = "Lamport's mutual exclusion"

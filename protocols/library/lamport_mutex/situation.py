@@ -8,6 +8,7 @@ from protocols.kernel import Message, NetworkView, Problem, situation, try_this
 from protocols.services.critical_section import WAITING
 from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
+from .._shared.entry_lies import without_past_entries
 from .rules import Peer, Release
 
 if TYPE_CHECKING:
@@ -16,7 +17,8 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: LamportMutex, view: NetworkView) -> str | Problem | None:
-    return entry_situation(view, Peer, lambda me: me.others, _obstacle)
+    stated = entry_situation(view, Peer, lambda me: me.others, _obstacle)
+    return without_past_entries(protocol, view, stated)
 
 
 def _obstacle(view: NetworkView, me: Peer) -> str:
