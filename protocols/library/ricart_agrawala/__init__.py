@@ -80,12 +80,12 @@ from protocols.services.critical_section import MutualExclusionWithN, entered_in
 
 from .._shared.entry_requests import starvation_freedom
 from .._shared.honest_nodes import among_honest_nodes
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import Peer, Reply, Request
 
 
-class RicartAgrawala(MutualExclusionWithN, parts=(display, situation)):
+class RicartAgrawala(MutualExclusionWithN, parts=(display, lies, situation)):
     """The algorithm, with a switch for the variant that keeps permissions."""
 
     title = "Ricart-Agrawala"

@@ -9,6 +9,7 @@ from protocols.services.critical_section import WAITING
 from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.entry_lies import without_past_entries
 from .rules import Peer, Reply, Request
 
 if TYPE_CHECKING:
@@ -17,7 +18,8 @@ if TYPE_CHECKING:
 
 @situation
 def how_things_stand(protocol: RicartAgrawala, view: NetworkView) -> str | Problem | None:
-    return entry_situation(view, Peer, _asked_nodes, _reply_that_never_comes)
+    stated = entry_situation(view, Peer, _asked_nodes, _reply_that_never_comes)
+    return without_past_entries(protocol, view, stated)
 
 
 def _asked_nodes(me: Peer) -> tuple[str, ...]:
