@@ -93,7 +93,7 @@ from protocols.kernel import (
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     HOLDING,
@@ -129,7 +129,7 @@ def _must_finish(_: object, view: View) -> bool:
     return not view.faulty & {LOCK, STORAGE} and any(one.wish for one in view.up(Client))
 
 
-class Lease(Protocol, parts=(display, situation)):
+class Lease(Protocol, parts=(display, lies, situation)):
     """A lock service that grants leases, and a storage that checks their fencing tokens."""
 
     title = "Lease"
@@ -248,7 +248,7 @@ class Lease(Protocol, parts=(display, situation)):
                     if number == token
                 }
                 return Violation(said, "lock.holder", cells=cells)
-        return None
+        return _shared_token(view.honest(Client))
 
     @liveness(
         "Every live client finishes its change if the lock service and the storage never crash",

@@ -50,7 +50,7 @@ def labels(protocol: Lease, step: Step) -> Cell | str | None:
     if isinstance(write := step.message, Write):
         if len(me.writes) > len(was.writes):
             return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}")
-        return Cell(write.value, f"token {write.token}", GONE, "rejects the old token")
+        return Cell(write.value, f"token {write.token}", GONE, "rejects the lower token")
     return TIMER_LABELS.get(step.timer)
 
 
@@ -92,6 +92,12 @@ def storage_shown_as(me: Storage) -> Status:
     return Status(f"value {me.value}", f"saw {token}", colour=token)
 
 
+def has_false_lease(me: Client, lock: LockService) -> bool:
+    """Whether the client's token belongs to the lease of another client."""
+    owners = [client for token, client in lock.given if token == me.token]
+    return bool(owners) and me.id not in owners
+
+
 def result_of(protocol: Lease, view: View) -> str:
     """The last two accepted writes, and the clients that have not finished."""
     writes = [(*one, len([*same])) for one, same in groupby(view.get(STORAGE, Storage).writes)]
@@ -125,6 +131,8 @@ def leases(protocol: Lease, view: Scene) -> Intervals:
     stored = f"{storage.value}, token {token}" if token else "initial"
     rows[STORAGE] = len(storage.writes), Cell(stored, token)
     caption = f"{with_verb(outdated)} lost the lease without noticing." if outdated else ""
+    if deceived := [one.title for one in view.each(Client) if has_false_lease(one, lock)]:
+        caption = f"{with_verb(deceived)} the token of another client's lease."
     if all(one.token is None for one in view.each(Client)):
         caption = "At the moment, no client believes that it holds the lock."
     return Intervals(rows, notes={LOCK: "leased to", STORAGE: "value"}, caption=caption)

@@ -9,7 +9,7 @@ from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, t
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
-from .display import result_of
+from .display import has_false_lease, result_of
 from .rules import (
     ASKING,
     IDLE,
@@ -34,6 +34,8 @@ REPEAT = WayOut("Let clients repeat", parameters="retry=15")
 
 @situation
 def how_things_stand(protocol: Lease, view: NetworkView) -> str | Problem:
+    if problem := _invented_token(protocol, view):
+        return problem
     busy = [one for one in view.up(Client) if one.phase != IDLE]
     for one in busy:
         if problem := _waits_forever(protocol, view, one):
@@ -44,6 +46,17 @@ def how_things_stand(protocol: Lease, view: NetworkView) -> str | Problem:
         or _stale_write(view)
         or _progress(protocol, view, busy)
     )
+
+
+def _invented_token(protocol: Lease, view: NetworkView) -> Problem | None:
+    """The Storage keeps its highest token on disk, so only further leases can catch up with it."""
+    newest = view.get(STORAGE, Storage).newest
+    is_ahead = newest > view.get(LOCK, LockService).last + 1
+    is_invented = any(one.message.token >= newest for one in view.lies(Write))
+    if not (is_ahead and is_invented) or protocol.mutated("no-fencing"):
+        return None
+    seen = f"The Storage has seen token {newest}, which was never granted"
+    return Problem("Stuck", f"{seen}, and rejects every lower token.", kind="invented token")
 
 
 def _waits_forever(protocol: Lease, view: NetworkView, me: Client) -> Problem | None:
@@ -78,7 +91,8 @@ def _others_go_on(protocol: Lease, view: NetworkView, busy: list[Client]) -> str
     """A holder that is cut off needs no repair until its lease and the others' changes end."""
     lock = view.get(LOCK, LockService)
     holders = [one for one in busy if one.token is not None and one.id not in view.paused]
-    cut_off = [one for one in holders if not view.connected(one, lock)]
+    leased = [one for one in holders if not has_false_lease(one, lock)]
+    cut_off = [one for one in leased if not view.connected(one, lock)]
     served = [one for one in view.up(Client) if not view.blocked("", one, (LOCK, STORAGE))]
     if not cut_off or not served or protocol.mutated("no-lease"):
         return ""
@@ -115,7 +129,9 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
     lock = view.get(LOCK, LockService)
     said = []
     for one in busy:
-        if one.token is not None and (one.id, one.token) != (lock.holder, lock.last):
+        if has_false_lease(one, lock):
+            said = [f"{one.title} has token {one.token}, but no lease."]
+        elif one.token is not None and (one.id, one.token) != (lock.holder, lock.last):
             paused = "is paused and " if one.id in view.paused else ""
             said = [f"{one.title} {paused}does not know that its lease has ended."]
     if lock.holder in view.down:
