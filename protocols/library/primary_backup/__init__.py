@@ -107,7 +107,7 @@ from protocols.services.shared_accidents import accidents_of
 
 from .._shared.lost_updates import lost_everywhere, may_still_arrive
 from .._shared.repeated_updates import applied_twice
-from . import display, situation
+from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
     BACKUP,
@@ -154,7 +154,7 @@ def _is_transferring(view: View) -> bool:
     return any(may_still_arrive(view, one.id, one, asks_max=1) for one in receivers)
 
 
-class PrimaryBackup(Protocol, parts=(display, situation)):
+class PrimaryBackup(Protocol, parts=(display, lies, situation)):
     """A primary, a backup, and their clients."""
 
     title = "Primary-backup"

@@ -23,12 +23,12 @@ from protocols.services.client_updates import (
     applied_in_words,
     colour_of,
     requested_updates,
-    update_rows,
     value_of,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.invented_updates import rows_with_invented
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server
 
 if TYPE_CHECKING:
@@ -122,7 +122,7 @@ def updates(protocol: PrimaryBackup, view: Scene) -> Grid:
         name = backup.title if protocol.rejoin else "The Backup"
         caption = f"{name} has {len({*confirmed} & {*backup.log})} of {count}."
     notes = {one.id: "serves" for one in view.up(Server) if one.duty == PRIMARY}
-    rows = update_rows(updates, logs, confirmed)
+    rows = rows_with_invented(updates, logs, confirmed)
     return Grid(rows, result=CONFIRMED, notes=notes, caption=caption)
 
 

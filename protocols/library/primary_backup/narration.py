@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation
 from protocols.services.client_updates import update_in_words, value_of
 
+from .._shared.invented_updates import ignores_invented_reply, is_invented
+
 if TYPE_CHECKING:
     from .rules import Ack, Client, Done, Server
 
@@ -35,7 +37,9 @@ def why_done(me: Client, done: Done) -> Explanation:
     return Explanation(narration=f"{me.title} learns that its update {value} is done.")
 
 
-def why_ignore_second_reply(me: Client) -> Explanation:
+def why_ignore_second_reply(me: Client, done: Done) -> Explanation:
+    if is_invented(done.what):
+        return Explanation(narration=ignores_invented_reply(me))
     narration = f"{me.title} receives a second reply for the same update and ignores it."
     return Explanation(narration=narration)
 

@@ -108,7 +108,7 @@ class Client(Node["PrimaryBackup"]):
             self.because(narration.why_done(self, done))
             self.cancel_timer("answer", why=f"{self.title} has received its reply")
         else:
-            self.because(narration.why_ignore_second_reply(self))
+            self.because(narration.why_ignore_second_reply(self, done))
 
     @timeout("answer", title="reply timeout", countdown=True)
     def on_reply_timeout(self) -> None:

@@ -9,6 +9,7 @@ from protocols.services.client_updates import applied_in_words, value_of
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.invented_updates import invented_update
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
 
@@ -34,6 +35,7 @@ def how_things_stand(protocol: PrimaryBackup, view: NetworkView) -> str | Proble
         return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no log")
     return (
         _unanswered(protocol, view, with_log)
+        or invented_update(((one, one.log) for one in with_log), "update")
         or _left_behind(protocol, view, with_log)
         or _without_log(protocol, view, with_log[0])
         or _running(view, with_log)
