@@ -118,7 +118,7 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services.client_updates import (
-    column_of,
+    CONFIRMED,
     lost_update_cells,
     update_in_words,
     value_of,
@@ -128,9 +128,10 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.honest_nodes import trusting
+from .._shared.invented_updates import column_for, is_invented
 from .._shared.lost_updates import lost_everywhere, may_still_arrive
 from .._shared.repeated_updates import applied_twice
-from . import display, situation
+from . import display, lies, situation
 from .narration import PAPER, awaited_in_words
 from .presets import PRESETS
 from .rules import (
@@ -169,7 +170,7 @@ def _has_request_or_repair(protocol: ChainReplication, view: View) -> bool:
     return bool(view.up(Server) and view.faulty.intersection(protocol.servers))
 
 
-class ChainReplication(Protocol, parts=(display, situation)):
+class ChainReplication(Protocol, parts=(display, lies, situation)):
     """One chain of servers, its master, and the clients."""
 
     title = "Chain replication"
@@ -287,7 +288,9 @@ class ChainReplication(Protocol, parts=(display, situation)):
         """Of the servers that serve."""
         for one, other in pairwise(self.serving(view)):
             if other.history != one.history[: len(other.history)]:
-                said = f"{one.title} has applied {_told(one)}, but its successor {other.title} "
+                # A traitor may stand between the two.
+                later = other.title if view.traitors else f"its successor {other.title}"
+                said = f"{one.title} has applied {_told(one)}, but {later} "
                 said += f"has applied {_told(other)}."
                 cells = _first_difference(one, other)
                 return Violation(said, f"{one.id}.history", f"{other.id}.history", cells=cells)
@@ -313,6 +316,8 @@ class ChainReplication(Protocol, parts=(display, situation)):
             for entry in told:
                 for one in serving:
                     if entry not in one.history:
+                        if is_invented(entry):
+                            return _invented_answer(client, entry)
                         named = update_in_words(entry, one.name_of)
                         said = f"{client.title} was told about {named}, but {one.title} has not "
                         said += "applied this update."
@@ -336,7 +341,7 @@ class ChainReplication(Protocol, parts=(display, situation)):
                 named = update_in_words(lost[0], one.name_of)
                 said = f"{other.title} has not applied {named}, and {one.title} no longer "
                 said += "remembers this update as sent."
-                cells = {(other.id, column_of(lost[0])): f"lacks update {value_of(lost[0])}"}
+                cells = {(other.id, column_for(lost[0])): f"lacks update {value_of(lost[0])}"}
                 return Violation(said, f"{other.id}.history", f"{one.id}.sent", cells=cells)
         return None
 
@@ -377,11 +382,17 @@ class ChainReplication(Protocol, parts=(display, situation)):
     presets = PRESETS
 
 
+def _invented_answer(client: Client, entry: str) -> Violation:
+    said = f"{client.title} has read update {value_of(entry)}, which no client has sent."
+    cells = {(CONFIRMED, column_for(entry)): "client was told"}
+    return Violation(said, f"{client.id}.result", cells=cells)
+
+
 def _first_difference(one: Server, successor: Server) -> dict[tuple[str, str], str]:
     """The cells of the updates at the first position at which the two histories differ."""
     at = next(i for i, entry in enumerate(successor.history) if one.history[i : i + 1] != [entry])
     return {
-        (server.id, column_of(entry)): f"has {value_of(entry)} at position {at + 1}"
+        (server.id, column_for(entry)): f"has {value_of(entry)} at position {at + 1}"
         for server in (one, successor)
         for entry in server.history[at : at + 1]
     }

@@ -29,12 +29,12 @@ from protocols.services.client_updates import (
     colour_of,
     requested_updates,
     update_in_words,
-    update_rows,
     value_of,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.invented_updates import rows_with_invented
 from .narration import awaited_in_words, chain_in_words
 from .rules import (
     IS_DONE,
@@ -173,10 +173,10 @@ def updates(protocol: ChainReplication, view: Scene) -> Grid:
     """The servers from head to tail, with their places in the master's latest chain."""
     updates = requested_updates(view, (one.id for one in view.each(Client)))
     logs = {one.id: one.history for one in view.each(Server)}
-    confirmed = (entry for one in view.each(Client) for entry in (*one.confirmed, *one.seen))
+    confirmed = [entry for one in view.each(Client) for entry in (*one.confirmed, *one.seen)]
     chains = [m.message.servers for m in view.sent(MASTER) if isinstance(m.message, Chain)]
     return Grid(
-        update_rows(updates, logs, confirmed),
+        rows_with_invented(updates, logs, confirmed),
         result=CONFIRMED,
         notes={one: _place_in(chains[-1] if chains else protocol.servers, one) for one in logs},
     )

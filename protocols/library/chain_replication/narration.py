@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Explanation
 from protocols.services.client_updates import client_of, update_in_words, value_of
 
+from .._shared.invented_updates import ignores_invented_reply, is_invented
+
 if TYPE_CHECKING:
     from .rules import Ack, Answer, Chain, Client, Master, Reply, Server
 
@@ -79,7 +81,9 @@ def why_acknowledged(me: Server, ack: Ack) -> Explanation:
     return Explanation(narration=f"{me.title} learns that the tail has applied {named}.")
 
 
-def why_ignore_ack(me: Server, sender: str) -> Explanation:
+def why_ignore_ack(me: Server, sender: str, ack: Ack) -> Explanation:
+    if is_invented(ack.entry) and ack.entry not in me.history:
+        return Explanation(narration=f"{me.title} ignores the Ack: it does not have this update.")
     narration = f"{me.title} receives a repeated Ack from {me.name_of(sender)} and ignores it."
     return Explanation(narration=narration)
 
@@ -203,6 +207,8 @@ def why_set_reply_timer(me: Client) -> str:
 
 
 def why_ignore_second_reply(me: Client, reply: Reply) -> Explanation:
+    if is_invented(reply.entry):
+        return Explanation(narration=ignores_invented_reply(me))
     value = value_of(reply.entry)
     return Explanation(narration=f"{me.title} receives a second reply to its update {value}.")
 

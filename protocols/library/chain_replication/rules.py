@@ -334,7 +334,7 @@ class Server(Recorder["ChainReplication"], added=("incarnation", "first_number")
             if not self.sent:
                 self.cancel_timer("resend", why="every forwarded update has an Ack")
         else:
-            self.because(narration.why_ignore_ack(self, sender))
+            self.because(narration.why_ignore_ack(self, sender, ack))
 
     @upon(Query)
     def on_query(self, sender: str, query: Query) -> None:

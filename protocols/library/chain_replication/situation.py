@@ -10,6 +10,7 @@ from protocols.services.client_updates import applied_in_words, value_of
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.invented_updates import invented_update
 from .display import result_of
 from .narration import awaited_in_words
 from .rules import MASTER, Client, Master, Reply, Server, State, Update
@@ -34,7 +35,8 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
         return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no history")
     chain = _chain(protocol, view, master)
     return (
-        _unnoticed(protocol, view, master, chain)
+        invented_update(((one, one.history) for one in serving), "update")
+        or _unnoticed(protocol, view, master, chain)
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)
         or _settled(protocol, view, master, chain)

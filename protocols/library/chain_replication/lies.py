@@ -1,0 +1,29 @@
+"""Chain replication: what a traitor sends."""
+
+from __future__ import annotations
+
+from protocols.kernel import Lie, Message, lie_of
+
+from .._shared.invented_updates import INVENTED, invented_like
+from .rules import Answer, Forward, Server, Update
+
+
+def _is_tail(me: Server) -> bool:
+    return bool(me.chain) and me.is_tail()
+
+
+@lie_of(Server, Update, Forward, when=lambda me: not _is_tail(me))
+def other_update(lie: Lie) -> Message:
+    """Forwards another update than it has received."""
+    message = lie.message
+    assert isinstance(message, Update | Forward)
+    # Only the true update gets the Ack that ends the resending.
+    return message if lie.repetition else message.but(entry=invented_like(message.entry))
+
+
+@lie_of(Server, Answer, when=_is_tail, needs=("query",))
+def invented_answer(lie: Lie) -> Message:
+    """Answers queries with an update that no client has sent."""
+    message = lie.message
+    assert isinstance(message, Answer)
+    return message.but(last=f"{INVENTED}@{lie.to}.{message.number}")
