@@ -116,9 +116,15 @@ from protocols.kernel import (
 from protocols.services import quorums
 from protocols.services.verb_agreement import with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .client import Client
-from .masters import current_master, lost_writes, running_masters, unshared_writes
+from .masters import (
+    current_master,
+    is_loss_by_design,
+    lost_writes,
+    running_masters,
+    unshared_writes,
+)
 from .messages import (
     ALL_SERVERS,
     MACHINES_MAX,
@@ -165,7 +171,7 @@ def _has_new_configuration(_: object, view: View) -> bool:
     return any(one.adopted for one in view.honest(Sentinel))
 
 
-class RedisSentinel(Protocol, parts=(display, situation)):
+class RedisSentinel(Protocol, parts=(display, lies, situation)):
     """Asynchronous replication, and failover by elected monitors."""
 
     title = "Redis Sentinel"
@@ -374,7 +380,7 @@ class RedisSentinel(Protocol, parts=(display, situation)):
     def lost_write(self, view: View) -> str | None:
         """Violates nothing: Redis does not promise that a confirmed write survives a failover."""
         lost = lost_writes(view)
-        return lost_in_words(lost) if lost else None
+        return lost_in_words(lost, by_design=is_loss_by_design(lost, view)) if lost else None
 
     @witness("Possible by design: two servers are masters at the same time", title="Split brain")
     def split_brain(self, view: View) -> str | None:

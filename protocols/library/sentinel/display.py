@@ -35,8 +35,9 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.invented_updates import is_invented
 from .client import Client
-from .masters import lost_writes, running_masters, unshared_writes
+from .masters import is_loss_by_design, lost_writes, running_masters, unshared_writes
 from .messages import (
     AskVote,
     Copy,
@@ -327,7 +328,11 @@ def result_of(protocol: RedisSentinel, view: View) -> str:
     refused = [value for one in view.each(Client) for value in one.refused]
     if refused and not protocol.retries:
         said = as_far_as_fits(said, f"Refused: {listed_or_counted(refused, 'write')}.")
-    return as_far_as_fits(lost_in_words(lost), said) if lost else said
+    return as_far_as_fits(_loss(lost, view), said) if lost else said
+
+
+def _loss(lost: dict[str, int], view: View) -> str:
+    return lost_in_words(lost, by_design=is_loss_by_design(lost, view))
 
 
 @state_view(
@@ -365,7 +370,7 @@ def writes(protocol: RedisSentinel, view: Scene) -> Grid:
         rows,
         result="lost",
         titles={"lost": "Lost"},
-        caption=lost_in_words(lost),
+        caption=_loss(lost, view),
         moments=marks,
     )
 
@@ -388,4 +393,5 @@ def support(protocol: RedisSentinel, view: Scene) -> Tally:
 
 @lru_cache(1024)
 def _cell(write: str, state: CellState) -> Cell:
-    return Cell(value_of(write), master_label(master_of(write)), state)
+    colour = "invented" if is_invented(write) else master_label(master_of(write))
+    return Cell(value_of(write), colour, state)

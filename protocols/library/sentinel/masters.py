@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from protocols.kernel import View
 
 from .client import Client
+from .messages import FIRST_MASTER, master_of
 from .rules import Sentinel
 from .server import Server
 
@@ -26,6 +29,12 @@ def unshared_writes(masters: list[Server]) -> list[tuple[Server, list[str]]]:
         if own := [write for write in one.data if write not in elsewhere]:
             found.append((one, own))
     return found
+
+
+def is_loss_by_design(lost: Iterable[str], view: View) -> bool:
+    """Whether each write was accepted by the first master, or by an elected Sentinel's choice."""
+    chosen = {server for one in view.each(Sentinel) for server, _ in one.selections}
+    return set(map(master_of, lost)) <= {FIRST_MASTER, *chosen}
 
 
 def lost_writes(view: View) -> dict[str, int]:

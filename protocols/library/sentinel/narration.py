@@ -213,7 +213,8 @@ def why_promote(me: Sentinel, best: str) -> Explanation:
 
 
 def why_ignore_promotion(me: Sentinel, server: str, promoted: Promoted) -> Explanation:
-    why = f"{me.title} has given up the failover of epoch {promoted.epoch}"
+    did = "has given up the" if promoted.epoch in me.won else "was not elected for a"
+    why = f"{me.title} {did} failover of epoch {promoted.epoch}"
     said = f"{me.title} learns that {me.name_of(server)} is now a master."
     return Explanation(why, narration=said)
 
@@ -268,9 +269,10 @@ def writes_in_words(writes: Iterable[str]) -> str:
     return listed_or_counted(values, "write") if values else "no write"
 
 
-def lost_in_words(lost: dict[str, int]) -> str:
+def lost_in_words(lost: dict[str, int], *, by_design: bool) -> str:
     """“2 confirmed writes are lost by design: b and c.”"""
-    said = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} lost by design"
+    said = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} lost"
+    said += " by design" if by_design else ""
     if len(lost) > LISTED_VALUES_MAX:
         return f"{said}."
     return f"{said}: {listed(map(value_of, lost))}."

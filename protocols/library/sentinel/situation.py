@@ -10,10 +10,11 @@ from protocols.services.leader_situation import absent_from, as_far_as_fits, par
 from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 from protocols.services.verb_agreement import quantity_with_verb, with_verb
 
+from .._shared.invented_updates import invented_update
 from .client import Client
 from .display import result_of
-from .masters import current_master, lost_writes, running_masters
-from .messages import Copy, Offset, master_of, value_of
+from .masters import current_master, is_loss_by_design, lost_writes, running_masters
+from .messages import Copy, Offset, Promote, master_of, value_of
 from .narration import writes_in_words
 from .rules import CANDIDATE, FAILOVER_MAX_TICKS, PROMOTING, SELECTING, Sentinel
 from .server import Server
@@ -36,9 +37,11 @@ def how_things_stand(protocol: RedisSentinel, view: NetworkView) -> str | Proble
         return _no_failover(protocol, view, master)
     return (
         _too_few_replicas(protocol, view, master)
+        or _unelected_master(view, master)
         or _two_masters(protocol, view, master)
         or _isolated_client(protocol, view, master)
         or _lost(protocol, view, master)
+        or invented_update(((one, one.data) for one in view.up(Server)), "write")
         or _in_service(protocol, view, master)
     )
 
@@ -155,6 +158,17 @@ def _too_few_replicas(protocol: RedisSentinel, view: NetworkView, master: Server
     return view.blocked(consequence, master, replicas, protocol.min_replicas, kind="refusal")
 
 
+def _unelected_master(view: NetworkView, master: Server) -> Problem | None:
+    promoted = {one.receiver for one in view.lies(Promote)}
+    for one in running_masters(view):
+        if one is not master and one.id in promoted:
+            said = f"{one.title} acts as a second master beside {master.title}."
+            if own := [write for write in one.data if write not in master.data]:
+                said = as_far_as_fits(said, f"{master.title} lacks {writes_in_words(own)}.")
+            return Problem("Inconsistent", said, kind="second master")
+    return None
+
+
 def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem | None:
     """An old master does no harm if it has no write of its own and cannot get one."""
     informed = [one for one in view.up(Sentinel) if view.connected(one, master)]
@@ -213,6 +227,9 @@ def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem
         sentence = f"{gone}: without persistence, {master.title} keeps its data only in memory."
         return Problem("Lost", sentence, WayOut("Turn on persistence", parameters="persistence=1"))
     them = "it" if len(lost) == 1 else "them"
+    if not is_loss_by_design(lost, view):
+        cause = f"{master.title}, the master, lacks {writes_in_words(lost)}"
+        return Problem("Lost", f"{gone}: {cause}.")
     cause = f"{master.title}, the new master, lacks {them}"
     sentence = f"{gone}: {cause}. Sentinel's design allows this."
     if protocol.min_replicas or not _were_written_alone(protocol, view, lost):
