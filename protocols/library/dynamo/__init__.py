@@ -104,7 +104,7 @@ from protocols.kernel import (
 )
 from protocols.services.shared_accidents import accidents_of
 
-from . import display, situation
+from . import display, lies, situation
 from .anomalies import has_read_stale, lost_additions, lost_hints, missed_put, returned_items
 from .client import GET_ENDED, Client
 from .messages import (
@@ -152,7 +152,7 @@ def _has_read_with_overlap(protocol: Dynamo, view: View) -> bool:
     return protocol.quorums_overlap and GET_ENDED in kinds
 
 
-class Dynamo(Protocol, parts=(display, situation)):
+class Dynamo(Protocol, parts=(display, lies, situation)):
     """Shopping carts on a ring of servers, and clients that change and merge them."""
 
     title = "Dynamo"

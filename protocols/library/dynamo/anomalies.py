@@ -9,7 +9,7 @@ from protocols.kernel import View
 from .client import ADD, GET_ENDED, PUT_ENDED, REMOVE, Client
 from .operation import GET
 from .rules import Server
-from .versions import Vector, context_of, covers, join, merged_cart
+from .versions import Vector, Versions, cart_with, context_of, covers, join, merged_cart
 
 
 def lost_additions(view: View) -> Iterator[tuple[Client, str, str]]:
@@ -24,6 +24,21 @@ def lost_additions(view: View) -> Iterator[tuple[Client, str, str]]:
                 stored = (v for one in view.each(Server) for v in one.versions_of(key))
                 if item not in merged_cart(stored):
                     yield client, key, item
+
+
+def dropped_items(versions: Versions, key: str, view: View) -> list[str]:
+    """The items that these versions lack, although they supersede the items' confirmed additions.
+
+    An item that a client has removed does not count.
+    """
+    clients, context = list(view.each(Client)), context_of(versions)
+    dropped = set()
+    for client in clients:
+        for (of_key, item), puts in client.added.items():
+            removals = join(*(one.removed.get((key, item), ()) for one in clients))
+            if of_key == key and covers(context, puts) and not covers(removals, puts):
+                dropped.add(item)
+    return list(cart_with(dropped.difference(merged_cart(versions))))
 
 
 def lost_hints(view: View) -> Iterator[tuple[Server, str, str]]:

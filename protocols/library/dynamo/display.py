@@ -75,6 +75,11 @@ def _vectors(versions: Versions) -> str:
     return versions[0].vector_text() if len(versions) == 1 else _label(versions)
 
 
+def _copy_label(versions: Versions) -> str:
+    """The vector alone, but “empty [A:2]” for a cart without items."""
+    return _vectors(versions) if merged_cart(versions) else _label(versions)
+
+
 # --- Messages ---
 
 
@@ -92,7 +97,7 @@ def put_in_words(message: Put, name_of: NameOf) -> str:
 @display_of(Store).drawn_as
 def store_drawn_as(message: Store, sending: Sending) -> Arrow:
     hint = "" if message.home == sending.receiver else f" for {message.home.upper()}"
-    return Arrow(f"store {_vectors(message.versions)}{hint}", _colour_of(message.versions))
+    return Arrow(f"store {_copy_label(message.versions)}{hint}", _colour_of(message.versions))
 
 
 @display_of(Store).in_words
@@ -119,7 +124,7 @@ def confirm_in_words(message: Confirm, name_of: NameOf) -> str:
 
 @display_of(Found).drawn_as
 def found_drawn_as(message: Found, sending: Sending) -> Arrow:
-    return Arrow(f"has {_vectors(message.versions)}", _colour_of(message.versions), reply=True)
+    return Arrow(f"has {_copy_label(message.versions)}", _colour_of(message.versions), reply=True)
 
 
 @display_of(Found).in_words
@@ -320,7 +325,9 @@ def copies(protocol: Dynamo, view: Scene) -> Grid:
             for home in protocol.homes(key):
                 rows[home][key] = Cell(state=MISSING)
         for version in sorted(stored, key=lambda one: (one in current, one)):
-            column = (key, version.coordinator, version.counter)
+            column: tuple[Any, ...] = (key, version.coordinator, version.counter)
+            if column in columns:  # a lie has used the same dot
+                column += (len(columns),)
             columns[column] = f"{key} {version.vector_text()}"
             for one in servers:
                 if version in _on_disk(one, key):

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, listed, quantity, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 
-from .anomalies import missed_put, returned_items
+from .anomalies import dropped_items, missed_put, returned_items
 from .client import Client
 from .display import keys_in_use, result_of, stale_homes
 from .messages import Confirm, Found, Read, Result, Store, Stored
@@ -27,6 +27,7 @@ def how_things_stand(protocol: Dynamo, view: NetworkView) -> str | Problem:
     busy = [one for one in view.up(Client) if one.asking]
     problems = (
         *(_blocked(protocol, view, one) for one in busy),
+        _emptied_cart(view),
         *(_anomaly(protocol, view, one) for one in clients if not one.asking),
     )
     if problem := next(filter(None, problems), None):
@@ -113,6 +114,26 @@ def _may_still_end(protocol: Dynamo, view: NetworkView, client: Client) -> bool:
         if len({*expected, *operation.answered}) >= protocol.quorum(operation.kind):
             return True
     return False
+
+
+def _emptied_cart(view: NetworkView) -> Problem | None:
+    """No property sees it while one server still has the true version."""
+    lies = (one for kind in (Found, Result, Store) for one in view.lies(kind))
+    if view.broken or not any(lies):
+        return None
+    for key in keys_in_use(view):
+        copies = {one.id: one.versions_of(key) for one in view.each(Server)}
+        dropped = {server: dropped_items(copy, key, view) for server, copy in copies.items()}
+        if items := next(filter(None, dropped.values()), None):
+            have = servers_named((one for one in dropped if dropped[one] == items), "has", "have")
+            said = f"{have} lost {listed(items)} from cart {key}, although no client has removed"
+            return Problem("Lost", f"{said} {'them' if items[1:] else 'it'}.", kind="emptied")
+        for client in view.each(Client):
+            if items := dropped_items(client.seen.get(key, ()), key, view):
+                said = f"{client.title} sees cart {key} without {listed(items)}, "
+                said += "which no client has removed."
+                return Problem("Inconsistent", said, kind="emptied")
+    return None
 
 
 def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
