@@ -90,7 +90,7 @@ from protocols.kernel import (
 )
 from protocols.services.shared_accidents import accidents_of
 
-from . import display, situation
+from . import display, lies, situation
 from .old_reads import reads_older_than
 from .presets import PRESETS
 from .rules import IDLE, WRITING, Client, Get, Held, Put, Server, Stored
@@ -104,7 +104,7 @@ def _has_started(_protocol: QuorumStore, view: View) -> bool:
     return any(one.phase != IDLE or one.done for one in view.up(Client))
 
 
-class QuorumStore(Protocol, parts=(display, situation)):
+class QuorumStore(Protocol, parts=(display, lies, situation)):
     """One value on several servers, and one client that writes and reads the value."""
 
     title = "Quorum store"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .._shared.invented_updates import INVENTED
 from .rules import Client
 
 
@@ -13,8 +14,8 @@ def reads_older_than(kind: str, client: Client) -> Iterator[tuple[int, int]]:
     `kind` is “written” or “read”.
     """
     newest_at, newest_version = 0, 0
-    for at, (what, version, _) in enumerate(client.done):
+    for at, (what, version, value) in enumerate(client.done):
         if what == "read" and version < newest_version:
             yield newest_at, at
-        elif what == kind:
+        elif what == kind and value != INVENTED:
             newest_at, newest_version = at, version

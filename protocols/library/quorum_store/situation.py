@@ -8,6 +8,7 @@ from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
+from .._shared.invented_updates import INVENTED
 from .display import newest_value, result_of
 from .old_reads import reads_older_than
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
@@ -30,7 +31,27 @@ def how_things_stand(protocol: QuorumStore, view: NetworkView) -> str | Problem:
         return f"The Client writes value {client.wish} and waits for {quorum} to store it."
     if client.phase == READING:
         return f"The Client reads and waits for {protocol.r} of {protocol.n} servers to answer."
-    return _inversion(client) or _settled(protocol, view, client)
+    if client.done and client.done[-1][2] == INVENTED:
+        said = f"The Client has read value {INVENTED}, which it has never written."
+        said = as_far_as_fits(said, newest_value(protocol, view))
+        return Problem("Inconsistent", said, kind="invented")
+    return (
+        _inversion(client)
+        or _ignored_lie(protocol, view, client)
+        or _settled(protocol, view, client)
+    )
+
+
+def _ignored_lie(protocol: QuorumStore, view: NetworkView, client: Client) -> str:
+    """Empty unless the latest request is a read that has ended without an invented answer."""
+    if client.result is None or client.done[-1][0] != "read":
+        return ""
+    for sender, _, answer, cause in view.lies(Held):
+        if not cause and answer.number == client.number and sender not in client.answers:
+            late = f"{view.name_of(sender)}'s answer {answer.value} came too late"
+            counted = f"{protocol.r} answers count" if protocol.r > 1 else "answer counts"
+            return f"The Client has read value {client.result}. {late}: only the first {counted}."
+    return ""
 
 
 def _inversion(client: Client) -> Problem | None:
