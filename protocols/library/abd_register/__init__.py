@@ -104,7 +104,7 @@ from protocols.services.linearizability import linearizability, register
 from protocols.services.shared_accidents import accidents_of
 
 from .._shared.honest_nodes import trusting
-from . import display, situation
+from . import display, lies, situation
 from .narration import PAPER, request_in_words, stamp_in_words
 from .presets import PRESETS
 from .rules import IDLE, INITIAL, Ack, Client, Read, Server, Value, Write
@@ -123,7 +123,7 @@ def _has_finished(_protocol: AbdRegister, view: View) -> bool:
     return any(one.finished for one in view.honest(Client))
 
 
-class AbdRegister(Protocol, parts=(display, situation)):
+class AbdRegister(Protocol, parts=(display, lies, situation)):
     """The register of Attiya, Bar-Noy and Dolev, for one writer or for several."""
 
     title = "ABD register"

@@ -6,10 +6,12 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, listed, quantity, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared.client_quorum import quorum_as_reason
+from .._shared.invented_updates import INVENTED
 from .display import newest_value, result_of
-from .rules import ASKING, Client
+from .rules import ASKING, Client, Server, Value
 
 if TYPE_CHECKING:
     from . import AbdRegister
@@ -18,13 +20,39 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: AbdRegister, view: NetworkView) -> str | Problem:
     busy = [one for one in view.up(Client) if one.doing]
-    if problem := _without_quorum(protocol, view, busy):
+    if problem := _without_quorum(protocol, view, busy) or _invented_value(view):
         return problem
     if len(busy) > 1:
         return f"{listed(f'{one.title} {_does(one)}' for one in busy)} at the same time."
     if busy:
         return _phase(busy[0], f"{protocol.quorum} of {quantity(protocol.n, 'server')}")
-    return as_far_as_fits(result_of(protocol, view), _next_write(protocol, view))
+    settled = _ignored_lie(view) or result_of(protocol, view)
+    return as_far_as_fits(settled, _next_write(protocol, view))
+
+
+def _invented_value(view: NetworkView) -> Problem | None:
+    """No property sees it until a read returns it."""
+    holders = [one for one in view.each(Server) if one.value == INVENTED]
+    if view.broken or not holders:
+        return None
+    said = f"{nodes_with_verb(holders, 'stores', 'store')} value {INVENTED}"
+    alike = [one for one in view.each(Server) if one.stamp == holders[0].stamp]
+    if others := [one for one in alike if one not in holders]:
+        said += f", but {nodes_with_verb(others, 'stores', 'store')} {others[0].value} "
+        return Problem("Inconsistent", f"{said}with the same timestamp.", kind="invented")
+    return Problem("Inconsistent", f"{said}, which no client wanted to write.", kind="invented")
+
+
+def _ignored_lie(view: NetworkView) -> str:
+    """Empty unless the latest request has ended without an invented answer that would have won."""
+    newest = max(one.stamp for one in view.each(Server))
+    for sender, receiver, answer, cause in view.lies(Value):
+        client = view.get(receiver, Client)
+        is_latest = client.result and answer.number >= client.number - 1
+        if is_latest and not cause and answer.stamp > newest:
+            late = f"{view.name_of(sender)}'s answer {answer.value} came too late"
+            return f"{late}: {client.title} had a majority, and kept value {client.result}."
+    return ""
 
 
 def _without_quorum(protocol: AbdRegister, view: NetworkView, busy: list[Client]) -> Problem | None:
