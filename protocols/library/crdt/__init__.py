@@ -96,7 +96,7 @@ from protocols.kernel import (
 )
 from protocols.services.verb_agreement import quantity_with_verb
 
-from . import display, situation
+from . import display, lies, situation
 from .constants import G_COUNTER, IN, OR_SET, PN_COUNTER
 from .narration import PAPER
 from .presets import PRESETS
@@ -118,7 +118,7 @@ def _have_same_updates(_protocol: Crdt, view: View) -> bool:
     return any(one.seen and one.seen == other.seen for one, other in pairs)
 
 
-class Crdt(Protocol, parts=(display, situation)):
+class Crdt(Protocol, parts=(display, lies, situation)):
     """State-based CRDTs: replicas send and merge their whole states."""
 
     title = "CRDTs"

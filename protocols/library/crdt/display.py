@@ -26,7 +26,7 @@ from protocols.kernel import (
 
 from .constants import IN, OR_SET
 from .narration import entries_in_words, tags
-from .rules import NOTHING, Replica, State
+from .rules import NOTHING, Entries, Replica, State
 
 if TYPE_CHECKING:
     from . import Crdt
@@ -47,8 +47,14 @@ def state_drawn_as(message: State, sending: Sending) -> Arrow:
     entries = [_entry_label(key, value) for key, value in sorted(dict(message.entries).items())]
     content = ", ".join(entries) or "empty"
     if len(content) > LABEL_MAX_CHARS:
-        content = f"{len(entries)} entries"
+        content = f"{len(entries)} entries{_sum_label(dict(message.entries))}"
     return Arrow(f"State: {content}", sending.name_of(sending.sender))
+
+
+def _sum_label(entries: Entries) -> str:
+    """“, sum 150”; empty for a set."""
+    counts = [-n if key.endswith("down") else n for key, n in entries.items() if isinstance(n, int)]
+    return f", sum {sum(counts)}" if counts else ""
 
 
 @step_label
