@@ -13,7 +13,7 @@ from protocols.kernel.authoring.handler import on_round, recovered, request, sta
 from protocols.kernel.authoring.message import Arrow, Message, Sending, among, signed, whole
 from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.named_lie import NoLie, lie_of
-from protocols.kernel.authoring.network_view import NetworkView, Sent
+from protocols.kernel.authoring.network_view import NetworkView, SentLie
 from protocols.kernel.authoring.node import Explanation, Node, Reason, buffered, durable, ghost
 from protocols.kernel.authoring.node_status import Lasting, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
@@ -91,7 +91,7 @@ __all__ = [
     "Scene",
     "Seat",
     "Sending",
-    "Sent",
+    "SentLie",
     "Status",
     "Step",
     "Strategy",

@@ -2,6 +2,7 @@
 
 import pytest
 
+import protocols
 from protocols import Run
 from protocols.kernel.simulation.event import lie_named
 from tests.support.library import lying
@@ -39,3 +40,19 @@ def test_random_runs_with_lies_raise_nothing(slug, scale):
         run.extend(EVENTS_MAX)
         told += any(map(lie_named, run.events))
     assert told >= RUNS * scale // 6
+
+
+def test_the_protocols_without_a_lie_say_why():
+    described = map(protocols.describe, protocols.catalogue())
+    without = {one["slug"]: one for one in described if not (one["strategies"] or "lies" in one)}
+    assert without.keys() >= {"two-generals", "nakamoto"}
+    assert all(without[slug]["no_lies"][0]["hint"] for slug in ("two-generals", "nakamoto"))
+    assert len(WITH_LIES) >= 38
+
+
+def test_crash_tolerant_consensus_links_to_the_preset_in_which_pbft_withstands_a_lying_primary():
+    preset = protocols.preset("pbft", "equivocate")
+    assert all(one["status"] != "violated" for one in Run(preset).finish().report()["properties"])
+    for one in map(protocols.describe, WITH_LIES):
+        link = one.get("tolerant_scenario", {}).get("query")
+        assert link == (preset.text if one["family"] == "Consensus" else None), one["slug"]

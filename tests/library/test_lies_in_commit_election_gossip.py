@@ -67,7 +67,7 @@ def test_the_lowest_bully_node_deceives_no_node():
 
 def test_a_withheld_announcement_repeats_the_election_until_the_leader_stops_lying():
     player = after_press("bully", "5")
-    assert shown(player).startswith("Stuck: Node 4 gets an Ok but no announcement from Node 5")
+    assert shown(player).startswith("Stuck: Nodes 2 and 4 get an Ok but no announcement")
     since = player.do("traitor:5:person").wait(20).now
     player.do("request:4:elect").wait(20)
     assert not any(word for at, word, _ in player.situations() if at > since)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import typing
 from collections.abc import Iterable, Sequence
-from typing import Any, Final, Generic, NamedTuple, Self, TypeVar
+from typing import Any, Final, Generic, Literal, NamedTuple, Self, TypeVar
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.message import Message
@@ -30,11 +30,24 @@ class Sent(NamedTuple, Generic[M]):
     cause: str = ""
 
 
+class SentLie(NamedTuple, Generic[M]):
+    """A message that a named lie has made or withheld.
+
+    `goes_on`: its sender is a traitor that has not stopped lying, and not one of single messages.
+    """
+
+    sender: str
+    receiver: str
+    message: M
+    fate: Literal["in flight", "delivered", "dropped", "withheld"]
+    goes_on: bool
+
+
 class Traffic(typing.Protocol):
     """The messages, timers and partitions up to the moment."""
 
     def sent(self, kind: type[Message], *, lost: bool) -> Iterable[Sent[Any]]: ...
-    def lies(self, kind: type[Message]) -> Iterable[Sent[Any]]: ...
+    def lies(self, kind: type[Message]) -> Iterable[SentLie[Any]]: ...
     def timers_of(self, node: str) -> Iterable[str]: ...
     @property
     def blocked(self) -> frozenset[tuple[str, str]]: ...
@@ -91,12 +104,8 @@ class NetworkView(View):
         """For each channel, the latest message of this class that was dropped; the oldest first."""
         return list(self._traffic.sent(kind, lost=True))
 
-    def lies(self, kind: type[M]) -> list[Sent[M]]:
-        """For each channel, the latest message of this class that a named lie has made or withheld.
-
-        The oldest comes first. `cause` is empty once it has arrived; otherwise it is “is on its
-        way”, “was withheld”, or as for a lost message. It stays after the lying has stopped.
-        """
+    def lies(self, kind: type[M]) -> list[SentLie[M]]:
+        """For each channel, the latest named lie with a message of this class; the oldest first."""
         return list(self._traffic.lies(kind))
 
     def timers(self, node: Named) -> set[str]:

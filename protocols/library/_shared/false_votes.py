@@ -17,7 +17,9 @@ def with_opposite_vote(lie: Lie) -> Message:
 def false_no_voters(view: NetworkView) -> list[str]:
     """The sites whose yes vote in the latest transaction has arrived as a no."""
     latest = view.get(COORDINATOR, TransactionSite).instance
-    arrived = (one for one in view.lies(Vote) if not one.cause and one.message.instance == latest)
+    arrived = (
+        one for one in view.lies(Vote) if one.fate == "delivered" and one.message.instance == latest
+    )
     return [one.sender for one in arrived if one.message.vote == NO]
 
 

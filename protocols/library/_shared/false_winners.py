@@ -33,10 +33,10 @@ def false_announcement(view: NetworkView, kind: type[Any]) -> str | Problem | No
         if misled := [one for one in members if one.leader == number]:
             who = nodes_with_verb(misled, "believes", "believe")
             return Problem("Inconsistent", f"{who} that {claim}, {truth}.", kind="wrong winner")
-        if lie.cause == "is on its way" and view.reaches(lie.sender, lie.receiver):
+        if lie.fate == "in flight" and view.reaches(lie.sender, lie.receiver):
             return f"An announcement says that {claim}, {truth}."
         is_unaware = any(one.number == number and one.leader is None for one in members)
-        if is_unaware and not lie.cause:  # it takes the announcement for its own
+        if is_unaware and lie.fate == "delivered":  # it takes the announcement for its own
             said = f"An announcement said that {claim}, so that node knows no leader."
             return Problem("Waiting", said, kind="wrong winner")
     return None

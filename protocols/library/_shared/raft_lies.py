@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from protocols.kernel import Lie, Message, Problem, Sent
+from protocols.kernel import Lie, Message, Problem, SentLie
 from protocols.services.raft_core import AppendEntries
 from protocols.services.raft_situation import RaftCluster
 
@@ -37,7 +37,7 @@ def warned_of_false_term(cluster: RaftCluster[Any], reply: type[Message]) -> str
     if isinstance(said, Problem):
         return said
     for claim in _latest_claims(cluster, reply):
-        if not _is_disrupting(cluster, claim):
+        if not (claim.goes_on and _is_disrupting(cluster, claim)):
             continue
         liar, deposed = view.nodes[claim.sender], view.nodes[claim.receiver]
         if any(liar.id in voters for voters, _ in cluster.majorities(deposed)):
@@ -51,17 +51,14 @@ def warned_of_false_term(cluster: RaftCluster[Any], reply: type[Message]) -> str
     return said
 
 
-def _latest_claims(cluster: RaftCluster[Any], reply: type[Message]) -> Iterator[Sent[Any]]:
+def _latest_claims(cluster: RaftCluster[Any], reply: type[Message]) -> Iterator[SentLie[Any]]:
     """Of each server, in the order of the servers."""
     latest = {one.sender: one for one in cluster.view.lies(reply)}
     return (latest[one.id] for one in cluster.servers if one.id in latest)
 
 
-def _is_disrupting(cluster: RaftCluster[Any], claim: Sent[Any]) -> bool:
-    """From the sending of the claim until its sender has answered the next leader.
-
-    A view does not say whether a traitor still lies, so only that answer can end the warning.
-    """
+def _is_disrupting(cluster: RaftCluster[Any], claim: SentLie[Any]) -> bool:
+    """From the sending of the claim until its sender stops lying or answers the next leader."""
     view, leader, term = cluster.view, cluster.leader, claim.message.term
     by_id = {one.id: one for one in cluster.servers}
     liar = by_id[claim.sender]
@@ -69,14 +66,14 @@ def _is_disrupting(cluster: RaftCluster[Any], claim: Sent[Any]) -> bool:
         return False
     led_since = [led for one in cluster.servers for led in one.led if led >= term]
     if not led_since:
-        is_coming = claim.cause == "is on its way" and view.reaches(liar, claim.receiver)
+        is_coming = claim.fate == "in flight" and view.reaches(liar, claim.receiver)
         return is_coming or by_id[claim.receiver].term >= term
     if leader is None or led_since != [leader.term] or leader.match_index.get(liar.id):
         return False
     if (liar.term, liar.leader) == (leader.term, leader.id) or not view.connected(leader, liar):
         return False
-
-    def has_append(messages: list[Sent[AppendEntries]]) -> bool:
-        return any((one.receiver, one.message.term) == (liar.id, leader.term) for one in messages)
-
-    return has_append(view.in_flight(AppendEntries)) and not has_append(view.lost(AppendEntries))
+    is_coming, is_lost = (
+        any((one.receiver, one.message.term) == (liar.id, leader.term) for one in messages)
+        for messages in (view.in_flight(AppendEntries), view.lost(AppendEntries))
+    )
+    return is_coming and not is_lost

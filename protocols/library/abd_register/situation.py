@@ -46,10 +46,10 @@ def _invented_value(view: NetworkView) -> Problem | None:
 def _ignored_lie(view: NetworkView) -> str:
     """Empty unless the latest request has ended without an invented answer that would have won."""
     newest = max(one.stamp for one in view.each(Server))
-    for sender, receiver, answer, cause in view.lies(Value):
+    for sender, receiver, answer, fate, _ in view.lies(Value):
         client = view.get(receiver, Client)
         is_latest = client.result and answer.number >= client.number - 1
-        if is_latest and not cause and answer.stamp > newest:
+        if is_latest and fate == "delivered" and answer.stamp > newest:
             late = f"{view.name_of(sender)}'s answer {answer.value} came too late"
             return f"{late}: {client.title} had a majority, and kept value {client.result}."
     return ""

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import Message, NetworkView, Problem, SentLie, WayOut, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .rules import A_COORDINATOR, Coordinator, Election, Peer
+from .rules import Coordinator, Election, Peer
 
 if TYPE_CHECKING:
     from . import Bully
@@ -74,21 +74,25 @@ def _followers(nodes: list[Peer], leader: Peer, ending: str) -> str:
 
 def _false_leader(view: NetworkView, running: list[Peer]) -> Problem | None:
     """Nodes follow a node that has announced itself without a win, although a higher node runs."""
-    claimants = {one.sender for one in view.lies(Coordinator) if not one.cause}
+    claimants = {one.sender for one in view.lies(Coordinator) if one.fate == "delivered"}
     for one in (one for one in running[:-1] if one.id in claimants):
         if said := _followers(running, one, f", although {running[-1].title} is running."):
             return Problem("Inconsistent", said, kind=("leaders", one.id))
     return None
 
 
+def _withheld_announcements(view: NetworkView) -> list[SentLie[Coordinator]]:
+    return [one for one in view.lies(Coordinator) if one.fate == "withheld" and one.goes_on]
+
+
 def _missing_announcement(view: NetworkView, running: list[Peer]) -> Problem | None:
     """A node that gets an Ok but no announcement never ends its election."""
-    withheld = [one for one in view.lies(Coordinator) if one.cause == "was withheld"]
+    withheld = _withheld_announcements(view)
     if not (withheld and running and running[-1].id == running[-1].leader == withheld[0].sender):
         return None
     told = {one.receiver for one in view.in_flight(Coordinator)}
     untold = {one.receiver for one in withheld} - told
-    waiting = [one for one in running if one.id in untold and one.electing == A_COORDINATOR]
+    waiting = [one for one in running if one.id in untold and one.electing]
     if not waiting:
         return None
     get = nodes_with_verb(waiting, "gets", "get")
@@ -122,8 +126,8 @@ def _election_progress(protocol: Bully, view: NetworkView, running: list[Peer]) 
 
 def _election(view: NetworkView) -> WayOut | None:
     """At the highest node that can take a request, because this election is the shortest."""
-    if any(one.cause == "was withheld" for one in view.lies(Coordinator)):
-        return None  # the winner may withhold its next announcement too
+    if _withheld_announcements(view):
+        return None  # the winner would withhold its next announcement too
     starter = max(view.up(Peer), key=lambda one: (one.id not in view.paused, one.index))
     request = f"request:{starter.id}:elect"
     if view.partitioned:

@@ -45,7 +45,7 @@ def how_things_stand(protocol: CausalBroadcast, view: NetworkView) -> str | Prob
 
 def _invented_dependency(view: NetworkView) -> Problem | None:
     """A timestamp counts more broadcasts of its sender than the sender had made."""
-    for sender, receiver, post, _ in view.lies(Post):
+    for sender, receiver, post, *_ in view.lies(Post):
         author, me = view.get(sender, Peer), view.get(receiver, Peer)
         own = [line for line in author.delivered if author_of(line) == sender]
         # A crash erases the sender's broadcasts; then only the latest false one is known.

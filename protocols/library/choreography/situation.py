@@ -197,7 +197,7 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
         return Problem("Stuck", said, REDELIVER, said)
     # With either precaution, the order goes on after a false failure.
     lies = [] if protocol.compensation or protocol.redelivery else view.lies(Event)
-    for sender, _, event, _ in lies:
+    for sender, _, event, *_ in lies:
         if event.instance == order and sender != "broker":
             said = f"{view.name_of(sender)} has done its step but reported a failure, so {effect}."
             return Problem("Stuck", said, kind="false failure")

@@ -80,7 +80,7 @@ def _after_schedule(
             f"A call does not arrive, so {_lack(lacking)} a secret.",
             view.repair(heal=True),
         )
-    if short := [one for one in view.lies(Message) if not one.cause]:
+    if short := [one for one in view.lies(Message) if one.fate == "delivered"]:
         # No way out of its own: a further call to that person may tell as little.
         told = f"{view.name_of(short[-1].sender)} told only its own secret in a call"
         said = f"No call is planned, and {_lack(lacking)} a secret. {told}."

@@ -117,10 +117,10 @@ def _wrong_payment(protocol: Orders, view: NetworkView) -> Problem | None:
 def _wrong_rejection(protocol: Orders, view: NetworkView) -> Problem | None:
     """Until the client places its next order."""
     statuses, current = view.get("order", Order).status, {one.key for one in view.each(Client)}
-    for sender, _, refusal, cause in view.lies(Refused):
+    for sender, _, refusal, fate, _ in view.lies(Refused):
         order = refusal.order
         is_rejected = statuses.get(order) == REJECTED and key_of(order) in current
-        if sender == "user" and is_rejected and not cause:
+        if sender == "user" and is_rejected and fate == "delivered":
             said = f"{_end(protocol, view, order)} after the answer “inactive”"
             return Problem("Inconsistent", f"{said}, but the customer is active.", kind=order)
     return None

@@ -46,8 +46,9 @@ def _ignored_lie(protocol: QuorumStore, view: NetworkView, client: Client) -> st
     """Empty unless the latest request is a read that has ended without an invented answer."""
     if client.result is None or client.done[-1][0] != "read":
         return ""
-    for sender, _, answer, cause in view.lies(Held):
-        if not cause and answer.number == client.number and sender not in client.answers:
+    for sender, _, answer, fate, _ in view.lies(Held):
+        is_latest = fate == "delivered" and answer.number == client.number
+        if is_latest and sender not in client.answers:
             late = f"{view.name_of(sender)}'s answer {answer.value} came too late"
             counted = f"{protocol.r} answers count" if protocol.r > 1 else "answer counts"
             return f"The Client has read value {client.result}. {late}: only the first {counted}."

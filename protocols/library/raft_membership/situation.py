@@ -88,7 +88,9 @@ class _Cluster(RaftCluster[Server]):
         for claim in self.view.lies(AppendReply):
             deposed = self.view.get(claim.receiver, Server)
             before = max((t for s in self.servers for t in s.led if t < leader.term), default=0)
-            is_latest = not claim.cause and claim.message.term > before and before in deposed.led
+            is_latest = (
+                claim.fate == "delivered" and claim.message.term > before and before in deposed.led
+            )
             is_outside = claim.sender not in (leader.id, *leader.recipients())
             if is_latest and is_outside and command_of(leader.entry_at(leader.commit)) == NO_OP:
                 name = self.view.name_of(claim.sender)

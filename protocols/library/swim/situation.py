@@ -74,8 +74,8 @@ def _declared_dead(
 
 def _is_falsely_reported(view: NetworkView, live: list[Member], member: Member) -> bool:
     """Accuracy says nothing about a member that has crashed before."""
-    news = [dict(one.message.news) for one in view.lies(Ping) if not one.cause]
-    news += [dict(one.message.news) for one in view.lies(Ack) if not one.cause]
+    news = [dict(one.message.news) for one in view.lies(Ping) if one.fate == "delivered"]
+    news += [dict(one.message.news) for one in view.lies(Ack) if one.fate == "delivered"]
     verdict = MemberStatus(DEAD, member.incarnation)
     is_believed = any(one.status_of(member.id) == verdict for one in live)
     return is_believed and any(one.get(member.id) == verdict for one in news)

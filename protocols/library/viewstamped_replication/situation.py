@@ -144,7 +144,7 @@ def _view_change(protocol: ViewstampedReplication, view: NetworkView, able: list
 
 def _without_timeout(view: NetworkView, changing: Replica) -> str:
     for lie in view.lies(StartViewChange):
-        if lie.message.view == changing.view and not lie.cause:
+        if lie.message.view == changing.view and lie.fate == "delivered":
             return f"{view.name_of(lie.sender)} asked for view {changing.view} without a timeout."
     return ""
 

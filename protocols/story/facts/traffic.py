@@ -7,10 +7,11 @@ from itertools import combinations, permutations, product
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.authoring.network_view import Sent
+from protocols.kernel.authoring.network_view import Sent, SentLie
+from protocols.kernel.authoring.strategy import person
 from protocols.kernel.common.twins import identity, second_copy
 from protocols.kernel.common.values import shallow_copy
-from protocols.kernel.simulation.event import Event, channel_of, honest_name, lie_named
+from protocols.kernel.simulation.event import Event, channel_of, lie_named, sides_of
 from protocols.kernel.simulation.live_run import name_parts
 from protocols.kernel.simulation.world_state import Pair
 
@@ -21,8 +22,12 @@ CAUSES: Final = {
     "loss": "was lost",
     "late": "arrived too late",
 }
-ON_ITS_WAY: Final = "is on its way"
-WITHHELD: Final = "was withheld"
+FATES: Final[dict[str, Any]] = {
+    "message-sent": "in flight",
+    "message-delivered": "delivered",
+    "message-dropped": "dropped",
+    "message-withheld": "withheld",
+}
 
 
 class Traffic:
@@ -37,7 +42,8 @@ class Traffic:
         self._timers_read = frozenset[str | None]()  # their nodes
         self._is_loss_read = False
         self._dropped: dict[tuple[Any, ...], Event] = {}
-        self._lies: dict[tuple[Any, ...], tuple[str | None, Sent[Any]]] = {}  # with their names
+        self._lies: dict[tuple[Any, ...], tuple[str | None, SentLie[Any]]] = {}  # with names
+        self._lying = frozenset[str | None]()
         self._latest: dict[tuple[Any, ...], Any] = {}  # name, for each channel, timer and choice
 
     def copy(self) -> Self:
@@ -70,13 +76,13 @@ class Traffic:
         message = event.body or event.honest
         key = (*channel_of(event), type(message))
         if message and lie_named(event):
-            sent = Sent(*channel_of(event), message, ON_ITS_WAY if event.body else WITHHELD)
+            sent = SentLie(*channel_of(event), message, FATES[event.kind], goes_on=False)
             others = {other: one for other, one in self._lies.items() if other != key}
             self._lies = others | {key: (event.message, sent)}
-            if (name := honest_name(event)) and dict(event.more).get("replaces"):
-                self._latest[event.node, event.receiver, type(event.honest)] = name
+            if replaced := dict(event.more).get("replaces"):
+                self._latest[event.node, event.receiver, type(event.honest)] = replaced
         elif key in self._lies and self._lies[key][0] == event.message:
-            sent = self._lies[key][1]._replace(cause=self._cause(event))
+            sent = self._lies[key][1]._replace(fate=FATES[event.kind])
             self._lies = self._lies | {key: (event.message, sent)}
 
     def is_read(self, event: Event) -> bool:
@@ -89,7 +95,7 @@ class Traffic:
             return event.node in self._timers_read
         return isinstance(event.body, self._kinds_read) or bool(event.by and self._is_loss_read)
 
-    def _read_rare(self, event: Event) -> None:
+    def _read_rare(self, event: Event) -> None:  # noqa: C901 (one case each)
         match event.kind:
             case "message-dropped":
                 del self.flights[event.message]
@@ -103,6 +109,9 @@ class Traffic:
             case "coin-tossed":
                 name = dict(event.more)["coin"]
                 self._latest[name_parts(name)[:2]] = name
+            case "node-turned" if not sides_of(event):
+                lies = dict(event.more)["strategy"] != person.__name__
+                self._lying = self._lying | {event.node} if lies else self._lying - {event.node}
             case "node-crashed":
                 self.timers = {key: one for key, one in self.timers.items() if key[0] != event.node}
             case "network-cut":
@@ -132,15 +141,15 @@ class Traffic:
         for one in (self._dropped if lost else self.flights).values():
             if not isinstance(one.body, kind):
                 continue
-            yield Sent(*channel_of(one), one.body, self._cause(one))
+            sender, receiver = channel_of(one)
+            cause = CAUSES[one.by].format(receiver=self._titles[receiver]) if one.by else ""
+            yield Sent(sender, receiver, one.body, cause)
 
-    def lies(self, kind: type[Message]) -> Iterator[Sent[Any]]:
+    def lies(self, kind: type[Message]) -> Iterator[SentLie[Any]]:
         """The latest named lie of this class on each channel."""
-        return (sent for _, sent in self._lies.values() if isinstance(sent.message, kind))
-
-    def _cause(self, event: Event) -> str:
-        receiver = self._titles[channel_of(event)[1]]
-        return CAUSES[event.by].format(receiver=receiver) if event.by else ""
+        for _, sent in self._lies.values():
+            if isinstance(sent.message, kind):
+                yield sent._replace(goes_on=sent.sender in self._lying)
 
     def timers_of(self, node: str) -> Iterable[str]:
         """The names of the node's timers that are set."""

@@ -92,7 +92,9 @@ class Inquiry:
         history, kept = self._history, self._history.everything - doubted
 
         def gives_it(some: FaultSet) -> bool:
-            return self._has_word(kept | some) or self._has_kind(kept | some)
+            # Another problem with the same word must not be told as “also without any fault”.
+            is_faulty = bool(kept | some)
+            return (is_faulty and self._has_word(kept | some)) or self._has_kind(kept | some)
 
         sets = enough = minimal_sets(history, doubted, gives_it)
         preferences: Sequence[Callable[[FaultSet], bool]] = (

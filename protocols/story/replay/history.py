@@ -11,7 +11,7 @@ from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
-from protocols.kernel.simulation.event import channel_of
+from protocols.kernel.simulation.event import channel_of, lie_named
 from protocols.story.facts.account import FaultSet
 from protocols.story.facts.faults import Incident, RunFault, Setting, Started, incidents, without
 from protocols.story.readers.journal import Entry, Erased, Hit, Saved, Shown
@@ -98,7 +98,7 @@ class History:
     @cached_property
     def first_hits(self) -> list[Hit | None]:
         """For each fault; a heartbeat only if there is nothing else."""
-        return [min(each, key=lambda one: one.is_quiet, default=None) for each in self.hits]
+        return [min(each, key=_unimportance, default=None) for each in self.hits]
 
     def has_erased(self, fault: int) -> bool:
         """Whether it is a crash that has changed the state of its node."""
@@ -217,6 +217,11 @@ class History:
     @cached_property
     def _requests_by_text(self) -> dict[str, do.Intervention]:
         return {str(one): one for one in self.requests}
+
+
+def _unimportance(hit: Hit) -> tuple[bool, int, bool]:
+    """Of a named lie, a false message says more than one that is withheld in the same tick."""
+    return hit.is_quiet, hit.at, bool(lie_named(hit.event)) and hit.event.body is None
 
 
 def _is_by(hit: Hit, fault: RunFault, delay_max: int) -> bool:

@@ -89,12 +89,13 @@ def verdicts(player: Player) -> list[str]:
 
 
 def first_lie(player: Player) -> str:
-    for event, news in besides(player):
-        if lie_named(event):
-            label, honest = news["arrow"]["label"], news.get("honest_label", "nothing")
-            said = f"“{label}” instead of “{honest}”" if event.body else f"withholds “{label}”"
-            return f"{said} to {event.receiver}"
-    return "no lie"
+    lies = [(event, news) for event, news in besides(player) if lie_named(event)]
+    if not lies:
+        return "no lie"
+    event, news = min(lies, key=lambda pair: (pair[0].at, pair[0].body is None))
+    instead = f" instead of “{news['honest_label']}”" if "honest_label" in news else ""
+    verb = "withholds " if event.body is None else "" if instead else "also "
+    return f"{verb}“{news['arrow']['label']}”{instead} to {event.receiver}"
 
 
 def liar_scenario(slug: str, number: int) -> Scenario:
