@@ -175,8 +175,7 @@ class LieOffers:
         clicks, labels, do = Counter[str](), Counter[str](), []
         for text, ticks in wanted.requests:
             if ":" in text:
-                _, node, request = text.split(":")[:3]
-                made, label = text, request_label(self._protocol.places, node, request)
+                made, label = text, self._label(*text.split(":")[1:3])
             elif button := buttons.get(text):
                 made, label = button["do"][clicks[text] % len(button["do"])], button["label"]
                 clicks[text] += 1
@@ -189,6 +188,13 @@ class LieOffers:
         named = listed(f"“{label}”{_times(count)}" for label, count in labels.items())
         note = f"Parley pressed {named} for you."
         return {"node": wanted.node, "do": do, "note": note, "always": wanted.is_declared}
+
+    def _label(self, node: str, request: str) -> str:
+        """That of its button below the diagram, unless this names an argument."""
+        usual = usual_request_of(self._protocol, request)
+        if usual and "{" not in usual.label:
+            return usual.label
+        return request_label(self._protocol.places, node, request)
 
 
 def _times(count: int) -> str:
