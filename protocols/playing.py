@@ -18,6 +18,7 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.strategy import person
+from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.common.values import text
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario.intervention import Say, Traitor, Twin
@@ -85,6 +86,11 @@ def begin(scenario: Scenario, played: Collection[str], traitors: Iterable[str]) 
         if isinstance(one, Traitor | Twin | Say):
             scenario = scenario.remove(str(one))
     for node in traitors:
+        if not knows_traitors(scenario.protocol):
+            raise NotEnabled(
+                f"Nobody can play a traitor in {scenario.protocol.title}.",
+                "Choose a protocol that expects traitors, or play without one.",
+            )
         scenario = scenario.add(f"traitor:{node}:{person.__name__}")
     return Game(scenario, frozenset(played))
 

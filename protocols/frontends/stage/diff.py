@@ -20,7 +20,8 @@ FRAME_BYTES: Final = 196_608
 """bytes of events after which a frame is sent. Daphne sends 1 MiB at most, and the last frame also
 has the report"""
 VERDICTS: Final = frozenset(
-    {"situation", "survived", "tries", "guilt", "button", "further_buttons", "ignored", "unjudged"}
+    {"situation", "survived", "tries", "guilt", "ignored", "unjudged"}
+    | {"button", "further_buttons", "presses"}
 )
 """the annotations that judge the run, or say what a request would come to"""
 Entry = bytes | list[int]
