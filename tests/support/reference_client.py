@@ -23,6 +23,7 @@ BESIDE |= {
     "unjudged",
 }
 BESIDE |= {"situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt"}
+BESIDE |= {"fitting_lie", "could_lie", "honest_label", "presses"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 

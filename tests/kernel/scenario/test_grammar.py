@@ -79,7 +79,7 @@ drop: drop:1 drop:1~2 drop:1~2.word drop:1~2.Word.0 drop:1~2.Word.01 drop:1~2.Wo
 drop:1~2.Word*02 drop:1-2.Word drop:A~2.Word drop:1~2.Word@5 drop:1~2.Word:5 drop:1~2.Word.1.1
 delay:1~2.Word delay:1~2.Word:-1 delay:1~2.Word:05 delay:1~2.Word@5 delay:1~2.Word:5.0
 deliver:1~2.Word:5 deliver:1~2.Word copy:1~2.Word:0 copy:1~2.Word:10 copy:1~2.Word*2
-say:1~2.Word say:1~2.Word: say:1~2.Word:text say:1~2.Word:text= say:1~2.Word:Text=red
+say:1~2.Word say:1~2.Word: say:1~2.Word:Text say:1~2.Word:text= say:1~2.Word:Text=red
 say:1~2.Word:text=red, say:1~2.Word*2:text=red crash:1 crash:1@ crash:@5 crash:1@-5 crash:1@5@6
 crash:1@1~2.Word*2 recover:1 recover:1@1~2.Word pause:1@5 pause:1@5-6-7 traitor:1 traitor:1:
 traitor:1:Flip traitor:1:flip@x cut:1@5 cut:1/2 cut:1/@5 cut:1,/2@5 cut:1~2~3@5 cut:1~2/3@5

@@ -141,7 +141,7 @@ def test_a_class_is_told_the_sides_and_a_game_has_no_twin():
         (f"{RAFT}twin:s2:s1/s3@0&do=twin:s2:s3/s1@0", "contradict each other"),
         (f"{RAFT}crash:s2_b@3", "Write s2, which stands for both copies"),
         (f"{RAFT}drop:s2~s2_b.RequestVote", "sends nothing to itself"),
-        (f"{RAFT}traitor:s2:flip", "Any node can be a traitor as twin:"),
+        (f"{RAFT}traitor:s2:flip", "Allowed: other_command, higher_term."),
         ("diagram/?do=twin:a:b/c@0", "a drawn diagram has no traitors"),
     ],
 )
