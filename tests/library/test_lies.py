@@ -56,3 +56,12 @@ def test_crash_tolerant_consensus_links_to_the_preset_in_which_pbft_withstands_a
     for one in map(protocols.describe, WITH_LIES):
         link = one.get("tolerant_scenario", {}).get("query")
         assert link == (preset.text if one["family"] == "Consensus" else None), one["slug"]
+
+
+def test_a_violation_stays_below_its_cause_when_a_later_fault_comes():
+    player = lying.pressed(lying.at_rest("two-phase-commit"), "c").do("crash:p1").wait(5)
+    traitor, broken, crash = (
+        next(number for number, line in enumerate(player.account) if words in line)
+        for words in ("is a traitor", "Broken at tick", "is down")
+    )
+    assert traitor < broken < crash

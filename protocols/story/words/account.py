@@ -62,12 +62,14 @@ class Line(NamedTuple):
 def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
     """Its rows and what has happened, in the order of their ticks, and then its verdict.
 
-    A problem that lasts stands below all rows, since it is the present state of the group.
+    A problem that lasts stands below all rows, since it is the present state of the group. A
+    violation stays at its tick, where no later fault seems to have a part in it.
     """
     protocol, faults = scenario.protocol, account.faults
     rows = [_row(scenario, account, group, one) for one in group.rows]
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
-    lasting = lines[-1] if lines and group.episodes[-1].end is None else None
+    does_last = lines and group.episodes[-1].end is None and not group.episodes[-1].broken
+    lasting = lines[-1] if does_last else None
 
     def tick_of(line: Line) -> float:
         if line is not lasting:
@@ -153,7 +155,7 @@ def _has_onset(lasting: Episode) -> bool:
     # With a twin, a trial finds the problem while the nodes are still at work.
     is_foreseen = any(isinstance(p, do.Twin) for one in lasting.finding.faults for p in one.parts)
     is_younger = lasting.has_changed or lasting.has_new_causes or lasting.has_new_request
-    return bool(lasting.broken) or not (is_foreseen or is_younger)
+    return not (is_foreseen or is_younger)
 
 
 def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
