@@ -13,7 +13,7 @@ COMMIT = "/three-phase-commit/?live=1&until=20#e=999"
 def test_one_press_shows_the_lie_of_rafts_leader_and_one_undo_takes_all_back(page: Page):
     stage = Stage(page).open(RAFT)
     heads = [one.bounding_box() for one in page.locator(".dg-node").all()]
-    expect(stage.switch("s1")).to_have_attribute("title", re.compile("S1 claims a higher term"))
+    expect(stage.switch("s1")).to_have_attribute("title", re.compile("by claiming a higher term"))
     stage.switch("s5").click()
 
     expect(page.locator("#situation")).to_contain_text("is 1z on S1, but 1a on S2")
@@ -31,6 +31,14 @@ def test_one_press_shows_the_lie_of_rafts_leader_and_one_undo_takes_all_back(pag
     stage.after(page.locator("#undo").click)
     stage.after(page.locator("#undo").click)
     assert stage.changes() == []
+
+
+def test_a_lie_that_repeats_pauses_at_its_first_violation(page: Page):
+    stage = Stage(page).open("/swim/?seed=1&live=1&until=24#e=999")
+    stage.switch("a").click()
+    expect(page.locator("#situation")).to_contain_text("never crashed")
+    expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
+    expect(page.locator('.dg-arrow[data-lie="true"]')).to_have_count(1)
 
 
 def test_one_message_becomes_a_lie_of_another_kind_and_honest_again(page: Page):

@@ -1,6 +1,6 @@
 // Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
 // If a fault meets an idle system in free play, the main button is pressed once. A named lie gets the requests that
-// it needs.
+// it needs, and the run pauses at its first violation.
 import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
@@ -85,6 +85,11 @@ function settledTick({ events, accounts, report, done, partial }, tick) {
   return Math.max(step, quietFrom - 1, told);
 }
 
+/** A lie repeats, and its first violation would scroll out of sight.
+ * @param {Trace} trace @param {number} tick of the lie */
+const violationTick = ({ events }, tick) =>
+  eventsFrom(events, tick).find(({ kind }) => kind === "property-violated")?.at ?? Infinity;
+
 /** @param {{store: import("../store.js").Store, playback: ReturnType<typeof import("./playback.js").createPlayback>}} parts
  * @param {{isShown: () => boolean, extend: (until: number) => void, request: (texts: string[]) => void}} session
  *   `isShown`: every change has come, and the playhead is at its place */
@@ -120,12 +125,13 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     const isShort = goesOn(trace) && (trace.header?.until ?? 0) < last + CONSEQUENCE_TICKS;
     const hasEvents = trace.done && !isShort;
     if (!mayRequest && !(awaited.plays && awaited.pauses)) return cancel();
-    stop = countAfter(trace.events, mayRequest ? last : settledTick(trace, last));
+    const turn = added.findLast((one) => isNamedLie(one, description));
+    const latest = turn ? violationTick(trace, tick) : Infinity;
+    stop = countAfter(trace.events, mayRequest ? last : Math.min(settledTick(trace, last), latest));
     if (trace.done && isShort) extend(last + CONSEQUENCE_TICKS);
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
     awaited.mayRequest = false;
-    const turn = added.findLast((one) => isNamedLie(one, description));
     const addedRequest = turn ? requestsForLie(trace, turn) : requestIfIdle(store.get(), last);
     if (turn && addedRequest) awaited.added = [...added, ...addedRequest.do];
     store.set({ addedRequest });

@@ -10,8 +10,12 @@ import { FAULT_WORDS } from "./fault-words.js";
 export const propertyTitle = (description, name) =>
   description?.properties?.find((one) => one.name === name)?.title ?? name.replaceAll("_", " ");
 
-/** @param {Description | null} description @param {string} name */
-export const violationTitle = (description, name) => `${propertyTitle(description, name)} is broken`;
+/** Without its quotation marks, “No lost addition” is broken would say the opposite.
+ * @param {Description | null} description @param {string} name */
+export function violationTitle(description, name) {
+  const title = propertyTitle(description, name);
+  return `${title.includes(" ") ? `“${title}”` : title} is broken`;
+}
 
 /** `s1.election.2` is the “election timeout”: what the role of its node calls it.
  * @param {Description | null} description @param {readonly NodeRole[]} nodes @param {string} timer */

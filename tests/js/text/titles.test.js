@@ -11,7 +11,7 @@ const nodes = [{ id: "s1", role: "Server" }];
 
 test("a property has the name that its protocol gives it", () => {
   assert.equal(propertyTitle(description, "one_leader"), "Election safety");
-  assert.equal(violationTitle(description, "one_leader"), "Election safety is broken");
+  assert.equal(violationTitle(description, "one_leader"), "“Election safety” is broken");
   assert.equal(propertyTitle(null, "one_leader"), "one leader");
 });
 

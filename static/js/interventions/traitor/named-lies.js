@@ -2,7 +2,6 @@
 import { inForce, undoAction } from "../intervention.js";
 import { PERSON, strategyOf, tickOfTurn, turnsOf } from "./switch.js";
 import { identity } from "../../run/twins.js";
-import { nodeTitle } from "../../text/format.js";
 
 /** @typedef {import("../intervention.js").Action} Action */
 /** @typedef {import("../intervention.js").View} View */
@@ -25,9 +24,8 @@ export const noLieOf = (id, view) => view.description.no_lies?.find(({ roles }) 
  * @param {Pick<View, "description">} view */
 export const declaresLies = ({ description }) => Boolean(description.lies ?? description.no_lies);
 
-/** “As a traitor, S1 claims a higher term.” @param {string} id @param {{title: string}} lie @param {Pick<View, "trace">} view */
-export const lieHint = (id, { title }, { trace }) =>
-  `As a traitor, ${nodeTitle(trace, id)} ${title[0].toLowerCase()}${title.slice(1)}.`;
+/** “As a traitor, this node sends the opposite vote.” @param {{title: string}} lie */
+export const lieHint = ({ title }) => `As a traitor, this node ${title[0].toLowerCase()}${title.slice(1)}.`;
 
 /** Its sender becomes a traitor that is otherwise honest. @param {StoryMessage} message @param {View} view @returns {Action[]} */
 export function singleLie(message, view) {

@@ -22,7 +22,7 @@ export function traitorSwitch(id, view) {
     return { ...on, help: UNDO_TWIN_HELP, change: () => undoTwin(id, view) };
   if (!canLie) return switchMakesTwins(view) ? { ...off, change: () => makeTwin(id, view) } : null;
   const lie = hasLies(id, view) ? fittingLie(id, view) : undefined;
-  const help = lie && lieHint(id, lie, view);
+  const help = lie && lieHint(lie);
   if (isSwitchedOn(id, view)) return { ...on, help, change: () => stopLying(id, view) ?? undoLies(id, view) };
   if (isTwin(id, view) || !(lie || hasStrategies)) return null;
   return { ...off, help, change: () => turnTo(id, lie?.name ?? usualStrategy(id, view), liesStartNow(view, id), view) };
