@@ -7,15 +7,20 @@ from protocols.services.atomic_commitment import ABORTED, COORDINATOR, NO, PREPA
 from protocols.services.transactions import TransactionSite
 
 
-def with_opposite_vote(lie: Lie) -> Message:
-    """The honest Vote with no for yes, and yes for no."""
+def with_opposite_vote(lie: Lie, question: Message) -> list[tuple[str, Message]]:
+    """The honest Vote with no for yes, and yes for no.
+
+    A site that votes no is not told the outcome. Without the question, it would time out.
+    """
     message = lie.message
     assert isinstance(message, Vote)
-    return message.but(vote=NO if message.vote == YES else YES)
+    if message.vote == NO:
+        return [(lie.to, message.but(vote=YES))]
+    return [(lie.to, message.but(vote=NO)), (lie.to, question)]
 
 
 def false_no_voters(view: NetworkView) -> list[str]:
-    """The sites whose yes vote in the latest transaction has arrived as a no."""
+    """The sites whose false no in the latest transaction has arrived."""
     latest = view.get(COORDINATOR, TransactionSite).instance
     arrived = (
         one for one in view.lies(Vote) if one.fate == "delivered" and one.message.instance == latest
@@ -32,5 +37,5 @@ def needless_abort(view: NetworkView) -> Problem | None:
     if not all(one.instance == coordinator.instance and PREPARED in one.log for one in sites):
         return None
     aborts = f"Every site can commit, but transaction {coordinator.instance} aborts"
-    said = f"{aborts}: the yes vote of {view.name_of(voters[0])} arrived as a no."
+    said = f"{aborts}: {view.name_of(voters[0])} has sent a no instead of its yes."
     return Problem("Lost", said, kind="needless abort")

@@ -6,7 +6,7 @@ from protocols.kernel import Lie, Message, lie_of
 from protocols.services.atomic_commitment import DONE, Vote
 
 from .._shared.false_votes import with_opposite_vote
-from .rules import Abort, Coordinator, DoCommit, Leader, Participant
+from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 
 
 def _coordinates(me: Leader) -> bool:
@@ -25,6 +25,6 @@ def split_decision(lie: Lie) -> Message:
 
 
 @lie_of(Participant, Vote, when=lambda me: not _coordinates(me))
-def opposite_vote(lie: Lie) -> Message:
-    """Sends the opposite vote."""
-    return with_opposite_vote(lie)
+def opposite_vote(lie: Lie) -> list[tuple[str, Message]]:
+    """Sends the opposite vote, and after a no asks for the outcome."""
+    return with_opposite_vote(lie, Inquiry())

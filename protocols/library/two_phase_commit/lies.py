@@ -6,7 +6,7 @@ from protocols.kernel import Lie, Message, lie_of
 from protocols.services.atomic_commitment import Vote
 
 from .._shared.false_votes import with_opposite_vote
-from .rules import Coordinator, Decision, Participant
+from .rules import Coordinator, Decision, DecisionReq, Participant
 
 
 @lie_of(Coordinator, Decision)
@@ -19,6 +19,6 @@ def split_decision(lie: Lie) -> Message:
 
 
 @lie_of(Participant, Vote)
-def opposite_vote(lie: Lie) -> Message:
-    """Sends the opposite vote."""
-    return with_opposite_vote(lie)
+def opposite_vote(lie: Lie) -> list[tuple[str, Message]]:
+    """Sends the opposite vote, and after a no asks for the outcome."""
+    return with_opposite_vote(lie, DecisionReq())

@@ -56,7 +56,7 @@ def _why_aborted(view: NetworkView) -> str:
     for one in sites:
         if coordinator.votes.get(one.id) == NO:
             if one.id in false_no_voters(view):
-                return f"The yes vote of {one.title} arrived as a no."
+                return f"{one.title} has sent a no instead of its yes."
             doubt = f" while in doubt about transaction {one.instance}"
             return f"{one.title} voted no{doubt if one.instance < coordinator.instance else ''}."
     if view.down or _earlier(view, sites):  # the result names these sites
