@@ -98,6 +98,8 @@ def labels(protocol: Gossip, step: Step) -> Cell | str | None:
         return ""
     if isinstance(me, Peer) and me.holds and me.holds != was.holds:
         version, verb = age(me.holds)[0], "writes" if step.request else "learns"
+        if _holds_invented(me) and not step.request:
+            verb = "stores"  # its inventor learns nothing when it comes back
         is_tie = was.holds and age(was.holds)[0] == version
         name = _held_name(me) if is_tie or _holds_invented(me) else f"version {version}"
         return Cell(f"v{version}", _version_name(me.holds), FINAL, f"{verb} {name}")
@@ -137,7 +139,7 @@ def _held_name(peer: Peer) -> str:
     """Names no writer for a version that has none."""
     assert peer.holds
     if _holds_invented(peer):
-        return f"invented version {age(peer.holds)[0]}"
+        return f"false version {age(peer.holds)[0]}"
     return _version_name(peer.holds)
 
 
