@@ -27,9 +27,10 @@ def test_a_lying_coordinator_breaks_agreement(slug, sites):
 def test_a_false_no_aborts_needlessly_until_the_site_stops_lying(slug):
     player = after_press(slug, "p2")
     assert shown(player) == (
-        "Lost: Every site can commit, but transaction 2 aborts: the yes vote of Site 2 arrived as "
-        "a no."
+        "Lost: Every site can commit, but transaction 2 aborts: Site 2 has sent a no instead of "
+        "its yes."
     )
+    assert player.run.events[-1].at < 50  # before any timeout of Site 2
     assert player.do("traitor:p2:person").request()
     assert shown(player.wait(20)) == "Transaction 3: All 4 nodes commit."
 
@@ -104,6 +105,14 @@ def test_an_invented_version_replaces_each_real_write():
     )
     player.do("request:1:write").wait(40)
     assert shown(player) == "All 5 peers hold version 200 written by Peer 1."
+
+
+def test_a_peer_that_receives_an_invented_version_is_not_called_its_inventor():
+    assert "Peer 3 stores false version 99" in " ".join(after_press("gossip", "2").account)
+
+
+def test_a_member_that_hears_of_a_death_does_not_declare_it():
+    assert "Member C is told: D dead" in " ".join(after_press("swim", "a").account)
 
 
 def test_a_person_who_tells_one_secret_spoils_the_schedule():

@@ -95,6 +95,8 @@ def labels(protocol: Swim, step: Step) -> Cell | str | None:
     if changed:
         status = max((me.status_of(one).status for one in changed), key=lambda one: one == DEAD)
         whom = _letters([one for one in changed if me.status_of(one).status == status])
+        if step.message and status == DEAD:
+            return Cell("", status, FINAL, f"is told: {whom} dead")
         return Cell("", status, FINAL, CHANGE_LABELS[status].format(whom))
     if (
         isinstance(ack := step.message, Ack)
