@@ -384,7 +384,7 @@ class ChainReplication(Protocol, parts=(display, lies, situation)):
 
 def _invented_answer(client: Client, entry: str) -> Violation:
     said = f"{client.title} has read update {value_of(entry)}, which no client has sent."
-    cells = {(CONFIRMED, column_for(entry)): "client was told"}
+    cells = {(CONFIRMED, column_for(entry)): f"{client.title} was told {value_of(entry)}"}
     return Violation(said, f"{client.id}.result", cells=cells)
 
 

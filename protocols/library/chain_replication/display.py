@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -25,6 +25,7 @@ from protocols.kernel import (
 )
 from protocols.services.client_updates import (
     CONFIRMED,
+    NAMED_UPDATES_MAX,
     applied_in_words,
     colour_of,
     requested_updates,
@@ -34,7 +35,7 @@ from protocols.services.client_updates import (
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import quantity_or_no
 
-from .._shared.invented_updates import rows_with_invented
+from .._shared.invented_updates import column_for, is_invented, rows_with_invented
 from .narration import awaited_in_words, chain_in_words
 from .rules import (
     IS_DONE,
@@ -177,9 +178,23 @@ def updates(protocol: ChainReplication, view: Scene) -> Grid:
     chains = [m.message.servers for m in view.sent(MASTER) if isinstance(m.message, Chain)]
     return Grid(
         rows_with_invented(updates, logs, confirmed),
+        _columns_with_invented(updates, logs.values()),
         result=CONFIRMED,
         notes={one: _place_in(chains[-1] if chains else protocol.servers, one) for one in logs},
     )
+
+
+def _columns_with_invented(
+    updates: Sequence[str], logs: Iterable[Sequence[str]]
+) -> dict[str, str] | None:
+    """The column of the invented updates stands where a server has applied the first one."""
+    if len(updates) > NAMED_UPDATES_MAX:  # given columns never fold away
+        return None
+    for log in logs:
+        for place, entry in enumerate(log):
+            if is_invented(entry):
+                return {one: one for one in map(column_for, (*log[: place + 1], *updates))}
+    return None
 
 
 def _place_in(chain: Sequence[str], server: str) -> str:

@@ -13,12 +13,14 @@ def _is_tail(me: Server) -> bool:
 
 
 @lie_of(Server, Update, Forward, when=lambda me: not _is_tail(me))
-def other_update(lie: Lie) -> Message:
-    """Forwards another update than it has received."""
+def extra_update(lie: Lie) -> Message | list[tuple[str, Message]]:
+    """Slips in an invented update before each real one."""
     message = lie.message
     assert isinstance(message, Update | Forward)
-    # Only the true update gets the Ack that ends the resending.
-    return message if lie.repetition else message.but(entry=invented_like(message.entry))
+    if lie.repetition:
+        return message
+    # Only the real update gets the Ack that ends the resending.
+    return [(lie.to, message.but(entry=invented_like(message.entry))), (lie.to, message)]
 
 
 @lie_of(Server, Answer, when=_is_tail, needs=("query",))
