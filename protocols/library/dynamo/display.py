@@ -75,9 +75,18 @@ def _vectors(versions: Versions) -> str:
     return versions[0].vector_text() if len(versions) == 1 else _label(versions)
 
 
+def _is_empty(versions: Versions) -> bool:
+    return len(versions) == 1 and not versions[0].cart
+
+
 def _copy_label(versions: Versions) -> str:
     """The vector alone, but “empty [A:2]” for a cart without items."""
     return _vectors(versions) if merged_cart(versions) else _label(versions)
+
+
+def _short_label(versions: Versions) -> str:
+    """The vector or “empty”: beside a lie's tag or a long verb, both would not fit into a lane."""
+    return "empty" if _is_empty(versions) else _vectors(versions)
 
 
 # --- Messages ---
@@ -97,7 +106,8 @@ def put_in_words(message: Put, name_of: NameOf) -> str:
 @display_of(Store).drawn_as
 def store_drawn_as(message: Store, sending: Sending) -> Arrow:
     hint = "" if message.home == sending.receiver else f" for {message.home.upper()}"
-    return Arrow(f"store {_copy_label(message.versions)}{hint}", _colour_of(message.versions))
+    label = _short_label if sending.is_lie else _copy_label
+    return Arrow(f"store {label(message.versions)}{hint}", _colour_of(message.versions))
 
 
 @display_of(Store).in_words
@@ -124,7 +134,9 @@ def confirm_in_words(message: Confirm, name_of: NameOf) -> str:
 
 @display_of(Found).drawn_as
 def found_drawn_as(message: Found, sending: Sending) -> Arrow:
-    return Arrow(f"has {_copy_label(message.versions)}", _colour_of(message.versions), reply=True)
+    versions = message.versions
+    label = _short_label(versions) if sending.is_lie else f"has {_copy_label(versions)}"
+    return Arrow(label, _colour_of(versions), reply=True)
 
 
 @display_of(Found).in_words
@@ -134,7 +146,8 @@ def found_in_words(message: Found, name_of: NameOf) -> str:
 
 @display_of(Result).drawn_as
 def result_drawn_as(message: Result, sending: Sending) -> Arrow:
-    return Arrow(_label(message.versions), _colour_of(message.versions), reply=True)
+    label = _short_label if sending.is_lie else _label
+    return Arrow(label(message.versions), _colour_of(message.versions), reply=True)
 
 
 @display_of(Result).in_words
@@ -144,7 +157,7 @@ def result_in_words(message: Result, name_of: NameOf) -> str:
 
 @display_of(Repair).drawn_as
 def repair_drawn_as(message: Repair, sending: Sending) -> Arrow:
-    return Arrow(f"repair: {_vectors(message.versions)}", _colour_of(message.versions))
+    return Arrow(f"repair: {_short_label(message.versions)}", _colour_of(message.versions))
 
 
 @display_of(Repair).in_words
@@ -213,7 +226,9 @@ def _server_label(step: Step, was: Server, me: Server) -> str | Cell | None:
     for key, versions in me.store.items():
         if versions != was.store.get(key):
             has_received = isinstance(step.message, Put | Store | Handoff | Repair)
-            note = f"stores {_vectors(versions)}" if has_received else "repairs its copy"
+            note = f"stores {_copy_label(versions)}" if has_received else "repairs its copy"
+            if not has_received and _is_empty(versions) and merged_cart(was.versions_of(key)):
+                note = "empties its cart"
             return Cell("", _colour_of(versions), FINAL, note)
     for (key, home), versions in me.hints.items():
         if versions != was.hints.get((key, home)):
