@@ -47,3 +47,22 @@ def test_the_label_of_a_long_state_shows_the_inflated_count():
     assert "sum 410” instead of “State: 5 entries, sum 310" in lying.first_lie(
         pressed("crdt", "a", "n=5")
     )
+
+
+def test_an_extra_update_in_the_chain_needs_no_resending():
+    player = pressed("chain-replication", "s2")
+    labels = [news["arrow"]["label"] for _, news in lying.besides(player) if "arrow" in news]
+    assert labels.count("Update b") == labels.count("Update a")
+
+
+def test_the_lie_and_the_repair_in_dynamo_say_that_the_cart_is_empty():
+    player = pressed("dynamo", "b")
+    labels = {news["arrow"]["label"] for _, news in lying.besides(player) if "arrow" in news}
+    assert labels >= {"empty", "repair: empty"}
+
+
+@pytest.mark.parametrize("data", ["g-counter", "or-set"])
+def test_replicas_converge_on_an_invented_update(data):
+    player = pressed("crdt", "c", f"data={data}")
+    assert lying.verdicts(player) == ["Broken (Correct value)"]
+    assert player.situation["text"].startswith("Replicas A, B and C show "), player

@@ -94,10 +94,11 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
+from protocols.services.shortened_lists import nodes_with_verb
 from protocols.services.verb_agreement import quantity_with_verb
 
 from . import display, lies, situation
-from .constants import G_COUNTER, IN, OR_SET, PN_COUNTER
+from .constants import G_COUNTER, IN, NO_REPLICA, OR_SET, PN_COUNTER
 from .narration import PAPER
 from .presets import PRESETS
 from .rules import ITEMS, NOTHING, Entries, GCounter, ORSet, PNCounter, Replica, Seen, State, larger
@@ -116,6 +117,18 @@ def _has_update(_protocol: Crdt, view: View) -> bool:
 def _have_same_updates(_protocol: Crdt, view: View) -> bool:
     pairs = combinations(view.honest(Replica), 2)
     return any(one.seen and one.seen == other.seen for one, other in pairs)
+
+
+def _wrong_value(view: View, one: Replica, owed: int | str) -> Violation:
+    """An invented update spreads, so the sentence names all replicas that it has misled alike."""
+    wrong = [one]
+    said = f"{one.title} shows {one.value}, but the correct value after the updates "
+    said += f"that it has seen is {owed}."
+    if NO_REPLICA in one.seen:
+        wrong = [r for r in view.honest(Replica) if (r.seen, r.value) == (one.seen, one.value)]
+        said = f"{nodes_with_verb(wrong, 'shows', 'show')} {one.value}, but should show {owed}."
+    cells = {(r.id, "value"): f"should show {owed}" for r in wrong}
+    return Violation(said, *(f"{r.id}.value" for r in wrong), cells=cells)
 
 
 class Crdt(Protocol, parts=(display, lies, situation)):
@@ -213,15 +226,12 @@ class Crdt(Protocol, parts=(display, lies, situation)):
         title="Correct value", premise=_has_update)  # fmt: skip
     def right_value(self, view: View) -> str | None:
         """Computes the result from the updates themselves, not from the states that were sent."""
-        made = {one.id: one.made for one in view.each(Replica)}
+        made = {one.id: one.made for one in view.each(Replica)} | {NO_REPLICA: []}
         for one in view.honest(Replica):
             if any(one.seen.get(traitor) for traitor in view.traitors):
                 continue  # which updates a traitor has made is unknown
             if one.value != (owed := one.expected_value(made)):
-                said = f"{one.title} shows {one.value}, but the correct value after the updates "
-                said += f"that it has seen is {owed}."
-                cells = {(one.id, "value"): f"should show {owed}"}
-                return Violation(said, f"{one.id}.value", cells=cells)
+                return _wrong_value(view, one, owed)
         return None
 
     @liveness("All live replicas eventually see the same updates", title="Eventual delivery",

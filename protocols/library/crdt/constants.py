@@ -2,3 +2,4 @@
 
 G_COUNTER, PN_COUNTER, OR_SET = "g-counter", "pn-counter", "or-set"
 IN, OUT = "in", "out"  # a removed tag stays removed: “out” is larger than “in” in a merge
+NO_REPLICA = "invented"  # in `seen`, the maker of an update that a lie has invented

@@ -170,7 +170,11 @@ class ORSet(Replica):
 
     def expected_value(self, made: dict[str, list[tuple[str, str, Seen]]]) -> str:
         """The items with an add that no remove had seen."""
-        known = [(who, i, *made[who][i]) for who, count in self.seen.items() for i in range(count)]
+        known = [
+            (who, i, *update)
+            for who, count in self.seen.items()
+            for i, update in enumerate(made[who][:count])
+        ]
         removes = [(item, seen) for _, _, what, item, seen in known if what == OUT]
         found = {
             item
