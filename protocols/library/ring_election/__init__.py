@@ -289,7 +289,10 @@ class RingElection(ElectionRing, parts=(display, lies, situation)):
     )
     def highest(self, view: View) -> str | None:
         """Holds also if few nodes start: the others take part when a lower number arrives."""
-        for one in view.honest(Member):
+        members = view.honest(Member)
+        if view.traitors:  # the node behind a traitor was misled first, and has the marks
+            members = sorted(members, key=lambda one: one.before not in view.traitors)
+        for one in members:
             if one.leader is None:
                 continue
             top = max(int(rival.number) for rival in self.rivals(view, one))

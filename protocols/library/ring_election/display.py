@@ -26,7 +26,7 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.election_result import LEADING, election_result, role_intervals
-from protocols.services.election_ring import announcement, ring_label
+from protocols.services.election_ring import ring_label
 
 from .rules import HS, Elected, Election, Member, Probe, Reply
 
@@ -49,7 +49,7 @@ def phases(protocol: RingElection, message: Message, sending: Sending) -> Phase 
         case Probe(phase=phase) | Reply(phase=phase):
             return Phase(f"Phase {phase}", f"probes go {quantity(2**phase, 'step')}")
         case Elected(number=number):
-            return announcement(number)
+            return Phase("Announcement", f"names number {number}", f"number {number}")
         case _:
             return None
 
