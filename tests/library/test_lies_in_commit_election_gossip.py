@@ -62,13 +62,25 @@ def test_a_low_node_that_declares_itself_is_a_second_bully_leader(node, query):
     assert not any("heard from no higher" in text for _, _, text in player.situations())
 
 
+def test_the_verdict_on_two_bully_leaders_says_what_it_has_waited_for():
+    assert "after a round of leader checks" in shown(after_press("bully", "2"))
+    assert "checks" not in shown(after_press("bully", "2", "checks=0"))
+
+
+@pytest.mark.parametrize(("node", "misled"), ["12", "23", "34", "45", "51"])
+def test_the_ring_verdict_names_the_node_that_was_misled_first(node, misled):
+    assert f"Node {misled} follows" in shown(after_press("ring-election", node))
+
+
 def test_the_lowest_bully_node_deceives_no_node():
-    assert verdicts(after_press("bully", "1")) == []
+    player = after_press("bully", "1")
+    assert verdicts(player) == []
+    assert [one.receiver for one in lies_told(player) if one.body] == ["5"]
 
 
 def test_a_withheld_announcement_repeats_the_election_until_the_leader_stops_lying():
     player = after_press("bully", "5")
-    assert shown(player).startswith("Stuck: Nodes 2 and 4 get an Ok but no announcement")
+    assert shown(player).startswith("Stuck: Node 4 gets an Ok but no announcement")
     since = player.do("traitor:5:person").wait(20).now
     player.do("request:4:elect").wait(20)
     assert not any(word for at, word, _ in player.situations() if at > since)

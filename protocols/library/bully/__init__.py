@@ -269,7 +269,10 @@ class Bully(Protocol, parts=(display, lies, situation)):
             return None
         fields = (f"{one.id}.leader" for one in leaders)
         cells = {one.id: "elects itself" for one in leaders[:-1]} | {leaders[-1].id: "leads"}
-        return Violation(_both(leaders), *fields, cells=cells)
+        said = _both(leaders)
+        if self.checks:  # explains why the verdict comes later than the second leader
+            said = f"{said.removesuffix('.')}, even after a round of leader checks."
+        return Violation(said, *fields, cells=cells)
 
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",

@@ -46,6 +46,8 @@ def phases(protocol: Bully, message: Message, sending: Sending) -> Phase | None:
         return None  # the highest node announces itself in the same step
     if isinstance(message, Election | Ok):
         return Phase("Election", "is a higher node alive?")
+    if isinstance(message, Coordinator) and sending.is_lie and sending.sender != str(protocol.n):
+        return Phase("Announcement", "a node claims to have won")
     if isinstance(message, Coordinator):
         return Phase("Announcement", "the winner tells the others")
     return Phase("Leader checks", "followers ask their leader")

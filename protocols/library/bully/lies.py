@@ -23,14 +23,13 @@ def _election_below(me: Peer, view: View) -> list[str]:
 def claims_leadership(lie: Lie) -> list[tuple[str, Message]]:
     """Declares itself the leader instead of asking higher nodes.
 
-    It then gets no Ok, so it really leads. The lowest node can tell only higher nodes, which do not
-    follow it.
+    It then gets no Ok, so it really leads. The lowest node can tell only higher nodes, which hold
+    an election instead. It tells the highest node, whose election is the shortest.
     """
     me = lie.node
-    if not me.below:
-        return [(lie.to, Coordinator(me.id))]
     announces = lie.is_single or lie.to == me.above[0]  # once for all messages of an election
-    return [(one, Coordinator(me.id)) for one in me.below] if announces else []
+    receivers = me.below or [lie.to if lie.is_single else me.above[-1]]
+    return [(one, Coordinator(me.id)) for one in receivers] if announces else []
 
 
 @lie_of(Peer, Coordinator, when=lambda me: not me.above, needs=_election_below)

@@ -92,7 +92,7 @@ def _missing_announcement(view: NetworkView, running: list[Peer]) -> Problem | N
         return None
     told = {one.receiver for one in view.in_flight(Coordinator)}
     untold = {one.receiver for one in withheld} - told
-    waiting = [one for one in running if one.id in untold and one.electing]
+    waiting = [one for one in running if one.id in untold and one.is_electing()]
     if not waiting:
         return None
     get = nodes_with_verb(waiting, "gets", "get")
