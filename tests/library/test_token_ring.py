@@ -196,7 +196,7 @@ def test_slow_not_lost():
     assert entries(one) == [(22, "1"), (22, "3")]
     assert since(one, "mutual_exclusion") == 22
     reason = next(p["reason"] for p in one.report()["properties"] if p["status"] == "violated")
-    assert reason.startswith("Node 1 (token 2.0.6) and Node 3 (token 1.0.3) are in the critical")
+    assert reason.startswith("Node 1 (token 2.0) and Node 3 (original token) are in the critical")
     forever = preset("slow-unchecked", "&do=request:4:want@90")
     arrivals = [
         e.body.generation

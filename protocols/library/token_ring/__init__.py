@@ -234,8 +234,11 @@ class TokenRing(Protocol, parts=(display, lies, situation)):
         inside = [s for s in view.honest(Station) if s.section == INSIDE]
         if len(inside) < 2:
             return None
-        names = listed([f"{one.title} (token {one.entries[-1]})" for one in inside])
-        cells = {one.id: f"entered with token {one.entries[-1]}" for one in inside}
+        held = list(
+            zip(inside, display.distinct_names([s.entries[-1] for s in inside]), strict=True)
+        )
+        names = listed([f"{one.title} ({token})" for one, token in held])
+        cells = {one.id: f"entered with {token}" for one, token in held}
         return Violation(f"{names} are in the critical section together.", cells=cells)
 
     @safety(

@@ -55,6 +55,12 @@ def _name(number: str) -> str:
     return "token" if generation == 1 else f"token {generation}.{creator}"
 
 
+def distinct_names(numbers: list[str]) -> list[str]:
+    """As in the legend. Copies of one token differ only in their steps, so they keep these."""
+    names = ["original token" if _name(one) == "token" else _name(one) for one in numbers]
+    return names if len({*names}) == len(names) else [f"token {one}" for one in numbers]
+
+
 def _explained(number: str) -> str:
     """A token number in a sentence: “the token (generation 1, step 3 around the ring)”."""
     generation, _, steps = number_parts(number)

@@ -37,17 +37,17 @@ def _next_two_wait(me: Station, view: View) -> list[str]:
 
 @lie_of(Station, Token, needs=_next_two_wait)
 def two_tokens(lie: Lie) -> Message | list[tuple[str, Message]]:
-    """Passes the token to two nodes after using it.
+    """Forges a second token when it leaves the critical section.
 
-    The copy has the number that its receiver expects next, so the duplicate check accepts it.
+    The forged token has the next generation, so every check prefers it to the real one.
     """
     token, me = lie.message, lie.node
     assert isinstance(token, Token)
     assert isinstance(me, Station)
     held = number_after(f"{token.generation}.{token.seq}", -me.distance_to(lie.to))
     second = me.successor(lie.to)
-    # An unused token passes in every round, and copies of it would fill the diagram.
+    # An unused token passes in every round, and a lie each time would fill the diagram.
     if second == me.id or not (lie.is_single or held in me.entries[-1:]):
         return token
-    further_steps = me.distance_to(second) - me.distance_to(lie.to)
-    return [(lie.to, token), (second, token.but(seq=token.seq + further_steps))]
+    generation = f"{number_parts(me.seen)[0] + 1}.{me.id}"
+    return [(lie.to, token), (second, Token(generation, me.distance_to(second)))]

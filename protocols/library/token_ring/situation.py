@@ -47,7 +47,8 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     if not places and not protocol.regeneration:
         said = "The token is lost, and no node can create a new one."
         return Problem("Stuck", said, _with_regeneration(protocol, view), "token lost")
-    if places[1:] and not (protocol.seqs or protocol.ack or protocol.regeneration):
+    has_other_cause = protocol.ack or protocol.regeneration or view.lies(Token)
+    if places[1:] and not (protocol.seqs or has_other_cause):
         said = f"{len(places)} tokens exist, because the nodes do not check for duplicates."
         return Problem("Inconsistent", said, CHECK_DUPLICATES)
     if skipped := _skipped_for_ever(protocol, view, places):
@@ -62,7 +63,7 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
         return gap
     if not places:
         return "The token is lost. The first node that times out will create a new one."
-    progress = _rival_tokens(view) or _copied_token(view) or _progress(protocol, view, places)
+    progress = _forged_token(view) or _rival_tokens(view) or _progress(protocol, view, places)
     return as_far_as_fits(progress, _resource_out_of_reach(view) if has_fault else "")
 
 
@@ -77,8 +78,8 @@ def _rival_tokens(view: NetworkView) -> str:
     return f"{len(origins)} tokens exist: {creator} timed out before an older token reached it."
 
 
-def _copied_token(view: NetworkView) -> str:
-    """After a lie, while no copy has reached a node that knows its number."""
+def _forged_token(view: NetworkView) -> str:
+    """After a lie, until a node destroys the older token."""
     if not view.lies(Token):
         return ""
     count = sum(len(one.hand) for one in view.up(Station)) + len(view.in_flight(Token))
