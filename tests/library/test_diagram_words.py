@@ -109,7 +109,7 @@ def test_choreography_marks_only_the_event_that_the_outbox_has_saved():
 @pytest.mark.parametrize(
     ("link", "label"),
     [
-        (f"ricart-agrawala/?{ONE_AFTER_ANOTHER}", "postpones its reply: own timestamp 1 < 2"),
+        (f"ricart-agrawala/?{ONE_AFTER_ANOTHER}", "queues the request: own timestamp 1 < 2"),
         (f"maekawa/?k=3&{ONE_AFTER_ANOTHER}", "requests and awaits its own lock"),
     ],
 )

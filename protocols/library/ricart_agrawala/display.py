@@ -41,7 +41,8 @@ def labels(protocol: RicartAgrawala, step: Step) -> Cell | str | None:
     was, me = step.before, step.after
     if step.message and me.deferred != was.deferred:
         colour = request_colour(me.name_of(step.sender))
-        return Cell("", colour, HELD, f"postpones its reply{_priority(me, step.sender)}")
+        # A traitor may have replied in advance, so the label says nothing about the reply.
+        return Cell("", colour, HELD, f"queues the request{_priority(me, step.sender)}")
     return entry_label(step)
 
 
@@ -92,7 +93,8 @@ def _reply_cell(protocol: RicartAgrawala, requester: Peer, other: Peer) -> Cell 
     if other.id in requester.permissions:
         if requester.section == OUTSIDE and not protocol.keep:
             return Cell("used" if words else "", colour, GONE)
-        return Cell("given" if words else "✓", colour, FINAL)
+        word = "in use" if requester.section == INSIDE else "given"
+        return Cell(word if words else "✓", colour, FINAL)
     if requester.section != WAITING or other is requester:
         return None
     if other.deferred.get(requester.id) == requester.stamp:

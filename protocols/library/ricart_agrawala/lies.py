@@ -33,7 +33,7 @@ def _rival_asks_next(me: Peer, view: View) -> list[str]:
 
 @lie_of(Peer, Request, Reply, when=_can_go_first, needs=_rival_asks_next)
 def early_permission(lie: Lie) -> Message | list[tuple[str, Message]]:
-    """Gives permission although its own request goes first.
+    """Gives permission in advance, although it goes first itself.
 
     A node that postpones a reply sends nothing that a lie could replace. So the false Reply goes
     with another message, and names the timestamp of the next request that its receiver can make.
