@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 from protocols.kernel import (
     FINAL,
     HELD,
+    Arrow,
     Cell,
     Grid,
     Scene,
+    Sending,
     Status,
     Step,
     Waits,
@@ -22,16 +24,24 @@ from protocols.services.critical_section import (
     INSIDE,
     WAITING,
     WORDS_MAX_NODES,
+    FromRequester,
     request_colour,
     section_notes,
     section_status,
 )
 from protocols.services.entry_labels import entry_label
 
-from .rules import Peer
+from .rules import Peer, Release
 
 if TYPE_CHECKING:
     from . import LamportMutex
+
+
+@display_of(Release).drawn_as
+def release_drawn_as(message: Release, sending: Sending) -> Arrow:
+    """The timestamp of a false Release is true, and would leave no room for the tag “lie”."""
+    arrow = FromRequester.drawn_as(message, sending)
+    return arrow._replace(label="Release") if sending.is_lie else arrow
 
 
 @step_label
