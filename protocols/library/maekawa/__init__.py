@@ -163,7 +163,7 @@ class Maekawa(MutualExclusionProtocol, parts=(display, lies, situation)):
 
     @safety(
         "No lock is granted to two nodes at the same time",
-        title="Exclusive locks",
+        title="Lock exclusivity",
         premise=_has_grant,
     )
     def one_borrower(self, view: View) -> str | None:

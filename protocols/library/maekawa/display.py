@@ -29,7 +29,7 @@ from protocols.services.critical_section import (
 from protocols.services.entry_labels import entry_label
 
 from .narration import needed_locks
-from .rules import Peer
+from .rules import Locked, Peer
 
 if TYPE_CHECKING:
     from . import Maekawa
@@ -48,6 +48,8 @@ def labels(protocol: Maekawa, step: Step) -> Cell | str | None:
         if me.id in me.locks:
             return "requests, takes its own lock"
         return "requests and awaits its own lock"
+    if isinstance(step.message, Locked) and was.section == OUTSIDE and was.stamp:
+        return "ignores it: has left"
     label = entry_label(step)
     if isinstance(label, Cell) and me.section == INSIDE:
         if me.id not in was.locks:
