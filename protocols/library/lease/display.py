@@ -31,6 +31,7 @@ from .rules import (
     STORAGE,
     WRITING,
     Client,
+    Granted,
     LockService,
     Storage,
     Write,
@@ -49,8 +50,12 @@ def labels(protocol: Lease, step: Step) -> Cell | str | None:
         return f"wants to write {me.wish}" if was.phase == IDLE else None
     if isinstance(write := step.message, Write):
         if len(me.writes) > len(was.writes):
-            return Cell(write.value, f"token {write.token}", FINAL, f"stores {write.value}")
+            shares_token = was.writes and write.token == was.newest and write.value != was.value
+            note = f"overwrites {was.value}" if shares_token else f"stores {write.value}"
+            return Cell(write.value, f"token {write.token}", FINAL, note)
         return Cell(write.value, f"token {write.token}", GONE, "rejects the lower token")
+    if isinstance(step.message, Granted) and was.phase == IDLE:
+        return "ignores it: needs no lock"
     return TIMER_LABELS.get(step.timer)
 
 

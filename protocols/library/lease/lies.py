@@ -13,11 +13,14 @@ MESSAGES_PER_CHANGE: Final = 5
 
 
 def _two_changes(me: Client | LockService, view: View) -> list[str]:
-    """After the open changes. A lying client writes first; a false grant needs a waiting client."""
-    clients = sorted(view.up(Client), key=lambda one: one is not me)
+    """After the open changes. A lying client asks first, or else the latest holder of the lock."""
+    first = me.id
+    if isinstance(me, LockService):
+        first = [first, *(client for _, client in me.given), *me.queue][-1]
+    clients = sorted(view.up(Client), key=lambda one: one.id != first)
     busy = sum(one.phase != IDLE for one in clients)
     start = busy * (me.protocol.work + MESSAGES_PER_CHANGE)
-    ticks = (start, start + isinstance(me, Client))
+    ticks = (start, start + 1)
     return [
         f"request:{one.id}:change:value={value}@{tick}"
         for one, value, tick in zip(clients, "xy", ticks, strict=False)
@@ -32,13 +35,17 @@ def _current_change(me: LockService, client: str) -> int:
 
 @lie_of(LockService, Granted, when=lambda me: me.protocol.n > 1, needs=_two_changes)
 def double_grant(lie: Lie) -> Message | list[tuple[str, Message]]:
-    """Grants every client the lock, with the same fencing token."""
+    """Grants the lock to further clients, with the same token.
+
+    It leaves out the previous holder, which has usually just finished and waits for no grant.
+    """
     granted, me = lie.message, lie.node
     assert isinstance(granted, Granted)
     assert isinstance(me, LockService)
     if lie.repetition:
         return granted
-    rivals = [one for one in me.others if one not in (lie.to, STORAGE)]
+    previous = [] if lie.is_single else [client for _, client in me.given[-2:-1]]
+    rivals = [one for one in me.others if one not in (lie.to, STORAGE, *previous)]
     return [
         (lie.to, granted),
         *((one, granted.but(number=_current_change(me, one))) for one in rivals),
