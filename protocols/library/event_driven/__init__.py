@@ -337,7 +337,9 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
         said = f"The event {event} has taken effect, but no service has stored a row for it."
         misled = [one.id for one in view.honest(Subscriber) if event in one.applied]
         cells = {(one, event): "applied an unstored event" for one in misled}
-        return Violation(said, cells=display.in_view(cells | {("Database", event): ""}))
+        owner = "users" if event.startswith("User") else "notes"
+        cells["Database", event] = ""
+        return Violation(said, owner, *misled, cells=display.in_view(cells))
 
     @safety(
         "Once the system is idle, no committed event is lost",

@@ -180,7 +180,8 @@ def _outbox_cell(view: Scene, owner: Owner, event: str) -> Cell:
     if event in owner.pending():
         return Cell("pending", plain_name(event))
     published = Publish(event)
-    if any(one.message == published for one in reversed(view.sent(owner.id))):
+    is_true = INVENTED_USER not in event  # a lie is sent, but was in no outbox
+    if is_true and any(one.message == published for one in reversed(view.sent(owner.id))):
         return Cell("sent", plain_name(event))
     return (
         Cell("lost", plain_name(event), GONE) if event in owner.committed else Cell(state=MISSING)

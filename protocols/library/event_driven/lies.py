@@ -5,7 +5,7 @@ from __future__ import annotations
 from protocols.kernel import Lie, Message, lie_of
 from protocols.services.publish_subscribe import SYNC, Deliver, Publish
 
-from .rules import Broker, Users, owner_of
+from .rules import Broker, Users
 
 INVENTED_USER = "zed"  # no command can have this name
 
@@ -13,14 +13,17 @@ INVENTED_USER = "zed"  # no command can have this name
 @lie_of(Users, Publish, Deliver)
 def invented_user(lie: Lie) -> list[tuple[str, Message]]:
     """Also announces a user who never signed up."""
-    invented = lie.message.but(event=f"UserCreated {INVENTED_USER}")
-    return [(lie.to, lie.message), (lie.to, invented)]
+    return _with_invented_user(lie)
 
 
 @lie_of(Broker, Deliver, when=lambda me: me.protocol.mode != SYNC)
-def other_user(lie: Lie) -> Message:
-    """Changes the user's name in the events that it delivers."""
-    message = lie.message
-    assert isinstance(message, Deliver)
-    what, about = message.event.split()
-    return message.but(event=f"{what} {about.replace(owner_of(about), INVENTED_USER)}")
+def extra_user(lie: Lie) -> Message | list[tuple[str, Message]]:
+    """Also tells Notes Service of a user who never signed up."""
+    if lie.to not in lie.node.protocol.consumers_of("notes"):
+        return lie.message
+    return _with_invented_user(lie)
+
+
+def _with_invented_user(lie: Lie) -> list[tuple[str, Message]]:
+    invented = lie.message.but(event=f"UserCreated {INVENTED_USER}")
+    return [(lie.to, lie.message), (lie.to, invented)]

@@ -228,8 +228,7 @@ def _under_way(view: NetworkView) -> str:
                 missing = f"The Broker has no Ack from {subscriber} for {_quoted(event)}"
                 return f"{missing} and repeats the event."
     if queued := [event for line in broker.queue.values() for _, event, _ in line]:
-        changed = (one.message.event for one in view.lies(Deliver) if one.fate == "in flight")
-        return f"The Broker delivers {_quoted(next(changed, queued[0]))} to its subscribers."
+        return f"The Broker delivers {_quoted(queued[0])} to its subscribers."
     for owner in view.each(Owner):
         if owner.pending():
             return f"{owner.title} publishes {_quoted(owner.pending()[0])}."
