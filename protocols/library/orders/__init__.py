@@ -373,7 +373,8 @@ class Orders(Protocol, parts=(display, lies, situation)):
             cells[f"Order {one}", "status"] = f"{order.status[one]}, but keeps its items"
             return Violation(said, cells=cells)
         for one, said in display.wrong_payments(self, view):
-            return Violation(said, cells={(f"Order {one}", "pay"): "wrong amount paid"})
+            words = "wrong amount paid" if one in good else "paid, but not refunded"
+            return Violation(said, cells={(f"Order {one}", "pay"): words})
         return None
 
     @liveness(

@@ -108,7 +108,7 @@ def _answers_too_late(protocol: Orders, view: NetworkView) -> Problem | None:
 
 def _wrong_payment(protocol: Orders, view: NetworkView) -> Problem | None:
     """After a false answer, no compensation follows. Atomicity is judged only once all is idle."""
-    if view.lies(Ok) or view.lies(Refused):
+    if any((view.lies(Ok), view.lies(Refused))):
         for order, said in wrong_payments(protocol, view):
             return Problem("Inconsistent", said, kind=f"payment for {order}")
     return None
