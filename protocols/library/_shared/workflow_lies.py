@@ -44,6 +44,11 @@ def situation_with_lies(view: NetworkView, during_timer: str) -> str | Problem:
     return _false_result(view) or stated
 
 
+def was_falsely_told(view: NetworkView, news: Message) -> bool:
+    """Whether this lie has arrived. The customer itself keeps only the latest news."""
+    return any(one.message == news and one.fate == "delivered" for one in view.lies(type(news)))
+
+
 def _false_result(view: NetworkView) -> Problem | None:
     customer, server = view.get("customer", Client), current_order(view).get("server", Server)
     if (customer.instance, customer.news) != (server.instance, CANCELLED):

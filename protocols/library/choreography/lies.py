@@ -1,7 +1,7 @@
 """Choreography: what a traitor sends.
 
 An Ack names the message that has arrived. With redelivery, a traitor's outbox therefore repeats the
-true message until that message gets through, so no lie replaces it for ever.
+true message until that message gets through, so the lies come in addition to it.
 """
 
 from __future__ import annotations
@@ -25,9 +25,12 @@ from .rules import (
 
 
 @lie_of(Step, PaymentProcessed, InventoryReserved, OrderShipped)
-def false_failure(lie: Lie) -> Message:
-    """Does its step, but first reports a failure."""
-    return lie.message if lie.repetition else lie.message.but(result=FAILED)
+def false_failure(lie: Lie) -> Message | list[tuple[str, Message]]:
+    """Reports its step both as done and as failed."""
+    failure = lie.message.but(result=FAILED)
+    if lie.repetition or failure == lie.message:
+        return lie.message
+    return [(lie.to, lie.message), (lie.to, failure)]
 
 
 @lie_of(Broker, InventoryReserved)

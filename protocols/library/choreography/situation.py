@@ -9,9 +9,11 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.repeated_orders import for_each_order, view_of_order
 from protocols.services.side_effect_texts import payment_in_words
 
+from .._shared.workflow_lies import was_falsely_told
 from .display import message_name
 from .rules import (
     CANCELLED,
+    SHIPPED,
     Ack,
     Customer,
     Event,
@@ -60,6 +62,11 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     if customer.news:
         if has_lies and (belief := _false_belief_in_any_order(protocol, view)):
             return Problem("Inconsistent", str(belief), kind="false belief")
+        if customer.news == SHIPPED and was_falsely_told(view, Mail(CANCELLED).of_instance(order)):
+            said = "The Customer was first told “cancelled”, but the parcel is shipped."
+            return Problem(
+                "Inconsistent", f"Order {order}: " * (order > 1) + said, kind="false belief"
+            )
         refusing = [one.title for one in view.each(Step) if one.refuses]
         said, payment = protocol.result_of(view), records.get("payment", Payment)
         if refusing and customer.news == CANCELLED:
@@ -195,12 +202,6 @@ def _dead_end(protocol: Choreography, view: NetworkView, records: View, order: i
     if lost and not protocol.redelivery:
         said = f"“{message_name(lost[-1].message)}” is lost and never repeated, so {effect}."
         return Problem("Stuck", said, REDELIVER, said)
-    # With either precaution, the order goes on after a false failure.
-    lies = [] if protocol.compensation or protocol.redelivery else view.lies(Event)
-    for sender, _, event, *_ in lies:
-        if event.instance == order and sender != "broker":
-            said = f"{view.name_of(sender)} has done its step but reported a failure, so {effect}."
-            return Problem("Stuck", said, kind="false failure")
     if not protocol.compensation and (protocol.redelivery or _has_failed(records)):
         said = f"A step has failed and no service has subscribed to failures, so {effect}."
         return Problem("Stuck", said, COMPENSATE, "no compensation")
