@@ -122,7 +122,6 @@ from protocols.services.workflow_history import Kind
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_orders import Client, GetResult
 from protocols.services.workflow_situation import next_customer
-from protocols.services.workflow_view import wrong_effects
 
 from . import display, lies, situation
 from .presets import PRESETS
@@ -289,14 +288,15 @@ class CoffeeShop(WorkflowProtocol, parts=(display, lies, situation)):
             return None
         if min(paid, 1) != good[0]:
             wrong = "the payment is not refunded" if paid else "the customer has not paid"
+            cells = {"Payment": "not refunded" if paid else "missing"}
         elif min(drinks, 1) != good[1]:
             wrong = "the brewed coffee is not discarded" if drinks else "no coffee has been brewed"
+            cells = {"Coffee": "not discarded" if drinks else "missing"}
         else:
             brewed = quantity_or_no(barista.brewed, "coffee")
             wrong = f"the shop has brewed {brewed} and taken ingredients for {used}"
+            cells = {"Ingredients": "not returned" if used > barista.brewed else "too few taken"}
         said = f"The result is “{result}”, but {wrong}."
-        expected = (good[0], barista.brewed, good[1])
-        cells = wrong_effects(display.EFFECTS, (paid, used, drinks), expected)
         return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness("The order eventually ends", title="Termination")

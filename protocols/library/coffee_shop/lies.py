@@ -30,7 +30,7 @@ def false_refusal(lie: Lie) -> Message:
 
 @lie_of(Barkeeper, TaskCompleted)
 def early_end(lie: Lie) -> Message:
-    """Skips the steps after the payment and reports “served”."""
+    """Skips the remaining steps and reports “served”."""
     return ended_instead_of((RESERVE, BREW, SERVE), SERVED, lie.message)
 
 
