@@ -94,6 +94,7 @@ once, and the sender of a webhook stands for its signature.
 from __future__ import annotations
 
 from collections import Counter
+from typing import Any
 
 from protocols.kernel import (
     Budget,
@@ -129,6 +130,7 @@ from .messages import (
     Refunded,
     Result,
     Webhook,
+    without_number,
 )
 from .payer import Payer
 from .presets import PRESETS
@@ -285,7 +287,7 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
                 if told == result and (times := p1.get(key, 0) + p2.get(key, 0)) != charges:
                     said = f"{one.title} was told that the payment {key} has {result}"
                     said += f", but the card was charged {quantity(times, 'time')}."
-                    return Violation(said, cells={display.CHARGED: ""})
+                    return Violation(said, cells=_lines_of(view, key) or {display.CHARGED: ""})
         return None
 
     @safety(
@@ -339,12 +341,15 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
         said = f"The providers have recorded {charges}, but the gateway has recorded {booked}."
         if booked == taken or not _can_reconcile(self, view):
             return None
+        cells: dict[Any, str] = {display.CHARGED: "", display.RECORDED: ""}
         for one in view.each(Provider):
             for key in (key for key in one.charges if book.get(key) == FAILED):
                 if one.charges[key] == CAPTURED:
                     said = f"The gateway has recorded “failed” for {display.payment_of(key)}"
                     said += f", but {one.title} has charged the card."
-        return Violation(said, cells={display.CHARGED: "", display.RECORDED: ""})
+                    # A total loses its mark with the next payment, but a line keeps it.
+                    cells = {**_lines_of(view, without_number(key)), (key, FAILED): ""}
+        return Violation(said, cells=cells)
 
     @safety(
         "No refund is paid more than once",
