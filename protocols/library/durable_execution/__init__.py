@@ -132,6 +132,7 @@ from protocols.kernel import (
     Violation,
     faults,
     formula,
+    listed,
     liveness,
     param,
     safety,
@@ -142,8 +143,7 @@ from protocols.kernel import (
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.repeated_orders import for_each_order
 from protocols.services.shared_accidents import accidents_of
-from protocols.services.side_effect_texts import repeated_effect
-from protocols.services.verb_agreement import quantity_or_no
+from protocols.services.side_effect_texts import how_often, repeated_effect
 from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_orders import Client, GetResult, Service
 from protocols.services.workflow_situation import next_customer
@@ -170,6 +170,17 @@ from .rules import (
 )
 
 BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
+# A total of the view -> what is wrong with it, in a sentence and beside its cell
+NOT_DONE = {
+    "Payment": ("the customer has not paid", "missing"),
+    "Goods": ("nothing is reserved", "missing"),
+    "Parcel": ("no parcel is shipped", "missing"),
+}
+NOT_UNDONE = {
+    "Payment": ("the payment is not refunded", "not refunded"),
+    "Goods": ("the goods are still reserved", "not released"),
+    "Parcel": ("the parcel is on its way", "not recalled"),
+}
 
 
 def _has_charged(_: DurableExecution, view: View) -> bool:
@@ -290,12 +301,17 @@ class DurableExecution(WorkflowProtocol, parts=(display, lies, situation)):
         """A second charge or parcel for a completed order is left to `at_most_once`."""
         result, books = view.get("server", Server).result, _books(view)
         good = (0, 0, 0) if result == CANCELLED else tuple(int(self.steps > i) for i in range(3))
-        if result is None or (min(books[0], 1), books[1], min(books[2], 1)) == good:
+        counts = (min(books[0], 1), books[1], min(books[2], 1))
+        if result is None or counts == good:
             return None
-        nouns = ("payment", "reservation", "parcel")
-        paid, reserved, shipped = map(quantity_or_no, books, nouns)
-        said = f"The result is “{result}”, but the order has left {paid}, {reserved} and {shipped}."
-        cells = wrong_effects(display.EFFECTS, books, good)
+        cells, clauses = wrong_effects(display.EFFECTS, counts, good), []
+        for total, count, expected in zip(display.EFFECTS, counts, good, strict=True):
+            if count and expected and count != expected:
+                clauses.append(f"the goods are reserved {how_often(count)}")
+            elif count != expected:
+                clause, cells[total] = (NOT_DONE if expected else NOT_UNDONE)[total]
+                clauses.append(clause)
+        said = f"The result is “{result}”, but {listed(clauses)}."
         return Violation(said, "server.result", *BOOKS, cells=cells)
 
     @liveness(

@@ -10,9 +10,20 @@ from protocols.services.workflow_messages import REFUSED
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import current_order
 
-from .._shared.workflow_lies import situation_with_lies
+from .._shared.workflow_lies import situation_with_lies, was_falsely_told
 from .._shared.workflow_timeouts import answers_too_late
-from .rules import ORIGINAL, SHIP, SHIPPED, STEPS, SWAPPED, TELL, Coder, Notification
+from .rules import (
+    CANCELLED,
+    ORIGINAL,
+    SHIP,
+    SHIPPED,
+    STEPS,
+    SWAPPED,
+    TELL,
+    Coder,
+    Mail,
+    Notification,
+)
 
 if TYPE_CHECKING:
     from . import DurableExecution
@@ -28,13 +39,23 @@ def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Pro
     if problem := answers_too_late(view):
         return problem
     if not server.problem:
-        return _no_email(protocol, view) or stated
+        return _false_email(view) or _no_email(protocol, view) or stated
     if not workflow_history.replay(protocol.program(code), server.history).problem:
         return stated
     other = ORIGINAL if code == SWAPPED else SWAPPED
     deploy = WayOut(f"Deploy the {other} code", (f"request:worker:deploy:code={other}",))
     said = f"The Worker's code does not match the history, so order {server.instance} cannot go on."
     return Problem("Waiting", said, deploy, "changed code")
+
+
+def _false_email(view: NetworkView) -> Problem | None:
+    """The true result from the server does not take the email back."""
+    server = current_order(view).get("server", Server)
+    email = Mail(CANCELLED).of_instance(server.instance)
+    if server.result != SHIPPED or not was_falsely_told(view, email):
+        return None
+    said = f"The Customer was first told “cancelled”, but order {server.instance} is shipped."
+    return Problem("Inconsistent", said, kind="false result")
 
 
 def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
