@@ -82,7 +82,8 @@ def _body(state: ViewState, ledger: Ledger, count: int, room: int) -> Body:
             y += 16
     # Totals alone are a complete view.
     has_lines = keys or any(ledger.headings) or not ledger.totals
-    if has_lines:
+    # Above the marked totals of a violation, an empty slot would look like a missing line.
+    if has_lines and not any(key in ledger.totals for key, _ in state.marks):
         free = (room - y) // PITCH_PX - len(ledger.totals) - 1
         for place in range(len(keys), min(LINES_MIN, len(keys) + free)):
             groups[f"slot {place}"] = Group(0, y + 2, (parts.slot(0, 0, RIGHT_PX, PITCH_PX - 4),))
