@@ -19,12 +19,25 @@ def pressed(slug: str, node: str, query: str = "") -> Player:
     [
         ("choreography", "broker", "", "Inconsistent", REFUND),
         ("choreography", "shipping", "dedup=0", "Inconsistent", REFUND),
-        ("choreography", "payment", "redelivery=0", "Inconsistent", f"{TOLD} the payment is not"),
+        ("choreography", "payment", "redelivery=0", "Inconsistent", "has cancelled the order, but"),
+        (
+            "choreography",
+            "order",
+            "",
+            "Inconsistent",
+            "first told “cancelled”, but the parcel is shipped.",
+        ),
         ("choreography", "notification", "", "Inconsistent", f"{TOLD} the parcel is shipped."),
-        ("choreography", "inventory", "redelivery=0&compensation=0", "Stuck", "done its step but"),
         ("durable-execution", "server", "", "Inconsistent", f"{TOLD} order 2 is shipped."),
-        ("durable-execution", "worker", "steps=1", "Broken", "“done”, but the order has left no"),
-        ("durable-execution", "payment", "keys=0", "Broken", "has left 1 payment"),
+        ("durable-execution", "worker", "steps=1", "Broken", "“done”, but the customer has not"),
+        ("durable-execution", "payment", "keys=0", "Broken", "but the payment is not refunded."),
+        (
+            "durable-execution",
+            "notification",
+            "",
+            "Inconsistent",
+            "first told “cancelled”, but order 2 is shipped.",
+        ),
         ("coffee-shop", "notifier", "", "Inconsistent", f"{TOLD} order 2 is still open."),
         ("coffee-shop", "inventory", "", "Broken", "brewed no coffee and taken ingredients for 1"),
     ],
@@ -42,7 +55,27 @@ def test_an_outbox_does_not_repeat_a_lie(node):
     assert len(lying.lies_told(pressed("choreography", node).wait(60))) == 1
 
 
-def test_a_false_failure_without_a_subscriber_does_no_harm_with_redelivery():
+@pytest.mark.parametrize("node", ["payment", "inventory", "shipping"])
+def test_a_service_that_reports_a_false_failure_misses_no_ack(node):
+    notes = [news.get("note") for _, news in lying.besides(pressed("choreography", node))]
+    assert "gets no Ack and resends" not in notes
+
+
+@pytest.mark.parametrize(
+    ("slug", "node", "cells"),
+    [
+        ("coffee-shop", "barista", {"Coffee": "not discarded"}),
+        ("coffee-shop", "inventory", {"Ingredients": "not returned"}),
+        ("durable-execution", "shipping", {"Parcel": "not recalled"}),
+    ],
+)
+def test_a_violation_marks_what_its_sentence_names(slug, node, cells):
+    events = pressed(slug, node).run.events
+    violation = next(one for one in events if one.kind == "property-violated")
+    assert dict(violation.more)["reason"].cells == cells
+
+
+def test_a_false_failure_without_a_subscriber_does_no_harm():
     assert lying.verdicts(pressed("choreography", "payment", "compensation=0")) == []
 
 

@@ -12,6 +12,21 @@ def sentences(player: Player) -> str:
     return "\n".join(f"{word}: {text}" for _, word, text in player.situations())
 
 
+def marks(player: Player) -> dict:
+    """The cells that the violations cite, with their words."""
+    violations = (one for one in player.run.events if one.kind == "property-violated")
+    reasons = (dict(one.more)["reason"] for one in violations)
+    return {cell: words for one in reasons for cell, words in one.cells.items()}
+
+
+def test_a_false_decline_marks_the_lines_of_its_payment_which_later_payments_do_not_change():
+    assert marks(press("payments", "p1")).keys() == {("p1", "order-2", 0), ("order-2#2", "failed")}
+
+
+def test_the_right_price_for_a_cancelled_order_is_not_called_a_wrong_amount():
+    assert [*marks(press("orders", "payment")).values()] == ["paid, but not refunded"]
+
+
 def test_the_second_provider_has_a_switch_only_after_a_failover():
     assert "p2" not in switches(at_rest("payments"))
     player = press("payments", "p2", "errors=1&attempts=1")
@@ -45,9 +60,9 @@ def test_a_false_rejection_is_shown_until_the_next_order():
     assert player.wait(30).word == ""
 
 
-def test_the_broker_is_not_said_to_deliver_the_event_that_it_has_replaced():
+def test_only_the_event_that_the_broker_has_invented_is_marked():
     player = press("event-driven", "broker")
-    assert "delivers “User created: cem”" not in sentences(player)
+    assert {column for _, column in marks(player)} == {"User created: zed"}
     assert "UserCreated zed has taken effect" in player.situation["text"]
 
 
