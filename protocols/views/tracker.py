@@ -333,7 +333,8 @@ class ViewTracker:
         if honest is None or event.body is None:
             return False
         return any(
-            cell.text == text(value) or cell.colour in (text(value), tint_name(name, value))
+            cell.text in (text(value), _without_details(text(value)))
+            or cell.colour in (text(value), tint_name(name, value))
             for name, value in set(event.body.pairs()) - set(honest.pairs())
         )
 
@@ -406,6 +407,11 @@ def _lasts(rows: Mapping[Any, ShownRow], at: CellKey) -> bool:
     """Whether the cell is an interval that has not ended."""
     spans = rows[at[0]].detail if at[0] in rows else None
     return isinstance(spans, IntervalMap) and at[1] in spans and spans[at[1]][1] is None
+
+
+def _without_details(entry: str) -> str:
+    """A log entry as a cell shows it: without the client, which follows a space or an “@”."""
+    return entry.partition(" ")[0].partition("@")[0]
 
 
 def _find(state: ViewState, name: Any) -> CellKey | None:
