@@ -388,9 +388,17 @@ def _different_operations(replicas: Sequence[Replica]) -> str | None:
             one, two = operation_of(first.executed[at]), operation_of(done[at])
             but = "and later" if other.id == first.id else f"but {other.title} executed"
             said = f"At op-number {at + 1}, {first.title} executed {one}, {but} {two}."
-            cells = {(EXECUTED, at + 1): f"was {one}", (other.id, at + 1): f"executed {two}"}
+            cells = {(EXECUTED, at + 1): f"was {one}"}
+            if _still_has_executed(first, at):
+                cells = {(first.id, at + 1): f"executed {one}"}
+            cells[other.id, at + 1] = f"executed {two}"
             return Violation(said, f"{first.id}.executed", f"{other.id}.commit", cells=cells)
     return None
+
+
+def _still_has_executed(replica: Replica, at: int) -> bool:
+    """Otherwise only the last row of the state view shows what it executed at that index."""
+    return replica.log[: replica.commit][at : at + 1] == [replica.executed[at]]
 
 
 def _lost_operation(replicas: Sequence[Replica], primaries: Sequence[Replica]) -> str | None:
@@ -409,6 +417,8 @@ def _lost_operation(replicas: Sequence[Replica], primaries: Sequence[Replica]) -
                 (EXECUTED, at + 1): f"was executed in view {since}",
                 (primary.id, at + 1): f"leads view {primary.view} without {value_of(entry)}",
             }
+            if since == primary.view and _still_has_executed(one, at):  # no view change has lost it
+                cells = {(one.id, at + 1): f"executed {operation_of(entry)}"}
             return Violation(said, f"{one.id}.executed", f"{primary.id}.last_normal", cells=cells)
     return None
 

@@ -76,8 +76,9 @@ def prepare_in_words(message: Prepare, name_of: Callable[[str], str]) -> str:
 
 @display_of(Prepare).drawn_as
 def prepare_drawn_as(message: Prepare, sending: Sending) -> Arrow:
-    label = f"Prepare {value_of(message.entry)} as number {message.number}"
-    return Arrow(label, operation_of(message.entry))
+    """The label of a lie must fit between two lifelines together with its tag."""
+    number = "" if sending.is_lie else f" as number {message.number}"
+    return Arrow(f"Prepare {value_of(message.entry)}{number}", operation_of(message.entry))
 
 
 @display_of(PrepareOk).drawn_as
@@ -328,7 +329,9 @@ def logs(protocol: ViewstampedReplication, view: Scene) -> Grid:
     rows = dict(view.by_node(Replica, _log_cells))
     rows[EXECUTED] = {at: _cell(entry, True) for at, entry in enumerate(ahead.executed, 1)}
     moments = {(node, cell.note): cell for node, cell in _moments(replicas, ahead)}
-    caption = "Below the line is every operation that a replica has ever executed."
+    agree = all(one.executed == ahead.executed[: len(one.executed)] for one in replicas)
+    who = "a replica" if agree else ahead.title
+    caption = f"Below the line is every operation that {who} has ever executed."
     return Grid(rows, result=EXECUTED, caption=caption, moments=moments)
 
 
