@@ -315,12 +315,17 @@ def _two_values(keepers: Replicas, majority: int) -> str | None:
         found = {
             value: f"was chosen in ballot {b}" for b, value in _chosen(keepers, slot, majority)
         }
+        chosen, cells = list(found), dict[tuple[str, int], str]()
         for one in keepers:
-            if slot in one.learnt:
-                found.setdefault(one.learnt[slot], f"was learned by {one.title}")
+            if slot in one.learnt and (learnt := one.learnt[slot]) not in found:
+                found[learnt] = f"was learned by {one.title}"
+                cells[one.id, slot] = f"learned {learnt} for slot {slot}"
         if len(found) > 1:
             said = " and ".join(f"command {value} {how}" for value, how in sorted(found.items()))
-            cells = {(CHOSEN_ROW, slot): f"Two commands in slot {slot}"}
+            if len(chosen) > 1:
+                cells = {(CHOSEN_ROW, slot): f"Two commands in slot {slot}"}
+            elif chosen:
+                cells[CHOSEN_ROW, slot] = f"Command {chosen[0]} is chosen"
             return Violation(f"In slot {slot}, {said}.", cells=cells)
     return None
 
