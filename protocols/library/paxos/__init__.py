@@ -349,7 +349,7 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
         """Chosen means: a phase 2 quorum has accepted the value in one ballot."""
         found = {value: f"was chosen in ballot {ballot}" for ballot, value in self.chosen(view)}
         for one in (*view.honest(Proposer), *view.honest(Learner)):
-            found.update((v, f"was learned by {one.title}") for v in one.learnt if v not in found)
+            found.update((v, f"was learned by {one.title}") for v in _learnt(one) if v not in found)
         said = " and ".join(f"value {value} {how}" for value, how in sorted(found.items()))
         if len(found) <= 1:
             return None
@@ -449,6 +449,13 @@ def _counted(view: View, acceptor: str) -> list[Vote]:
     for learner in view.honest(Learner):
         votes |= {vote for vote, voters in learner.heard.items() if acceptor in voters}
     return sorted(votes)
+
+
+def _learnt(node: Proposer | Learner) -> list[str]:
+    """A traitor does not learn its own false value from the vote that completes its quorum."""
+    if isinstance(node, Learner):
+        return node.learnt
+    return [value for value in node.learnt if any(value == own for _, own in node.proposed)]
 
 
 def _asked(view: View) -> list[tuple[str, Vote]]:

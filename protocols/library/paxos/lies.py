@@ -28,12 +28,16 @@ def _own_proposal(me: Proposer, _: View) -> list[str]:
 
 
 @lie_of(Proposer, Accept, needs=_own_proposal, replays=True)
-def two_values(lie: Lie) -> list[tuple[str, Message]]:
-    """Proposes two values in one ballot."""
-    # Two majorities overlap, so one value for each acceptor could not get both values chosen.
-    message = lie.message
+def other_value(lie: Lie) -> Message:
+    """Sends some acceptors another value.
+
+    A majority gets the true value, so a later ballot can replace a chosen value by the false one.
+    """
+    message, protocol = lie.message, lie.node.protocol
     assert isinstance(message, Accept)
-    return [(lie.to, message), (lie.to, message.but(value=other_letter(message.value)))]
+    deceived = protocol.acceptor_ids[protocol.majority :] or protocol.acceptor_ids[-1:]
+    deceives = lie.is_single or lie.to in deceived
+    return message.but(value=other_letter(message.value)) if deceives else message
 
 
 def _second_proposal(me: Acceptor[Paxos], _: View) -> list[str]:

@@ -120,7 +120,15 @@ def why_ignore_vote(me: Proposer, accepted: Accepted) -> str:
     return f"{me.title} no longer counts the votes of ballot {accepted.ballot}"
 
 
+def _counted_value(me: Proposer, accepted: Accepted) -> str:
+    """A traitor that gets a vote for its false value counts it for the true one."""
+    is_false = (accepted.ballot, accepted.value) not in me.proposed
+    return me.value if is_false and me.value else accepted.value
+
+
 def why_count_vote(me: Proposer, accepted: Accepted) -> Explanation:
+    if _counted_value(me, accepted) != accepted.value:
+        return Explanation(f"{me.title} counts every vote of ballot {me.ballot}, for any value")
     voters = [me.name_of(one) for one in me.accepts]
     vote = vote_in_words((me.ballot, accepted.value))
     why = count_votes(voters, vote, f"value {accepted.value}", me.protocol.quorum)
@@ -128,12 +136,12 @@ def why_count_vote(me: Proposer, accepted: Accepted) -> Explanation:
 
 
 def why_learn(me: Proposer, accepted: Accepted) -> Explanation:
-    chosen = f"value {accepted.value} is chosen in ballot {me.ballot}"
+    chosen = f"value {_counted_value(me, accepted)} is chosen in ballot {me.ballot}"
     return Explanation(narration=f"{me.title} learns that {chosen}.")
 
 
 def why_stop_retrying(me: Proposer, accepted: Accepted) -> str:
-    return f"{me.title} knows that value {accepted.value} is chosen"
+    return f"{me.title} knows that value {_counted_value(me, accepted)} is chosen"
 
 
 def why_ignore_nack(me: Proposer, acceptor: str, nack: Nack) -> Explanation:
