@@ -35,12 +35,36 @@ def test_a_lying_leader_breaks_multi_paxos_without_commit_messages_and_heartbeat
 @pytest.mark.parametrize(
     "query", ["acceptors=1", "acceptors=2", "seed=2", "acceptors=4", "learners=2&think=2"]
 )
-def test_any_proposer_or_acceptor_gets_a_second_value_chosen(query):
+def test_any_proposer_or_acceptor_breaks_paxos(query):
     before = lying.at_rest("paxos", query)
     for node in lying.switches(before):
         verdicts = lying.verdicts(lying.pressed(before, node))
-        assert "Broken (Agreement)" in verdicts, node
+        assert node.startswith("p") or "Broken (Agreement)" in verdicts, node
         assert ("Broken (Ballot uniqueness)" in verdicts) == node.startswith("p"), node
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_a_proposer_does_not_learn_its_own_false_value(seed):
+    player = after_press("paxos", "p1", f"seed={seed}")
+    assert lying.verdicts(player) == ["Broken (Ballot uniqueness)"]
+    assert [one.receiver for one in lying.lies_told(player)] == ["a3"]
+
+
+@pytest.mark.parametrize(
+    ("slug", "node", "true", "untrue"),
+    [
+        ("viewstamped-replication", "r0", "executed operation z", "was operation z"),
+        ("viewstamped-replication", "r0", "that R0 has", "without z"),
+        ("multi-paxos", "r1", "learned b for slot 2", "Two commands"),
+        ("zab", "z3", "committed 1.1a in epoch 1", "without 1.1z"),
+        ("zab", "z3", "1.1a is write 1", "1.1z is write 1"),
+        ("zab", "z1", "reads invented value z", "servers committed value"),
+    ],
+)
+def test_the_marks_describe_the_lie(slug, node, true, untrue):
+    shown = str([news for _, news in lying.besides(after_press(slug, node))])
+    assert true in shown
+    assert untrue not in shown
 
 
 def test_a_false_promise_outranks_a_true_vote_for_the_last_letter():
@@ -57,8 +81,10 @@ def test_multi_paxos_names_the_invented_ballot(query):
 
 def test_a_reader_of_zab_is_known_to_have_an_invented_value():
     player = after_press("zab", "z1")
-    said = "The Reader has read value z, but the servers committed value a."
+    said = "The Reader has read value z, which no server has committed."
     assert (player.word, player.situation["text"]) == ("Inconsistent", said)
+    assert player.request()
+    assert player.wait(10).situation["text"] == said
 
     player.do("traitor:z1:person").do("request:client:read:server=z1").wait(5)
     assert player.word == ""

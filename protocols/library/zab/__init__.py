@@ -452,6 +452,8 @@ def _lost_by(leader: Server, server: Server, client: Client) -> str | None:
         (server.id, at + 1): f"committed {lost} in epoch {epoch}",
         (leader.id, at + 1): f"{leads} {lost}",
     }
+    if zxid_of(lost) in map(zxid_of, leader.history):  # no change of the leader has lost it
+        del cells[leader.id, at + 1]
     return Violation(said, f"{server.id}.ever_committed", f"{leader.id}.led", cells=cells)
 
 
@@ -494,7 +496,12 @@ def _different_commits(servers: list[Server]) -> str | None:
             at = common_prefix(longest, committed)
             said = f"At position {at + 1}, {one.title} committed {longest[at]}, but "
             said += f"{other.title} committed {committed[at]}."
-            return Violation(said, f"{one.id}.ever_committed", f"{other.id}.committed")
+            cells = {
+                (server.id, at + 1): f"committed {own} in epoch {server.committed_in[at]}"
+                for server, own in ((one, longest[at]), (other, committed[at]))
+                if own in server.known()[at : at + 1] and own in server.ever_committed[at : at + 1]
+            }
+            return Violation(said, f"{one.id}.ever_committed", f"{other.id}.committed", cells=cells)
     return None
 
 

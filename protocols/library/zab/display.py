@@ -286,8 +286,14 @@ def histories(protocol: Zab, view: Scene) -> Grid:
     for server in view.each(Server):
         if server.is_established() and (cell := rows[server.id].get(server.committed)):
             commits[cell.text] = Cell(cell.text, cell.colour, FINAL, f"commits {cell.text}")
+    seen = view.get("client", Client).seen
+    if seen and not any(seen in server.ever_committed for server in view.each(Server)):
+        commits[f"read {seen}"] = Cell(seen[-1], None, HELD, f"reads invented value {seen[-1]}")
     caption = ""
     if example := next((s.history[0] for s in view.each(Server) if s.history), ""):
+        # A follower may have got a false value under that zxid.
+        firsts = (s.history[0] for s in view.each(Server) if s.history and s.is_established())
+        example = next((one for one in firsts if zxid_of(one) == zxid_of(example)), example)
         epoch, counter = order(zxid_of(example))
         caption = f"{example} is write {counter} of epoch {epoch}, with value {example[-1]}."
     return Grid(rows, caption=caption, moments=commits)

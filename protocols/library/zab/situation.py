@@ -48,11 +48,12 @@ def _invented_write(view: NetworkView) -> Problem | None:
 
 def _invented_read(view: NetworkView) -> Problem | None:
     seen = view.get("client", Client).seen
-    if not (seen and view.lies(Value)) or seen in (commits := _commits_with_zxid_of(view, seen)):
+    if not (seen and view.lies(Value)) or seen in _commits_with_zxid_of(view, seen):
         return None
-    true = min(commits, default="")
-    truth = f"but the servers committed value {true[-1]}" if true else "which no server committed"
-    return Problem("Inconsistent", f"The Reader has read value {seen[-1]}, {truth}.", kind="read")
+    values = {one[-1] for server in view.each(Server) for one in server.ever_committed}
+    read = seen if seen[-1] in values else f"value {seen[-1]}"
+    sentence = f"The Reader has read {read}, which no server has committed."
+    return Problem("Inconsistent", sentence, kind="read")
 
 
 def _commits_with_zxid_of(view: NetworkView, transaction: str) -> set[str]:
