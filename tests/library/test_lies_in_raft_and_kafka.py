@@ -80,6 +80,16 @@ def test_kafka_warns_of_a_false_record_that_the_follower_has_not_committed():
     assert player.situation["text"] == "The record at offset 1 is 1z on B2, but 1b on B1."
 
 
+def test_kafka_marks_the_record_that_has_replaced_a_confirmed_one():
+    player = pressed("kafka", "b1").add("crash:b1@55")
+    shown = str([news for _, news in lying.besides(player)])
+    assert "Record b was confirmed, but B2 has z" in shown
+
+
+def test_raft_kv_draws_a_false_entry_as_a_lie():
+    assert "a lie" in str([news for _, news in lying.besides(pressed("raft-kv", "s1"))])
+
+
 def test_kafka_loses_a_record_if_it_elects_a_follower_with_a_false_offset():
     player = pressed("kafka", "b2")
     assert player.word == "Inconsistent"

@@ -326,6 +326,9 @@ class Kafka(Protocol, parts=(display, lies, situation)):
         leader = leaders[0]
         lacks = f"{leader.title}, the leader of epoch {leader.leader_epoch}, does not have it"
         cells[leader.id, offset] = f"leads without record {record[-1]}"
+        if leader.log[offset:] and epoch_of(other := leader.log[offset]) == epoch_of(record):
+            # The leader's cell keeps its mark of Log matching, so this mark must name both records.
+            cells[PRODUCER, offset] += f", but {leader.title} has {other[-1]}"
         return Violation(
             f"{confirmed}, but {lacks}.", "p.confirmed", f"{leader.id}.role", cells=cells
         )

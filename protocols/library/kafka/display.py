@@ -77,7 +77,9 @@ def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
     is_idle = cause is None or (isinstance(cause, Fetched) and not cause.records)
     if is_idle and not sending.is_lie:
         return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
-    return Arrow(f"Fetch at offset {message.offset}", epoch, reply=True)
+    # Where the label of a lie does not fit beside its tag, the page keeps what follows the colon.
+    kind = "Fetch:" if sending.is_lie else "Fetch at"
+    return Arrow(f"{kind} offset {message.offset}", epoch, reply=True)
 
 
 @display_of(Fetched).in_words
