@@ -90,7 +90,9 @@ def _voters_label(step: Step) -> Cell | None:
     voters, is_joint = configuration.voters, configuration.is_joint
     if me.role == LEADER and was.role != LEADER:
         votes = f"{count_among(me.votes, voters)} of {quantity(len(voters), 'vote')}"
-        note = "wins both majorities" if is_joint else f"wins with {votes}"
+        # More votes may arrive in the same tick, so the number is not given as the result.
+        suffice = "suffice" if len(voters) > 1 else "suffices"
+        note = "wins both majorities" if is_joint else f"wins: {votes} {suffice}"
     elif me.configuration == was.configuration:
         return None
     elif me.role == LEADER:
