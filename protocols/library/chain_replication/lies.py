@@ -14,7 +14,7 @@ def _is_tail(me: Server) -> bool:
 
 @lie_of(Server, Update, Forward, when=lambda me: not _is_tail(me))
 def extra_update(lie: Lie) -> Message | list[tuple[str, Message]]:
-    """Slips in an invented update before each real one."""
+    """Forwards an invented update before each real one."""
     message = lie.message
     assert isinstance(message, Update | Forward)
     if lie.repetition:

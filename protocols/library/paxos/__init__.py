@@ -348,7 +348,8 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
     def agreement(self, view: View) -> str | None:
         """Chosen means: a phase 2 quorum has accepted the value in one ballot."""
         found = {value: f"was chosen in ballot {ballot}" for ballot, value in self.chosen(view)}
-        for one in (*view.honest(Proposer), *view.honest(Learner)):
+        learners: list[Proposer | Learner[Paxos]] = [*view.honest(Proposer), *view.honest(Learner)]
+        for one in learners:
             found.update((v, f"was learned by {one.title}") for v in _learnt(one) if v not in found)
         said = " and ".join(f"value {value} {how}" for value, how in sorted(found.items()))
         if len(found) <= 1:
@@ -451,7 +452,7 @@ def _counted(view: View, acceptor: str) -> list[Vote]:
     return sorted(votes)
 
 
-def _learnt(node: Proposer | Learner) -> list[str]:
+def _learnt(node: Proposer | Learner[Paxos]) -> list[str]:
     """A traitor does not learn its own false value from the vote that completes its quorum."""
     if isinstance(node, Learner):
         return node.learnt

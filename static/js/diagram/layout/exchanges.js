@@ -54,8 +54,11 @@ export function summaryOf(marks, exchange) {
   if (senders.size < 2 || !(most || isList)) return undefined;
   const { size } = new Set([...senders, ...nodesAt(exchange, "to")]);
   const pairs = new Set(arrows.flatMap(({ message: { from, to } }) => (from === to ? [] : `${from} ${to}`)));
-  const details =
-    pairs.size === size * (size - 1) ? ["all to all"] : namesOf(marks.nodes, senders).map((who) => `from ${who}`);
+  // A liar has sent other nodes something else.
+  const lies = exchange.filter(({ message }) => message.lie);
+  const truthful = [...senders].filter((one) => !nodesAt(lies, "from").has(one));
+  const named = namesOf(marks.nodes, truthful.length > 0 ? new Set(truthful) : senders);
+  const details = pairs.size === size * (size - 1) ? ["all to all"] : named.map((who) => `from ${who}`);
   return { arrows, text, details };
 }
 
