@@ -66,3 +66,10 @@ def test_replicas_converge_on_an_invented_update(data):
     player = pressed("crdt", "c", f"data={data}")
     assert lying.verdicts(player) == ["Broken (Correct value)"]
     assert player.situation["text"].startswith("Replicas A, B and C show "), player
+
+
+def test_an_invented_update_of_a_crdt_is_none_that_a_replica_waits_for():
+    before = lying.at_rest("crdt")
+    player = before.add("traitor:a:inflated_count@41", "request:a:gossip@42").wait(3)
+    assert player.word == "Broken"
+    assert not player.pending()

@@ -238,11 +238,15 @@ class Crdt(Protocol, parts=(display, lies, situation)):
         ends=True, premise=_has_update)  # fmt: skip
     def converged(self, view: View) -> str | None:
         """Of the updates that at least one live replica has seen."""
-        count = {one: sum(one.seen.values()) for one in view.up(Replica)}
+        real = {
+            one: {maker: count for maker, count in one.seen.items() if maker != NO_REPLICA}
+            for one in view.up(Replica)
+        }
         most: Seen = {}
-        for one in count:
-            most = larger(most, one.seen)
-        lacking = {one: sum(most.values()) - count[one] for one in count if one.seen != most}
+        for seen in real.values():
+            most = larger(most, seen)
+        total = sum(most.values())
+        lacking = {one: total - sum(seen.values()) for one, seen in real.items() if seen != most}
         said = " and ".join(
             f"{quantity_with_verb(left, 'update')} not reached {one.title} yet"
             for one, left in lacking.items()
