@@ -124,7 +124,7 @@ def test_sync_half():
     assert state(one, "client")["news"] == ["CreateUser ann: failed"]
     assert (
         reasons(one)["no_phantom"]
-        == f"The event {ANN} has taken effect, but no service has stored a row for it."
+        == f"The event {ANN} has taken effect, but User Service has stored no row for it."
     )
 
 

@@ -334,10 +334,11 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
         if told <= true:
             return None
         event = min(told - true)
-        said = f"The event {event} has taken effect, but no service has stored a row for it."
+        owner = "users" if event.startswith("User") else "notes"
+        title = view.get(owner, Owner).title
+        said = f"The event {event} has taken effect, but {title} has stored no row for it."
         misled = [one.id for one in view.honest(Subscriber) if event in one.applied]
         cells = {(one, event): "applied an unstored event" for one in misled}
-        owner = "users" if event.startswith("User") else "notes"
         cells["Database", event] = ""
         return Violation(said, owner, *misled, cells=display.in_view(cells))
 
