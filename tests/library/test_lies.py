@@ -65,3 +65,10 @@ def test_a_violation_stays_below_its_cause_when_a_later_fault_comes():
         for words in ("is a traitor", "Broken at tick", "is down")
     )
     assert traitor < broken < crash
+
+
+def test_the_row_of_a_traitor_names_each_lie_that_it_has_told():
+    player = lying.pressed(lying.at_rest("raft"), "s3")
+    assert player.request()
+    row = player.wait(5).account[0].partition(". ")[0]
+    assert "claiming a higher term, and from tick 81 it sends some followers another" in row

@@ -209,7 +209,8 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         details.append(_no_hit(fault))
     if lies := _named_lies(protocol, fault, row):
         text += f": {_lying(protocol, fault, lies[0][1])}"
-        details += (f"From tick {at}, {_lying(protocol, fault, name)}." for at, name in lies[1:])
+        for at, name in lies[1:]:
+            text += f", and from tick {at} {_lying(protocol, fault, name)}"
     elif count := sum(isinstance(one, do.Say) and bool(one.lie) for one in fault.parts):
         text += f": it lied in {quantity(count, 'message')}"
     if row.missed_at is not None:
