@@ -52,6 +52,9 @@ def test_one_message_becomes_a_lie_of_another_kind_and_honest_again(page: Page):
 
     stage.grasp("c~p2.Abort")
     expect(page.locator("#selected-what")).to_contain_text("An honest node would send “")
+    stage.seize("p2")
+    expect(page.locator("#selected")).to_contain_text("has received a lie, and concludes that")
+    stage.grasp("c~p2.Abort")
     stage.after(page.get_by_role("button", name="Undo this lie").click)
     assert stage.changes() == []
 

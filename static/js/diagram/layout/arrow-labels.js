@@ -154,8 +154,11 @@ function labelOnArrow(marks, equal) {
       ? placeOnLine(line, form.text, width, marks.ground)
       : placeLabel(line, form.text, width, wish, sendersSide(marks.ground, line), crossed)));
     // At the sender, a word such as “blocked” would seem to hold for all its messages.
-    const putAtSender = () => put(tried[0], placeAtSender(tried[0].way, form.text, width, sendersSide(marks.ground, tried[0].way)));
-    if (tried.some(putAlong) || (crossed === 0 && isFan && !form.word && !form.isBare && putAtSender())) {
+    // Behind the sender, a lie's label would seem to belong to an honest arrow, so that place comes last.
+    const mayBeBehind = !equal[0].message.lie || crossed > 1;
+    const putAtSender = () =>
+      put(tried[0], placeAtSender(tried[0].way, form.text, width, sendersSide(marks.ground, tried[0].way), mayBeBehind));
+    if (tried.some(putAlong) || ((crossed === 0 || equal[0].message.lie) && isFan && !form.word && !form.isBare && putAtSender())) {
       // The label of a delayed or lost message does not explain its retry.
       if (!form.word) marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
       return;

@@ -238,11 +238,11 @@ export const sendersSide = (ground, { x0, x1, atWall }) =>
   (atWall ? { ...ground, lanes: { ...ground.lanes, [x1 > x0 ? "width" : "axis"]: x1 } } : ground);
 
 /** Upright at the start of an arrow: above it, or on the other side of the sender's lifeline.
- * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */
-export function placeAtSender({ x0, y0, x1 }, text, width, ground) {
+ * @param {Way} way @param {string} text @param {number} width @param {Ground} ground @param {boolean} mayBeBehind */
+export function placeAtSender({ x0, y0, x1 }, text, width, ground, mayBeBehind) {
   const [w, side] = [width + PAD, Math.sign(x1 - x0) || 1];
   const behind = x0 - side * (w / 2 + 2 * OFF);
-  const all = [[x0 + (side * w) / 2, y0 - OFF], [behind, y0], [behind, y0 - OFF]]
+  const all = [[x0 + (side * w) / 2, y0 - OFF], ...mayBeBehind ? [[behind, y0], [behind, y0 - OFF]] : []]
     .map(([x, y], cost) => ({ box: box(x, y, w, TEXT_LINE_PX), cost }));
   return labelAt(cheapest(ground, all, null, 0), text, ground);
 }

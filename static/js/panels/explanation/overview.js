@@ -52,7 +52,7 @@ export function createOverview(store, hands) {
       visit: hands.visit, redraw: () => drawStep(store.get()),
       showPast: () => store.set({ causality: true }),
     });
-    const [reason, rule] = event ? reasonOf(event) : [];
+    const [reason, rule] = event ? reasonOf(event, story) : [];
     const actor = event?.node ? ` (${nodeTitle(state.trace, event.node)})` : "";
     return fill(byId("why"), el("p", { class: "stepped" }, plainText(sentenceOf(stepped))),
       event && el("h3", {}, `Why, at tick ${event.at}${actor}`), reason, (rule || chain) && el("details",

@@ -12,13 +12,15 @@ import { withoutTag } from "../narration.js";
 /** @typedef {import("../../types.js").Selection} Selection */
 
 const PLANNED = "This is one of the scenario’s faults and requests.";
+const MISLED = "The node has received a lie, and concludes that";
 const CHOSEN = /^(network-|node-(crashed|recovered|paused|turned)|message-duplicated)/;
 
-/** The reason and its source. @param {WireEvent} event @returns {(HTMLElement | false)[]} */
-export function reasonOf(event) {
+/** The reason and its source. @param {WireEvent} event @param {State["story"]} story @returns {(HTMLElement | false)[]} */
+export function reasonOf(event, story) {
   const { rule, why = event.property && event.reason } = event;
+  const isMisled = event.kind === "message-delivered" && story.byName.get(event.message ?? "")?.lie;
   return [
-    why ? el("p", { class: "because" }, sentence(why)) : el("p", { class: "muted small" }, plainReason(event)),
+    why ? el("p", { class: "because" }, sentence(isMisled ? `${MISLED} ${why}` : why)) : el("p", { class: "muted small" }, plainReason(event)),
     Boolean(rule) && ruleText(rule ?? ""),
   ];
 }

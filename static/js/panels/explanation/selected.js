@@ -154,11 +154,11 @@ export function createSelectedPanel(store, hands) {
 }
 
 /** @param {State} state @param {number} seq */
-function whyOf({ trace, selection }, seq) {
+function whyOf({ trace, story, selection }, seq) {
   const event = trace.events[seq];
   if (!event) return [];
-  if (selection?.type !== "node") return [el("h3", {}, "Why"), ...reasonOf(event)];
-  return [el("h3", {}, `Last step, at tick ${event.at}`), ...event.why ? reasonOf(event) : [el("p", {}, event.text)]];
+  if (selection?.type !== "node") return [el("h3", {}, "Why"), ...reasonOf(event, story)];
+  return [el("h3", {}, `Last step, at tick ${event.at}`), ...event.why ? reasonOf(event, story) : [el("p", {}, event.text)]];
 }
 
 /** The logical time of an event, while the diagram shows clocks. @param {State} state @param {number} seq */
