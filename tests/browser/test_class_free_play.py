@@ -127,3 +127,15 @@ def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile)
     expect(phone.page.locator("#game")).to_contain_text("You are")
     expect(host.page.locator("#map")).to_be_hidden()
     expect(host.page.locator(".node-controls > :visible, #clear-faults:visible")).to_have_count(0)
+
+
+def test_a_class_sees_a_named_lie_once_the_host_shows_what_happens(profile: Profile):
+    lesson = begin(profile, "Two-phase commit")
+    host, phone = lesson.host, lesson.phone(**STILL)
+    expect(host.page.locator("#room")).to_contain_text("1 student")
+    host.scrubber.press("End")
+    host.switch("c").click()
+    expect(phone.page.locator("#situation")).to_contain_text("tells some sites commit")
+    expect(phone.page.locator('.dg-arrow[data-lie="true"]')).to_have_count(0)
+    host.page.get_by_role("button", name="Show what happens").click()
+    expect(phone.page.locator("#situation")).to_contain_text("Sites 1 and 3 have aborted")
