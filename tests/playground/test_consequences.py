@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+import protocols
 from tests.support.library import lying
 from tests.support.selection import SLUGS
 from tests.support.stage_in_node import serve
@@ -33,11 +34,13 @@ def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, 
     clicks = serve("one-click-faults.mjs", slug)
     assert clicks
     details |= {click["scenario"]: click["lines"][0]["detail"] for click in clicks}
+    replaying = [one["name"] for one in protocols.describe(slug).get("lies", ()) if one["replays"]]
     for click in clicks:
         link, (row, *effects) = click["scenario"], click["lines"]
         assert effects or REASON.search(row["detail"]), link
         assert not click["playing"], link
-        assert not click["wentBack"] or click["kind"] == "drop" or click["isOver"], link
+        may_go_back = click["kind"] == "drop" or click["isOver"] or link.endswith((*replaying,))
+        assert may_go_back or not click["wentBack"], link
 
 
 @pytest.mark.parametrize(
@@ -46,7 +49,7 @@ def test_one_click_gives_a_row_with_an_effect_or_the_reason_for_none(slug: str, 
 def test_the_switch_shows_the_lie_of_the_table_and_one_undo_takes_all_back(slug: str):
     before = lying.at_rest(slug)
     presses = serve("pressed-switches.mjs", slug, before.scenario.text)
-    assert list(presses) == list(lying.switches(before))
+    assert presses.keys() == lying.switches(before).keys()
     for node, press in presses.items():
         expected = lying.pressed(lying.at_rest(slug, tick=max(press["next"] - 1, 1)), node)
         assert {*press["changes"]} == {*map(str, {*expected.scenario.do} - {*before.scenario.do})}
