@@ -269,10 +269,9 @@ class Bully(Protocol, parts=(display, lies, situation)):
             return None
         fields = (f"{one.id}.leader" for one in leaders)
         cells = {one.id: "elects itself" for one in leaders[:-1]} | {leaders[-1].id: "leads"}
-        said = _both(leaders)
-        if self.checks:  # explains why the verdict comes later than the second leader
-            said = f"{said.removesuffix('.')}, even after a round of leader checks."
-        return Violation(said, *fields, cells=cells)
+        # With checks, the verdict comes later than the second leader.
+        since = ", even after a round of leader checks" if self.checks else ""
+        return Violation(_both(leaders, since), *fields, cells=cells)
 
     @safety(
         "Once all elections have ended, no live node has a higher id than a leader",
@@ -321,5 +320,5 @@ class Bully(Protocol, parts=(display, lies, situation)):
     presets = PRESETS
 
 
-def _both(leaders: Sequence[Peer]) -> str:
-    return f"{listed([peer.title for peer in leaders])} lead at the same time."
+def _both(leaders: Sequence[Peer], since: str = "") -> str:
+    return f"{listed([peer.title for peer in leaders])} lead at the same time{since}."

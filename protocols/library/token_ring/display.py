@@ -57,7 +57,7 @@ def _name(number: str) -> str:
 
 def distinct_names(numbers: list[str]) -> list[str]:
     """As in the legend. Copies of one token differ only in their steps, so they keep these."""
-    names = ["original token" if _name(one) == "token" else _name(one) for one in numbers]
+    names = ["original token" if number_parts(one)[0] == 1 else _name(one) for one in numbers]
     return names if len({*names}) == len(names) else [f"token {one}" for one in numbers]
 
 
