@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import identity, is_second_copy
-from protocols.kernel.scenario.intervention import Delay, Deliver, Fire, FireRunning, Lag
+from protocols.kernel.scenario.intervention import Delay, Deliver, Lag
 from protocols.kernel.simulation.event import Event, channel_of
 from protocols.pictures.cut_links import is_partial, listed_links
 from protocols.pictures.event_labels import former_liars, hardware_note
@@ -138,9 +138,6 @@ def _nodes(run: Run) -> Iterator[MapNode]:
 def _node_faults(run: Run) -> dict[str | None, str]:
     """The latest fault of each node. A traitor remains one until it stops lying."""
     faults: dict[str | None, str] = {}
-    for one in run.scenario.do:
-        if isinstance(one, Fire | FireRunning):
-            faults[one[0].partition(".")[0]] = "timeout moved"
     for event in run.events:
         if event.kind == "clock-changed" and (note := hardware_note(event)):
             faults.setdefault(event.node, note.text)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from typing import NamedTuple
 
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
@@ -32,7 +32,7 @@ class Moment(NamedTuple):
     @property
     def is_intervention(self) -> bool:
         """Whether the user did this; its sentence is then bold."""
-        return self.sort in ("fault", "request")
+        return self.sort in ("fault", "timing", "request")
 
     @property
     def words(self) -> str:
@@ -67,14 +67,16 @@ class Story(NamedTuple):
 def read_story(run: Run, options: PictureOptions) -> Story:
     """That of the selected events. It reveals nothing later, not even a note."""
     selected, sent = selected_events(run, options), sender_notes(options)
-    told, notes = account_after(run, selected.stop), dict(sent.notes)
+    notes = dict(sent.notes)
+    told = account_after(run, selected.stop, notes)
     moments, stops = [], []
     for line in told.lines:
-        note = notes.pop(line.key, "") if line.number else ""
+        note = notes.pop(line.key, "")
         moments.append(Moment(line.number, line.sort, line.sentence, line.tick, line.seq, note))
         if line.sort not in ("verdict", "violation"):
             stops.append(moments[-1]._replace(text=_at_its_tick(run, line)))
-    stops += [one for one in event_moments(run, selected) if one.sort != "outcome" or not moments]
+    has_faults = any(one.number for one in moments)
+    stops += [o for o in event_moments(run, selected) if o.sort != "outcome" or not has_faults]
     added = []
     for key, note in sorted(notes.items(), key=lambda one: tick_of_key(one[0])):
         tick = tick_of_key(key)
@@ -88,7 +90,7 @@ def read_story(run: Run, options: PictureOptions) -> Story:
     title = sent.title
     if isinstance(options, DecisiveOptions):
         title = title or told.title
-        ticks = [one.tick for one in (*(moments or stops), *added)]
+        ticks = [one.tick for one in (*(moments if has_faults else stops), *added)]
         quiet = decisive_folds(run, selected.stop, ticks, quiet)
     return Story(title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
 
@@ -101,11 +103,12 @@ def _at_its_tick(run: Run, line: Line) -> str:
     return f"{onset_clause(run.scenario, begun)}."
 
 
-def account_after(run: Run, count: int) -> Told:
-    """The account of the first `count` events."""
+def account_after(run: Run, count: int, noted: Container[str] = ()) -> Told:
+    """The account of the first `count` events, with only those timings whose keys are `noted`."""
     told = account_of(run, count).at(run.events[count - 1].at) if count else NOTHING
-    lines = [one for one in told.lines if one.seq < count]
-    return told if lines == told.lines else told._replace(title="", lines=lines)
+    shown = [one for one in told.lines if one.sort != "timing" or one.key in noted]
+    lines = [one for one in shown if one.seq < count]
+    return told._replace(title=told.title if lines == shown else "", lines=lines)
 
 
 def event_moments(run: Run, numbers: range) -> Iterator[Moment]:

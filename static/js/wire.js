@@ -311,9 +311,11 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * A fault, or something that the faults above it have led to. It begins with the event `seq`.
  *
- * Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
- * a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
+ * Only a fault has a `number` (else 0). A timing is a moved timer or a chosen coin, and is shown
+ * only if it is new or has a note. Both have `changes`, which are their interventions and repairs,
+ * and a `key` that a sender's note can name. `word`, such as “Waiting now”, stands before the
  * `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+ * `warning` is the end of `detail`, where that says what the protocol does not tolerate.
  * `parts` is a `detail` that names faults, with their numbers as numbers.
  * `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
  * `is_over`: the situation no longer shows this problem. `is_unexpected`: the row of the first
@@ -321,7 +323,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * @typedef {object} AccountLine
  * @property {string} key
- * @property {"fault"|"outcome"|"problem"|"violation"|"verdict"} sort
+ * @property {"fault"|"timing"|"outcome"|"problem"|"violation"|"verdict"} sort
  * @property {number} number
  * @property {string} word
  * @property {string} text
@@ -333,6 +335,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} find_harm
  * @property {boolean} [is_over]
  * @property {boolean} [is_unexpected]
+ * @property {string} [warning]
  * @property {(string|number)[]} [parts]
  */
 

@@ -246,9 +246,11 @@ class Repair(TypedDict):
 class AccountLine(TypedDict):
     """A fault, or something that the faults above it have led to. It begins with the event `seq`.
 
-    Only a fault has a `number` (else 0), `changes`, which are its interventions and its repair, and
-    a `key` that a sender's note can name. `word`, such as Waiting or Survived, stands before the
+    Only a fault has a `number` (else 0). A timing is a moved timer or a chosen coin, and is shown
+    only if it is new or has a note. Both have `changes`, which are their interventions and repairs,
+    and a `key` that a sender's note can name. `word`, such as “Waiting now”, stands before the
     `text`, and `detail` after it; each may be empty. A verdict is no stop of Watch.
+    `warning` is the end of `detail`, where that says what the protocol does not tolerate.
     `parts` is a `detail` that names faults, with their numbers as numbers.
     `find_harm`: the protocol does not tolerate this traitor, but no property shows that yet.
     `is_over`: the situation no longer shows this problem. `is_unexpected`: the row of the first
@@ -256,7 +258,7 @@ class AccountLine(TypedDict):
     """
 
     key: str
-    sort: Literal["fault", "outcome", "problem", "violation", "verdict"]
+    sort: Literal["fault", "timing", "outcome", "problem", "violation", "verdict"]
     number: int
     word: str
     text: str
@@ -268,6 +270,7 @@ class AccountLine(TypedDict):
     find_harm: bool
     is_over: NotRequired[bool]
     is_unexpected: NotRequired[bool]
+    warning: NotRequired[str]
     parts: NotRequired[list[str | int]]
 
 

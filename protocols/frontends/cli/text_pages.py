@@ -190,6 +190,7 @@ def summary(finished: Run, width: int, run: str) -> Rows:
     told = account_after(finished, len(finished.events))
     if told.lines:
         yield Row("")
+    if told.title:
         yield from paragraph(told.title, width, 0, "head")
     for line in told.lines:
         lead = f"({line.number}) " if line.number else " " * 4

@@ -107,8 +107,10 @@ def fault_rows(run: Run, explained: int, sent: int, max_events: int) -> AccountP
     if max_events and is_tick_whole(run, sent):
         account = account_of(run, sent)
         if account.part(tick, tick, max_events)["last"] == tick:
-            rows = [one for one in account.at(tick).lines if one.number and one.seq < sent]
-            lines = [line_json(one._replace(detail="", find_harm=False)) for one in rows]
+            rows = [one for one in account.at(tick).lines if one.key and one.seq < sent]
+            lines = [
+                line_json(one._replace(detail="", warning="", find_harm=False)) for one in rows
+            ]
             change = {"tick": 0, "title": "", "keep": 0, "lines": lines, "causes": []}
             part = {"first": 0, "last": tick, "changes": [change]}
             return AccountProgress(part, tick + 1, explaining=False)

@@ -12,7 +12,7 @@ from typing import Final, Literal, NamedTuple
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.simulation.event import Event
-from protocols.story.facts.faults import RunFault
+from protocols.story.facts.faults import Incident, RunFault
 
 BLOCKED: Final = ("Waiting", "Stuck")
 SEVERITY: Final = (*BLOCKED, "Inconsistent", "Lost", "Broken")
@@ -64,7 +64,7 @@ class Finding(NamedTuple):
     be of another kind, or at fewer nodes. Each of `others` would give a problem too, and each of
     `obstacles`, which are among them, one that stays. `remaining` is the word of the problem that
     is left without the causes. The faults in `kept` were in every replay. `tried` says which were
-    left out in turn; with "none" there are no sets.
+    left out in turn; with "none" there are no sets. Without the `timings`, the problem is gone.
     """
 
     at: int
@@ -78,6 +78,7 @@ class Finding(NamedTuple):
     involved: Sequence[int] = ()
     kept: FaultSet = frozenset()
     foreseen: str = ""  # the sentence of a problem that only a new request would have
+    timings: Sequence[Incident] = ()
 
     @property
     def causes(self) -> list[int]:
@@ -169,6 +170,8 @@ class Row(NamedTuple):
 class Group(NamedTuple):
     """Faults that act at the same time, and what they did together.
 
+    A run that has only timings has one group without rows, for its problems.
+
     `goes_on`: the run has done what it would do without the group, and has no problem ahead;
     `progress` is a step that shows it, or one that nodes take despite a lasting problem.
     `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
@@ -213,10 +216,11 @@ class Group(NamedTuple):
 
 
 class Account(NamedTuple):
-    """All faults up to one tick, in their groups."""
+    """All faults up to one tick, in their groups, and the moved timers and chosen coins."""
 
     faults: Sequence[RunFault]
     groups: Sequence[Group]
+    timings: Sequence[Incident]
 
 
 class Claim(Enum):

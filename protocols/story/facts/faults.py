@@ -20,7 +20,7 @@ Started = tuple[Onset, do.Intervention]
 
 
 class Incident(NamedTuple):
-    """A fault that interventions make. `parts` has the fault first, then its repair or its lies.
+    """A fault or a timing. `parts` has its intervention first, then its repair or its lies.
 
     `until` is the tick at which it ended, or None while it lasts.
     """
@@ -28,6 +28,11 @@ class Incident(NamedTuple):
     parts: tuple[do.Intervention, ...]
     onset: Onset
     until: int | None
+
+    @property
+    def is_timing(self) -> bool:
+        """A moved timer or a chosen coin is no fault: like a request, it sets the stage."""
+        return isinstance(self.parts[0], do.Fire | do.FireRunning | do.Choose)
 
 
 class Setting(NamedTuple):
@@ -56,6 +61,11 @@ def kind_of_fault(protocol: Protocol, fault: RunFault) -> str:
             return do.kind_of(fault.parts[0])
 
 
+def exceeds_budget(protocol: Protocol, timing: Incident) -> bool:
+    """Whether it moves a timer, although the protocol's guarantees rest on its timers."""
+    return not isinstance(timing.parts[0], do.Choose) and Fault.TIMER not in protocol.budget().free
+
+
 def link_parts(fault: RunFault) -> list[str]:
     """Its interventions as a link writes them, or the key of a setting."""
     return [fault.key] if isinstance(fault, Setting) else [str(one) for one in fault.parts]
@@ -73,7 +83,7 @@ def started(scenario: Scenario, effective: Mapping[str, Onset]) -> list[Started]
 
 
 def incidents(known: list[Started], now: int) -> list[Incident]:
-    """Requests are no faults. A heal belongs to each partition that it ends."""
+    """Requests are none. A heal belongs to each partition that it ends."""
     found: list[Incident] = []
     for onset, one in known:
         ended = [at for at, old in enumerate(found) if _belongs_to(old, one)]

@@ -11,6 +11,7 @@ from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.scenario.intervention import Cut, Pause, Twin
 from protocols.story.facts.account import FaultSet, Finding, united
+from protocols.story.facts.faults import Incident, exceeds_budget
 from protocols.story.readers.journal import Shown
 from protocols.story.readers.situation import TOLERANCE_TICKS, ProblemKey
 from protocols.story.replay.history import NEVER, History
@@ -44,9 +45,11 @@ def minimal_sets(
 class Inquiry:
     """The causes of the problem that is shown at the end of a history."""
 
-    def __init__(self, history: History, shown: Shown) -> None:
+    def __init__(self, history: History, shown: Shown, omitted: Sequence[Incident] = ()) -> None:
+        """The `omitted` timings are in none of its replays."""
         assert shown.question
         self._history, self._shown, self._problem = history, shown, shown.question.problem
+        self._omitted = tuple(omitted)
         self._is_at_end = shown.question.is_at_end
         self._first = max(history.last_change, history.now - TOLERANCE_TICKS)
         self._last = history.now + TOLERANCE_TICKS
@@ -56,6 +59,31 @@ class Inquiry:
 
         For a violation only the `survived` ones stay: any other may have prepared it.
         """
+        found = self._of_faults(group, survived)
+        try:
+            return self._with_timings(found) if found.sets else found
+        except Unanswered:
+            return found if found.causes else Finding(found.at, found.faults, "none")
+
+    def _with_timings(self, found: Finding) -> Finding:
+        """Beside a fault, a timing counts only if the protocol does not tolerate it."""
+        history, faults = self._history, found.kept.union(found.causes)
+        protocol = history.scenario.protocol
+        doubted = [o for o in history.timings if not found.causes or exceeds_budget(protocol, o)]
+
+        def stays_without(timings: Sequence[Incident]) -> bool:
+            return Inquiry(history, self._shown, timings)._gives_it(faults)
+
+        if not doubted:
+            return found
+        if history.length - doubted[0].onset.event > MANY_FAULTS_EVENTS_MAX:
+            raise Unanswered
+        if stays_without(doubted):
+            return found
+        needed = [o for o in doubted if len(doubted) <= FAULTS_MAX and not stays_without([o])]
+        return found._replace(timings=needed if needed and not stays_without(needed) else doubted)
+
+    def _of_faults(self, group: FaultSet, survived: Iterable[int]) -> Finding:
         history = self._history
         if not history.faults:
             return Finding(history.now, (), "all", [frozenset()])
@@ -90,13 +118,7 @@ class Inquiry:
 
     def _among(self, doubted: FaultSet) -> Finding:
         history, kept = self._history, self._history.everything - doubted
-
-        def gives_it(some: FaultSet) -> bool:
-            # Another problem with the same word must not be told as “also without any fault”.
-            is_faulty = bool(kept | some)
-            return (is_faulty and self._has_word(kept | some)) or self._has_kind(kept | some)
-
-        sets = enough = minimal_sets(history, doubted, gives_it)
+        sets = enough = minimal_sets(history, doubted, lambda some: self._gives_it(kept | some))
         preferences: Sequence[Callable[[FaultSet], bool]] = (
             lambda some: self._is_violation or bool(self._at(kept | some, history.now)),
             lambda some: self._has_kind(kept | some),
@@ -142,10 +164,16 @@ class Inquiry:
 
     def _replay(self, faults: FaultSet) -> Replay:
         planned = None if self._is_violation else NEVER
-        return self._history.replay(faults, self._first, planned, ends=self._is_at_end)
+        return self._history.replay(
+            faults, self._first, planned, ends=self._is_at_end, omitted=self._omitted
+        )
 
     def _at(self, faults: FaultSet, tick: int) -> ProblemKey | None:
         return self._replay(faults).at(ticks_max if self._is_at_end else tick).problem
+
+    def _gives_it(self, faults: FaultSet) -> bool:
+        """Another problem with the same word must not be told as “also without any fault”."""
+        return (bool(faults) and self._has_word(faults)) or self._has_kind(faults)
 
     def _has_word(self, faults: FaultSet) -> bool:
         """Whether it violates the property, or has the same word now or from a little later on."""
@@ -164,7 +192,7 @@ class Inquiry:
     def _nearby(self, faults: FaultSet) -> Iterator[ProblemKey | None]:
         yield self._at(faults, self._first)
         if not self._is_at_end:
-            first = self._first + (faults != self._history.everything)
+            first = self._first + (faults != self._history.everything or bool(self._omitted))
             for tick in self._replay(faults).between(first, self._last):
                 yield from tick.problems
 

@@ -62,7 +62,7 @@ class Finder:
     def __init__(self, source: Source, results: dict[tuple[Any, ...], Any]) -> None:
         self._source, self.results = source, results
         whole = History(source, ticks_max)
-        ends = [whole.end_of(one) or 0 for one in whole.everything]
+        ends = [whole.end_of(one) or 0 for one in whole.everything] + whole.moved_timeouts
         onsets = (onset.tick for onset, _ in source.known)
         self._changes = sorted({0, *ends, *onsets, *(one.at for one in source.journal)})
         self._histories: dict[int, History] = {}
@@ -80,7 +80,10 @@ class Finder:
         history, starts = self._history(now), self._starts(now)
         closed = [self._closed(history.faults[b].onset.tick - 1, a) for a, b in pairwise(starts)]
         groups = [*closed, *(self._group(now, one, is_closed=False) for one in starts[-1:])]
-        return Account(history.faults, groups)
+        if history.timings and not groups:
+            episodes = self._episodes(now, history.timings[0].onset.tick)
+            groups = [Group((), episodes)] if episodes else []
+        return Account(history.faults, groups, history.timings)
 
     def causes(self, shown: Shown, now: int) -> Finding:
         """Of a problem that is shown at some event of the tick `now`."""

@@ -54,7 +54,9 @@ class History:
         self._known, self._journal = known, journal
         self._made = [one for one in known if not isinstance(one[1], do.Request)]
         self.requests = [one for _, one in known if isinstance(one, do.Request)]
-        self.faults: list[RunFault] = [*source.settings, *incidents(self._made, now)]
+        made = incidents(self._made, now)
+        self.timings = [one for one in made if one.is_timing]
+        self.faults: list[RunFault] = [*source.settings, *(o for o in made if not o.is_timing)]
         self.everything = frozenset(range(len(self.faults)))
         self.length = max([0, *(one.event for one, _ in known), *(one.seq for one in journal[-1:])])
         self._variants: dict[object, Variant] = {}
@@ -130,10 +132,15 @@ class History:
         match found.parts:
             case [do.Delay(_, ticks)]:
                 return found.onset.tick + ticks + self.scenario.network.hi
-            case [do.Deliver(_, at) | do.Fire(_, at)]:
+            case [do.Deliver(_, at)]:
                 return max(found.onset.tick, at)
             case _:
                 return found.until
+
+    @property
+    def moved_timeouts(self) -> list[int]:
+        """The ticks to which timers were moved, which may be to come."""
+        return [one.at for _, one in self._made if isinstance(one, do.Fire)]
 
     @cached_property
     def last_change(self) -> int:
@@ -148,7 +155,7 @@ class History:
         One begins with each fault, its first message and its end, with the next request during a
         fault, and with the next end of a problem. So a fault that lasts causes no lasting work.
         """
-        changes = {onset.tick for onset, _ in self._made}
+        changes = {onset.tick for onset, _ in self._made}.union(self.moved_timeouts)
         for number, fault in enumerate(self.faults):
             hit, end = next(iter(self.hits[number]), None), self.end_of(number)
             changes |= {fault.onset.tick, *([hit.at] if hit else ()), *([end] if end else ())}
@@ -179,15 +186,18 @@ class History:
         also: do.Intervention | None = NEVER,
         *,
         ends: bool = False,
+        omitted: tuple[Incident, ...] = (),
     ) -> Replay:
-        """With all requests, these faults and `also`. It knows the ticks from `since` on.
+        """With these faults, `also`, all requests, and the timings that are not `omitted`.
 
+        It knows the ticks from `since` on.
         Some properties are judged only once nothing is planned, and would hide other problems; so
         by default something is. With `ends`, the replay is judged at the run's end.
         """
         source = self.source
-        if (key := (kept, also, ends)) not in self._variants:
+        if (key := (kept, also, ends, omitted)) not in self._variants:
             scenario, wanted = self.scenario, dict(self._requests_by_text)
+            wanted |= {str(o.parts[0]): o.parts[0] for o in self.timings if o not in omitted}
             for number, fault in enumerate(self.faults):
                 if number in kept:
                     wanted |= {str(one): one for one in fault.parts}

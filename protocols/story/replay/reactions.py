@@ -279,6 +279,7 @@ class Comparison:
         protocol = self._history.scenario.protocol
         budget, before = protocol.budget(), self._other.at(self._onset - 1).used
         used = {kind: n - before.get(kind, 0) for kind, n in self._real.at(self._now).used.items()}
+        used[Fault.TIMER] = self._real.at(self._now).used.get(Fault.TIMER, 0)  # of no group
         parts = (part for row in self._group.rows for part in self._history.faults[row.fault].parts)
         hits = [
             (str(p[0]), MENU.get(kind_of(p)) or Fault.TRAITOR) for p in parts if hasattr(p, "node")

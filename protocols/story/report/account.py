@@ -9,6 +9,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property
+from heapq import merge
 from itertools import takewhile
 from math import inf
 from operator import eq
@@ -18,14 +19,14 @@ from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.story.facts.account import Account, Finding, Group
 from protocols.story.facts.fault_moments import fault_moments
-from protocols.story.facts.faults import Setting, link_parts, settings, started
+from protocols.story.facts.faults import RunFault, Setting, incidents, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
 from protocols.story.readers.journal import Shown
 from protocols.story.replay.finder import Finder
 from protocols.story.replay.history import Source
 from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
 from protocols.story.report.way_out import way_out
-from protocols.story.words.account import Line, group_lines
+from protocols.story.words.account import Line, group_lines, timing_line
 from protocols.story.words.causes import cause_line, causes_by_name
 from protocols.story.words.faults import REPAIR_LABELS
 from protocols.story.words.title import title_of
@@ -154,7 +155,10 @@ class RunAccount:
             source = Source(run, self._settings, known, journal, self._snapshots, self._replays)
             self._finder = basis, Finder(source, self._results)
             moments = fault_moments(scenario, begun)
-            self._keys = {one.setting or str(one.parts[0]): one.key for one in moments}
+            made: list[RunFault] = [*self._settings, *incidents(known, world.now)]
+            # In the keys of released links, timings count as faults do.
+            self._keys = {link_parts(o)[0]: f"{o.onset.tick}n{n}" for n, o in enumerate(made, 1)}
+            self._keys |= {one.setting or str(one.parts[0]): one.key for one in moments}
         if is_new_question:
             self._replays.trim(has_problem=True)
         self._replays.allowance, self._replays.onsets = allowance, self._finder[1].onsets
@@ -167,16 +171,19 @@ class RunAccount:
             if (basis := (closed, account.faults)) != self._closed[0]:
                 self._closed = basis, list(self._lines(account, closed))
             lines = [*self._closed[1], *self._lines(account, latest)]
+            timings = (self._keyed(timing_line(self._live.scenario, o), o) for o in account.timings)
+            lines = list(merge(lines, timings, key=lambda one: (one.tick, one.seq)))
             self._worded = account, Told(0, title, lines, [])
         return self._worded[1]
 
     def _lines(self, account: Account, groups: Iterable[Group]) -> Iterator[Line]:
-        """A row has the key under which released links hold a note on its fault."""
         for group in groups:
             for line in group_lines(self._live.scenario, account, group):
-                name = link_parts(account.faults[line.number - 1])[0]
-                key = self._keys.get(name, f"{line.tick}n{line.number}")
-                yield line._replace(key=key) if line.number else line
+                yield self._keyed(line, account.faults[line.number - 1]) if line.number else line
+
+    def _keyed(self, line: Line, subject: RunFault) -> Line:
+        """With the key under which released links hold a note on it."""
+        return line._replace(key=self._keys[link_parts(subject)[0]])
 
     def _causes(self, shown: Shown, finding: Finding) -> Json:
         assert shown.question
@@ -211,6 +218,6 @@ def line_json(line: Line) -> Json:
     label = REPAIR_LABELS.get(line.repair.partition(":")[0])
     repair = label and {"label": label, "do": [line.repair]}
     made = line._asdict() | {"changes": list(line.changes), "repair": repair}
-    optional = {key: made.pop(key) for key in ("is_over", "is_unexpected")}
+    optional = {key: made.pop(key) for key in ("is_over", "is_unexpected", "warning")}
     optional["parts"] = list(made.pop("parts"))
     return made | {key: value for key, value in optional.items() if value}

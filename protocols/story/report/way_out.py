@@ -13,9 +13,10 @@ from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.scenario import intervention as do
 from protocols.story.facts.account import FaultSet, Finding, united
-from protocols.story.facts.faults import RunFault, Setting, kind_of_fault, link_parts
+from protocols.story.facts.faults import Incident, RunFault, Setting, kind_of_fault, link_parts
 from protocols.story.readers.situation import way_out_json
 from protocols.story.words.faults import nodes_named
+from protocols.story.words.title import counted_by_kind
 
 Json = dict[str, Any]
 USUAL_STATE: Final = "Start from the usual state"
@@ -51,6 +52,8 @@ def _ways_out(
 ) -> Iterator[Json]:
     """The mildest first: a repair, then one change that removes the problem, then all changes."""
     faults = finding.faults
+    if finding.timings and not finding.causes:
+        yield _undo_timings(protocol, finding.timings)
     sets = [*finding.sets, *finding.obstacles] or [frozenset(range(len(faults)))]
     named = united(sets)
 
@@ -85,3 +88,10 @@ def _undo(protocol: Protocol, removed: Sequence[RunFault], faults: Sequence[RunF
     texts = (str(part) for one in removed for part in one.parts)
     remove = [text for text in dict.fromkeys(texts) if text not in kept]  # a heal may be shared
     return way_out_json(WayOut(label, parameters=parameters)) | {"remove": remove}
+
+
+def _undo_timings(protocol: Protocol, timings: Sequence[Incident]) -> Json:
+    button = _undo(protocol, timings, timings)
+    return (
+        button | {"label": f"Undo {counted_by_kind(protocol, timings)}"} if timings[1:] else button
+    )

@@ -17,20 +17,22 @@ from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, lie_named
 from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
+from protocols.story.facts.fault_moments import FaultMoment
 from protocols.story.facts.faults import Incident, RunFault, Setting, repair_for
 from protocols.story.facts.guesses import in_plural
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
 from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
 from protocols.story.words.lies import lie_clause, strategy_title
-from protocols.story.words.tolerance import fault_warning
+from protocols.story.words.onsets import onset_clause
+from protocols.story.words.tolerance import fault_warning, timing_warning
 from protocols.story.words.twins import TWO_COPIES, why_no_effect
 
 INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
 
 
 class Line(NamedTuple):
-    """A fault, or something that the faults above it have led to."""
+    """A fault, a timing, or something that the faults above it have led to."""
 
     sort: str
     seq: int
@@ -46,6 +48,7 @@ class Line(NamedTuple):
     find_harm: bool = False
     is_over: bool = False
     is_unexpected: bool = False
+    warning: str = ""
 
     def with_causes(self, parts: Parts) -> Line:
         """With these as its detail."""
@@ -55,8 +58,16 @@ class Line(NamedTuple):
     def sentence(self) -> str:
         """All of it as plain text."""
         head = ": ".join(filter(None, (self.word, self.text)))
-        is_open = self.sort == "fault" or not self.text
+        is_open = self.sort in ("fault", "timing") or not self.text
         return f"{head}{'.' * is_open} {self.detail}".rstrip()
+
+
+def timing_line(scenario: Scenario, timing: Incident) -> Line:
+    """For a moved timer or a chosen coin."""
+    text = onset_clause(scenario, FaultMoment(*timing.onset, timing.parts))
+    warning = timing_warning(scenario.protocol, [timing])
+    changes = [str(one) for one in timing.parts]
+    return Line("timing", *timing.onset, text, detail=warning, changes=changes, warning=warning)
 
 
 def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[Line]:
@@ -68,6 +79,9 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     protocol, faults = scenario.protocol, account.faults
     rows = [_row(scenario, account, group, one) for one in group.rows]
     lines = [line for one in group.episodes for line in _episode(protocol, one)]
+    if not rows:
+        yield from lines
+        return
     does_last = lines and group.episodes[-1].end is None and not group.episodes[-1].broken
     lasting = lines[-1] if does_last else None
 
@@ -87,7 +101,7 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
         yield Line("verdict", *last, text, word, detail)
     if group.blockers:
         line = Line("verdict", *last, f"If a new request came: {group.blockers.foreseen}")
-        yield line.with_causes(causes_by_number(group.blockers))
+        yield line.with_causes(causes_by_number(protocol, group.blockers))
 
 
 def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
@@ -162,11 +176,11 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
     """While the problem lasts, the situation has its sentence, or that of another violation."""
     is_worse = one.broken and one.finding.remaining == "Broken"
     causes = causes_by_number(
-        one.finding if is_worse else one.finding._replace(others=()), one.word
+        protocol, one.finding if is_worse else one.finding._replace(others=()), one.word
     )
     is_over, when = one.end is not None, f"at tick {one.at}"
     if one.broken:
-        violated = f"“{_title(protocol, one.broken)}” is violated. "
+        violated = f"“{_title(protocol, one.broken)}” is violated." + " " * bool(causes)
         text = one.text if is_over or one.has_changed else ""
         yield Line("violation", one.seq, one.at, text, f"Broken {when}").with_causes(
             (violated, *causes)
@@ -186,7 +200,7 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
         when = f"since tick {one.at}" if _has_onset(one) else "now"
         place = (one.latest_seq, one.latest.at) if one.has_new_causes else (one.seq, one.at)
         line = Line("problem", *place, "", f"{one.word} {when}")
-        yield line.with_causes(causes_by_number(one.latest, one.word))
+        yield line.with_causes(causes_by_number(protocol, one.latest, one.word))
 
 
 def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
@@ -226,6 +240,7 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         repair=repair_for(protocol, fault),
         find_harm=is_excess and _may_find_harm(protocol, account),
         is_unexpected=is_liar and bool(warning),
+        warning=warning,
     )
 
 
@@ -291,7 +306,7 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
             said = clauses(protocol, [fault])[0]
     if isinstance(first, do.Delay):
         when = f" by {quantity(first.ticks, 'tick')} (sent at tick {at})"
-    elif isinstance(first, do.Deliver | do.Fire):
+    elif isinstance(first, do.Deliver):
         when = f" (to tick {first.at})"
     held = dict(row.held)
     if (node := getattr(first, "node", "")) in held:

@@ -17,8 +17,10 @@ from protocols.kernel.scenario.validation import MENU
 from protocols.story.facts.account import FaultSet, Finding, united
 from protocols.story.facts.faults import Incident, RunFault, Setting, kind_of_fault
 from protocols.story.words.faults import clauses, nodes_named, setting_clause
+from protocols.story.words.title import counted_by_kind
+from protocols.story.words.tolerance import timing_warning
 
-CLAUSES_LISTED_MAX: Final = 4
+TIMINGS_NAMED_MAX: Final = 2
 HARMS: Final = {
     "Waiting": "a wait",
     "Stuck": "a standstill",
@@ -39,14 +41,17 @@ def plain(parts: Parts) -> str:
     return "".join(map(str, parts))
 
 
-def causes_by_number(finding: Finding, word: str = "") -> Parts:
-    """“Cause: 2 and 3 together.”"""
-    return _parts(_main_causes(finding) + _further(finding, word, _numbers))
+def causes_by_number(protocol: Protocol, finding: Finding, word: str = "") -> Parts:
+    """“Cause: 2 and 3 together.” Empty if no cause is known."""
+    said = _main_causes(finding) + _further(finding, word, _numbers) + _timings(protocol, finding)
+    return _parts(said.lstrip()) if said else ()
 
 
 def cause_line(protocol: Protocol, finding: Finding, word: str) -> Parts:
     """“Cause: 2 the partition and 3 the crash of S4.” It says as much as fits on one line."""
-    if not finding.faults or finding.tried == "none":  # the account says that they are unknown
+    if finding.timings and not finding.causes:
+        return (f"Cause: {counted_by_kind(protocol, finding.timings)}.",)
+    if not finding.faults or finding.tried == "none":
         return ()
     options = [_main_causes(finding)]
     if finding.causes and not finding.sets[1:]:
@@ -77,10 +82,9 @@ def _name(protocol: Protocol, fault: RunFault) -> str:
 
 
 def _main_causes(finding: Finding) -> str:
-    if finding.tried == "none":
-        return "Parley cannot tell which faults cause this."
     if not finding.causes:
-        return NEEDS_NO_FAULT
+        needs_none = finding.faults and finding.sets and not finding.timings
+        return NEEDS_NO_FAULT if needs_none else ""
     if finding.is_shared:
         return f"{_heading(finding)}: {_numbers(finding.causes)}, each in part."
     return f"{_heading(finding)}: {_sets(finding.sets)}."
@@ -96,12 +100,8 @@ def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
         said = (setting_clause(scenario, one.key) for one in some if isinstance(one, Setting))
         return [*said, *clauses(scenario.protocol, made)]
 
-    if finding.tried == "none":
-        said = named(sorted(range(len(faults)), key=lambda one: faults[one].until is None))
-        heading = "Faults so far" if len(said) <= CLAUSES_LISTED_MAX else "Some faults so far"
-        return f"{heading}: {'; '.join(said[-CLAUSES_LISTED_MAX:])}."
     if not causes:
-        return NEEDS_NO_FAULT if faults else ""
+        return _main_causes(finding) or _timings(scenario.protocol, finding).lstrip()
     # One list of two different sets would read as if all of its faults were needed.
     is_each_enough = all(len(one) == 1 for one in sets)
     are_two = len(sets) == 2 and not is_each_enough
@@ -114,7 +114,17 @@ def causes_by_name(scenario: Scenario, finding: Finding, word: str) -> str:
     if are_two:
         sentence += f" Another cause: {', and '.join(named(sorted(sets[1])))}."
     sentence += _further(finding, word, lambda some: "; ".join(named(some)))
+    sentence += _timings(scenario.protocol, finding)
     return sentence + _too_many(scenario.protocol, [p for n in causes for p in faults[n].parts[:1]])
+
+
+def _timings(protocol: Protocol, finding: Finding) -> str:
+    if not (timings := finding.timings):
+        return ""
+    are_many = len(timings) > TIMINGS_NAMED_MAX
+    said = counted_by_kind(protocol, timings) if are_many else "; ".join(clauses(protocol, timings))
+    heading = "Also needed" if finding.causes else "Cause"
+    return f" {heading}: {said}. {timing_warning(protocol, timings)}".rstrip()
 
 
 def _heading(finding: Finding) -> str:

@@ -57,19 +57,20 @@ def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
         "part": "part of " * bool(account.groups[-1].progress),
         "when": f"up to tick {min(ends)}" if ends else "so far",
     }
-    nouns = _counted(protocol, (account.faults[one] for one in faults))
+    nouns = counted_by_kind(protocol, (account.faults[one] for one in faults))
     counted = _several(len(faults), "fault", "faults")
     if faults[1:] and kind_of_fault(protocol, account.faults[faults[0]]) == MUTATION:
         # Without the bug, the title would blame the correct protocol.
         others = _several(len(faults) - 1, "fault", "faults")
-        counted = f"{_counted(protocol, account.faults[:1])} and {others}"
+        counted = f"{counted_by_kind(protocol, account.faults[:1])} and {others}"
     for name in (protocol.title, "the protocol"):
         for named in (nouns, counted):
             for what in (*broken, ""):
                 yield form.format(name=name, what=what, faults=named, **parts)
 
 
-def _counted(protocol: Protocol, faults: Iterable[RunFault]) -> str:
+def counted_by_kind(protocol: Protocol, faults: Iterable[RunFault]) -> str:
+    """“two crashes and a partition”."""
     words = (FAULT_WORDS[kind_of_fault(protocol, one)] for one in faults)
     kinds = Counter((one.noun, one.nouns) for one in words)
     return listed(_several(count, *nouns) for nouns, count in kinds.items())

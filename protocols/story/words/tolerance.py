@@ -20,7 +20,7 @@ from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import listed, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.validation import MENU
-from protocols.story.facts.faults import RunFault
+from protocols.story.facts.faults import Incident, RunFault, exceeds_budget
 from protocols.story.words.lies import assumes_no_traitors
 
 # Faults of messages, the worst first; with partitions, these are all faults of a network.
@@ -134,6 +134,12 @@ def fault_warning(protocol: Protocol, faults: Sequence[RunFault], blamed: Collec
     return (
         f"That made {quantity(len(faulty), 'faulty node')}; the protocol tolerates {budget.nodes}."
     )
+
+
+def timing_warning(protocol: Protocol, timings: Sequence[Incident]) -> str:
+    """A sentence if one of them goes beyond what the protocol tolerates."""
+    is_excess = any(exceeds_budget(protocol, one) for one in timings)
+    return "Some guarantees assume that every timer fires on time." if is_excess else ""
 
 
 def _of_turns(protocol: Protocol, turns: Sequence[do.Intervention]) -> str:

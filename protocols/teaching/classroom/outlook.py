@@ -70,9 +70,11 @@ class Outlook:
         traitors = {one.node for _, one in self.events("node-turned")}
         self._honest = [one for one in self.protocol.places if one not in traitors]
         known = [s for s in started(run.scenario, run.world.effective) if s[0].event < self.end]
-        faults: list[RunFault] = [*settings(run.scenario), *incidents(known, ticks_max)]
+        made = incidents(known, ticks_max)
+        faults: list[RunFault] = [*settings(run.scenario), *(o for o in made if not o.is_timing)]
         since = self.now - RECENT_TICKS
         self.faults = [one for one in faults if one.until is None or self.end_of(one) >= since]
+        self.timings = [one for one in made if one.is_timing and one.onset.tick >= since]
         self.last_fault = next(iter(self.faults[-1].parts), None) if self.faults else None
 
     def named(self, *nodes: str) -> str:

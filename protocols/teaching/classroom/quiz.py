@@ -168,7 +168,7 @@ def _premise(ahead: Outlook, characters_max: int) -> list[str]:
             said.append((request.seq, f"{ahead.told(request)}."))
         elif request.seq >= ahead.count:
             said.append((request.seq, f"{ahead.told(request)} at tick {ahead.at(request)}."))
-    parts = {str(part) for one in ahead.faults for part in one.parts}
+    parts = {str(part) for one in (*ahead.faults, *ahead.timings) for part in one.parts}
     for fault in fault_moments(scenario, {one: ahead.run.world.effective[one] for one in parts}):
         is_timed = fault.tick > ahead.now and str(fault.parts[0]).endswith(f"@{fault.tick}")
         when = f" at tick {fault.tick}" if is_timed else ""
