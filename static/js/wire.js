@@ -293,7 +293,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * @typedef {object} Causes
  * @property {number} asked
- * @property {"all"|"latest"|"none"} tried
+ * @property {"all"|"latest"|"bug"|"none"} tried
  * @property {string[][]} faults
  * @property {string} text
  * @property {(string|number)[]} parts

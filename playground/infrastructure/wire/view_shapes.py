@@ -229,7 +229,7 @@ class Causes(TypedDict):
     """
 
     asked: int
-    tried: Literal["all", "latest", "none"]
+    tried: Literal["all", "latest", "bug", "none"]
     faults: list[list[str]]
     text: str
     parts: list[str | int]

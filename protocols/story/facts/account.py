@@ -69,7 +69,7 @@ class Finding(NamedTuple):
 
     at: int
     faults: Sequence[RunFault]
-    tried: Literal["all", "latest", "none"]
+    tried: Literal["all", "latest", "bug", "none"]
     sets: Sequence[FaultSet] = ()
     others: Sequence[FaultSet] = ()
     obstacles: Sequence[FaultSet] = ()

@@ -25,6 +25,8 @@ FEW_FAULTS_EVENTS_MAX: Final = 400_000
 play have 24,000, and three faults have eight subsets"""
 MANY_FAULTS_EVENTS_MAX: Final = 64_000
 """the same for more than FEW_FAULTS, so that a long lecture gets its causes within a second"""
+BUG: Final = 0
+"""the place of a deliberate bug among the faults"""
 WORSE: Final = {"Waiting": "Stuck", "Lost": "Broken"}
 
 
@@ -60,10 +62,27 @@ class Inquiry:
         For a violation only the `survived` ones stay: any other may have prepared it.
         """
         found = self._of_faults(group, survived)
+        with suppress(Unanswered):
+            found = self._with_bug(found)
         try:
             return self._with_timings(found) if found.sets else found
         except Unanswered:
             return found if found.causes else Finding(found.at, found.faults, "none")
+
+    def _with_bug(self, found: Finding) -> Finding:
+        """One replay without a deliberate bug shows its part, however many faults there are."""
+        history, protocol = self._history, self._history.scenario.protocol
+        is_explained = BUG in found.causes or (found.sets and not self._is_violation)
+        is_too_long = history.length > MANY_FAULTS_EVENTS_MAX
+        if protocol.mutation not in protocol.mutations or is_explained or is_too_long:
+            return found
+        others = history.everything - {BUG}
+        if not self._gives_it(others):
+            return Finding(found.at, found.faults, "bug", [frozenset({BUG})], kept=others)
+        broken = {name for one in self._nearby(others) if one for name in one.broken}
+        if found.causes and BUG not in found.further and not broken >= {*self._problem.broken}:
+            return found._replace(involved=sorted({BUG, *found.involved}))
+        return found
 
     def _with_timings(self, found: Finding) -> Finding:
         """Beside a fault, a timing counts only if the protocol does not tolerate it."""

@@ -128,7 +128,7 @@ def _timings(protocol: Protocol, finding: Finding) -> str:
 
 
 def _heading(finding: Finding) -> str:
-    return "Cause" if finding.tried == "all" else "Latest cause"
+    return "Latest cause" if finding.tried == "latest" else "Cause"
 
 
 def _further(finding: Finding, word: str, named: Callable[[Sequence[int]], str]) -> str:
