@@ -76,7 +76,11 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     shapes = [
         *_title(story.title, theme),
         *moved(diagram, 0, top, 1),
-        *(_column(state, listed, left, (top, bottom - 8), theme) if left < WIDTH else ()),
+        *(
+            _column(state, listed, story.warned, left, (top, bottom - 8), theme)
+            if left < WIDTH
+            else ()
+        ),
         *stacked(guilt, like._replace(fill=theme.traitor, bold=True), pitch),
         *stacked(lines, like._replace(y=like.y + len(guilt) * pitch), pitch),
         *_situation(situation, theme),
@@ -106,6 +110,7 @@ def _title(title: str, theme: Theme) -> Iterator[Shape]:
 def _column(
     state: ViewState | None,
     moments: Sequence[Moment],
+    warned: frozenset[int],
     left: float,
     span: tuple[float, float],
     theme: Theme,
@@ -119,6 +124,9 @@ def _column(
             (one.y + size for one in draw_list(listed, (0, 0), room, size, theme)), default=0
         )
 
+    def importance(one: Moment) -> tuple[bool, ...]:
+        return bool(one.note), one.number in warned, one.number > 0, one.sort != "outcome"
+
     noted = [one for one in moments if one.note]
     if state:
         reserved = min(height(noted, LIST_SIZES[0]), (bottom - top) * NOTES_SHARE_MAX)
@@ -129,9 +137,7 @@ def _column(
     if noted and height(noted, size) > bottom - top:
         bottom -= SOURCE_SIZE + 4  # for the sentence that says so
     while listed and height(listed, size) > bottom - top:
-        listed.remove(
-            min(listed, key=lambda one: (bool(one.note), one.number > 0, one.sort != "outcome"))
-        )
+        listed.remove(min(listed, key=importance))
     yield from draw_list(listed, (left + MARGIN, top), room, size, theme)
     if remark := missing_notes(sum(one not in listed for one in noted)):
         yield Text(left + MARGIN, bottom + 12, remark, theme.accent, True, "start", SOURCE_SIZE)

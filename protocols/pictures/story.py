@@ -9,7 +9,7 @@ from typing import NamedTuple
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_notes import tick_of_key
 from protocols.pictures.options import DecisiveOptions, PictureOptions, sender_notes
-from protocols.pictures.selection import selected_events
+from protocols.pictures.selection import headline, selected_events
 from protocols.pictures.story_ticks import decisive_folds
 from protocols.run import Run, account_of, count_after_tick
 from protocols.story.facts.fault_moments import FaultMoment
@@ -45,7 +45,8 @@ class Story(NamedTuple):
     """`moments` are the lines of the account and the notes. `title` is the sender's.
 
     `stops` are in the order of their events: the same without details and verdicts, the requests
-    and violations, and in a run without faults the decisive steps.
+    and violations, and in a run without faults the decisive steps. `warned` has the numbers of the
+    faults that exceed what the protocol tolerates.
     """
 
     title: str = ""
@@ -53,6 +54,7 @@ class Story(NamedTuple):
     moments: tuple[Moment, ...] = ()
     stops: tuple[Moment, ...] = ()
     folds: tuple[Fold, ...] = ()
+    warned: frozenset[int] = frozenset()
 
     def fold_at(self, number: int) -> Fold | None:
         """The fold that hides an event."""
@@ -92,11 +94,17 @@ def read_story(run: Run, options: PictureOptions) -> Story:
         title = title or told.title
         ticks = [one.tick for one in (*(moments if has_faults else stops), *added)]
         quiet = decisive_folds(run, selected.stop, ticks, quiet)
-    return Story(title, told.title, (*moments, *added), tuple(stops), tuple(quiet))
+    warned = frozenset(one.number for one in told.lines if one.number and one.warning)
+    return Story(title, told.title, (*moments, *added), tuple(stops), tuple(quiet), warned)
 
 
 def _at_its_tick(run: Run, line: Line) -> str:
     """The line without what is known only later: “S5 crashes.”"""
+    if line.is_over:
+        now = headline(run, PictureOptions(events=line.seq + 1), with_causes=False)
+        return Line(
+            line.sort, line.seq, line.tick, now.sentence, f"{now.word} at tick {line.tick}"
+        ).sentence
     if not line.changes:
         return line._replace(detail="").sentence
     begun = FaultMoment(line.seq, line.tick, [parse_intervention(line.changes[0])])

@@ -48,15 +48,13 @@ def decisive_folds(run: Run, count: int, told: Sequence[int], quiet: Sequence[Fo
 
 
 def _named_ticks(run: Run, count: int) -> Iterator[int]:
-    """Those inside the account's sentences: repairs, the first message hit, and progress."""
+    """Those inside the account's sentences: repairs, the first message hit, ends of problems."""
     now = run.events[count - 1].at
     account = account_of(run, count).facts(now)
     yield from (end for one in account.faults if (end := getattr(one, "until", 0)) and end <= now)
     for group in account.groups:
         yield from (row.hit[0].at for row in group.rows if row.hit)
         yield from (one.end for one in group.episodes if one.end is not None)
-        if group.progress:
-            yield group.progress.at
 
 
 def _around(keys: Sequence[int], sizes: Counter[int]) -> set[int]:

@@ -121,6 +121,8 @@ class Drawing:
             if one.seq == number:
                 if one.number:
                     rows += self.canvas.across(f"({one.number})", "", one.text, "head")
+                elif one.sort == "timing":
+                    rows += self.canvas.across("", "", one.text, "head")
                 rows += self.canvas.across("", "", f"Note: {one.note}") if one.note else []
         return rows
 

@@ -1305,7 +1305,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `answer`, `because` and `rounds` (for each round, how many chose each option) are empty until
  * the phase is `reveal`. Only then may it have `evidence`, and a `verdict`: the account's word
- * before the reason, such as Survived. `premise`: the beginning of `text` that names the faults.
+ * before the reason, such as Waiting. `premise`: the beginning of `text` that names the faults.
  *
  * @typedef {object} RoomQuestion
  * @property {number} number

@@ -4,6 +4,7 @@ The checks read records and annotations, but no sentence, and use nothing of sto
 """
 
 from itertools import combinations
+from random import Random
 
 import pytest
 
@@ -12,7 +13,7 @@ from protocols import Run
 from protocols.frontends.stage import record
 from protocols.kernel.common.sentences import fits
 from protocols.kernel.common.twins import identity
-from protocols.kernel.scenario.intervention import Heal, Request
+from protocols.kernel.scenario.intervention import FireRunning, Heal, Request
 from protocols.kernel.simulation.event import channel_of
 from protocols.run import account_of
 from protocols.story.report.account import line_json
@@ -31,10 +32,12 @@ AS_BAD = {"Waiting": "Stuck", "Lost": "Broken"}
 
 
 def variant(scenario, faults, kept, now, until, *, is_planned=True):
-    """With the requests up to `now`. With nothing planned, a violation could hide a problem."""
+    """With requests and timeouts up to `now`. With nothing planned, a violation hides problems."""
     off = {one.key: one.value for n, one in enumerate(faults) if not one.parts and n not in kept}
     start = protocols.parse(with_keys(scenario.doing([]).text, off))
-    requests = [one for one in scenario.do if isinstance(one, Request) and one.at <= now]
+    requests = [
+        one for one in scenario.do if isinstance(one, Request | FireRunning) and one.at <= now
+    ]
     made = start.doing([*requests, *(part for one in kept for part in faults[one].parts)])
     return Run(made._replace(until=until, do=made.do + (Heal(until + 1),) * is_planned)).finish()
 
@@ -48,7 +51,7 @@ def situations(run, first, last):
 
 def check_causes(run, episode, finding):
     now, problem = finding.at, situations(run, finding.at, finding.at)[0]
-    assert finding.tried == "all" or (
+    assert finding.tried in ("all", "bug") or (
         episode.word == "Waiting" and (episode.end or run.world.twins)
     )
 
@@ -183,15 +186,49 @@ def test_nobody_is_said_to_wait_for_a_crash_that_is_repaired():
     ("slug", "crash", "cut"),
     [("kafka", "b3", "p/b1,b2,b3,c"), ("pbft", "3", "client/0,1,2,3")],
 )
-def test_survived_waits_for_the_trial_of_a_new_request(slug, crash, cut):
+def test_the_line_on_safety_waits_for_the_trial_of_a_new_request(slug, crash, cut):
     player = Player(slug).wait(40).do(f"crash:{crash}").wait(20).do(f"cut:{cut}")
     first, run = player.now, player.wait(30).run
     account = account_of(run, len(run.events))
     verdicts = [account.at(tick).lines[-1].sentence for tick in range(first, first + 13)]
-    assert not any(one.startswith("Survived") for one in verdicts), verdicts
+    assert not any(one.startswith("No safety") for one in verdicts), verdicts
     assert verdicts[-1].startswith("If a new request came")
 
 
 def test_signed_generals_blame_their_rounds_and_not_their_number():
     player = Player("signed-generals").try_this(0).wait(20)
     assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")
+
+
+@pytest.mark.parametrize("slug", ["raft", "bully", "two-phase-commit", "pbft"])
+def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
+    overlaps = 0
+    for seed in range(4):
+        player = disturbed(slug, seed)
+        timers = [one for one in player.run.events if one.kind == "timer-set"]
+        chosen = Random(seed).choice(
+            [one for one in timers if one.node in player.run.machine.places]
+        )
+        node, name, *_ = dict(chosen.more)["timer"].split(".")
+        text = str(FireRunning(node, name, chosen.at + 1))
+        run = player.add(text).run
+        check(run)
+        lines = account_of(run, len(run.events)).at(player.now).lines
+        found = [(one.sort, one.number) for one in lines if text in one.changes]
+        assert found == [("timing", 0)] * (text in run.world.effective)
+        overlaps += bool(found) and any(one.number for one in lines)
+    assert overlaps >= 2
+
+
+@pytest.mark.parametrize("slug", SLUGS)
+def test_a_scenario_of_a_bug_blames_the_bug(slug):
+    for preset in protocols.describe(slug)["presets"]:
+        if "mutation=" not in preset["query"]:
+            continue
+        player = Player(preset["query"])
+        if (slug, preset["name"]) == ("casper-ffg", "only-double-votes"):
+            # The traitors break finality anyway. The bug lets them keep their stake.
+            assert "Also involved: the deliberate bug" in player.causes
+        else:
+            assert ["mutation"] in player.situation["causes"]["faults"], player
+            assert "the deliberate bug" in player.causes and "Cause" in player.causes, player

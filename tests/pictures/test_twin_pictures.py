@@ -66,10 +66,10 @@ def test_the_renderers_accept_a_twin():
     assert mermaid_errors([pictures.mermaid(run), pictures.mermaid(run_of(TWO_TWINS))]) == ["", ""]
 
 
-def test_a_preview_names_all_causes_of_a_violation():
+def test_a_preview_counts_no_moved_timeout_as_a_fault():
     timeouts = "do=fire:s1.election@2&do=fire:s3.election@2"
     title, _ = preview_story(run_of(f"raft/?n=3&net=1&until=8&do=twin:s2:s1/s3@0&{timeouts}"))
-    assert title == "A traitor and two moved timeouts break “Election safety” in Raft"
+    assert title == "A traitor breaks “Election safety” in Raft"
 
 
 def test_a_withheld_message_is_drawn_unless_the_other_copy_sends_it():

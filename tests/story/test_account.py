@@ -145,11 +145,11 @@ def test_rewording_a_timer_and_a_fault_changes_only_those_words(monkeypatch):
     assert read() == (facts, reworded)
 
 
-def test_a_moved_timeout_keeps_its_number_when_its_timer_is_cancelled():
+def test_a_moved_timeout_keeps_its_line_when_its_timer_is_cancelled():
     link = f"{RAFT}&until=40&do=fire:s1.election@30&do=crash:s2@1"
     assert Player(link).run.report()["ineffective"]
     for _, lines in list(accounts_of(record(protocols.parse(link))["account"]).values())[1:]:
-        assert [one["changes"] for one in lines if one["number"] == 2] == [["crash:s2@1"]]
+        assert [(one["sort"], one["number"]) for one in lines[:2]] == [("timing", 0), ("fault", 1)]
 
 
 def test_no_effect_is_claimed_only_for_the_ticks_that_were_compared():
@@ -158,10 +158,15 @@ def test_no_effect_is_claimed_only_for_the_ticks_that_were_compared():
     assert player.wait(100).title == "Raft: no effect up to tick 80 from a cut link"
 
 
-def test_a_run_recovers_although_some_causes_last():
+def test_a_wait_is_over_although_some_causes_last():
     player = Player(f"{RAFT}&until=20").do("crash:s1", "crash:s2", "crash:s3")
     player.request()
-    assert player.wait(5).way_out().wait(30).title == "Raft recovers from three crashes"
+    assert player.wait(5).way_out().wait(30).title == "Raft with three crashes"
+    assert "Was waiting from tick 22 to 28. Cause: 1, 2 and 3 together." in player.account
+
+
+def preset(slug, name):
+    return next(one["query"] for one in protocols.describe(slug)["presets"] if one["name"] == name)
 
 
 def last_lines(player):
@@ -241,3 +246,85 @@ def test_a_scenario_tries_a_new_request_as_free_play_does():
     scenario, live = Player(link), Player(f"{link}&live=1&until=60")
     assert scenario.title == live.title == "Lease: a crash would hinder a new request"
     assert scenario.account[-2:] == live.account[-2:]
+
+
+@pytest.mark.parametrize(
+    ("faults", "role"),
+    [
+        (["crash:s5"], "S5 (then the leader)"),
+        (["twin:s5:s1,s2/s3,s4"], "S5, the leader,"),
+        (["twin:s5:s1,s2/s3,s4", "crash:s5"], "S5 (then the leader)"),
+    ],
+)
+def test_a_former_leader_is_not_the_leader(faults, role):
+    player = Player(f"{RAFT}&until=20")
+    for one in faults:
+        player.do(one)
+    assert role in player.account[0]
+
+
+def test_safety_is_told_only_of_the_newest_group_and_if_it_was_judged():
+    safe = "No safety property is violated."
+    lines = Player(LINKS["each message in its own transaction"]).account
+    assert lines.index(safe) == len(lines) - 1
+    link = "paxos/?live=1&until=60&do=request:p1:propose:value=x@0"
+    assert Player(f"{link}&do=crash:a1@1&do=recover:a1@9").account[-1] == safe
+    nothing_proposed = Player(f"{link}&do=crash:p1@1")
+    assert len(nothing_proposed.account) == 1
+
+
+def test_a_row_has_its_warning_apart():
+    player = Player(f"{RAFT}&until=20").do("crash:s1", "crash:s2", "crash:s3").wait(5)
+    *tolerated, last = (one for one in last_lines(player) if one["number"])
+    assert last["warning"] == "That made 3 faulty nodes; the protocol tolerates 2."
+    assert last["detail"].endswith(last["warning"])
+    assert not any("warning" in one for one in tolerated)
+
+
+def test_a_lost_message_is_not_one_to_a_node_that_is_down():
+    link = f"{RAFT}&until=93&do=crash:s1@39&do=request:s5:submit:command=a@40"
+    row = Player(f"{link}&do=cut:s1,s2,s3,s4/s5@53").account[1]
+    assert "were lost" in row and "to S1" not in row
+    assert "lost" not in Player(f"{link}&do=cut:s1/s5@53").account[1]
+
+
+def test_reactions_are_watched_until_a_long_timeout():
+    player = Player(f"{preset('raft', 'figure-8')}&live=1&until=200&do=crash:s5@58")
+    assert "S2 becomes leader (tick 129)." in player.account
+    assert "S2 becomes leader (tick 129)." in [one["text"] for one in last_lines(player)]
+
+
+def test_no_good_verdict_stands_just_before_a_problem():
+    told = accounts_of(record(protocols.parse(preset("kafka", "acks-1")))["account"])
+    _, lines = told[max(tick for tick in told if tick <= 8)]
+    assert [one["sort"] for one in lines] == ["fault"] * 3
+
+
+def test_timers_have_no_number_and_keep_the_keys_of_notes():
+    link = f"{RAFT}&until=20&do=fire:s3.election@2&do=crash:s1@9&do=crash:s2@9"
+    player = Player(link)
+    keyed = [(one["sort"], one["number"], one["key"]) for one in last_lines(player) if one["key"]]
+    assert keyed == [("timing", 0, "0f"), ("fault", 1, "9f"), ("fault", 2, "9n3")]
+    assert player.title == "Raft with two crashes"
+    said = "The election timeout of S3 is moved to tick 2."
+    for write in (pictures.svg, pictures.text, pictures.mermaid):
+        noted = write(player.run, pictures.PictureOptions(words="note=0f:Early"))
+        assert said in noted.replace("<br/>", " ") and "Early" in noted
+        assert said not in write(player.run).replace("<br/>", " ")
+
+
+@pytest.mark.parametrize("fault", ["", "&do=copy:4~5.Election"])
+def test_a_timeout_that_causes_a_problem_is_named_and_can_be_undone(fault):
+    player = Player(f"bully/?live=1&until=1&do=request:4:elect@0&do=fire:4.answer@1{fault}")
+    warning = "Some guarantees assume that every timer fires on time."
+    assert player.causes.startswith("Cause: the ")
+    assert player.causes.endswith(f"of Node 4 was moved. {warning}")
+    assert player.account[-1].endswith(player.causes)
+    assert [one["warning"] for one in last_lines(player) if one["sort"] == "timing"] == [warning]
+    assert player.situation["way_out"]["label"] == "Undo the moved timeout"
+    assert player.way_out().word == ""
+
+
+def test_a_run_that_forgets_its_events_still_knows_its_long_timeouts():
+    player = Player("raft/?n=5&t=60&h=3&live=1&until=900&do=fire:s5.election@2&do=crash:s5@400")
+    assert any("becomes leader" in one["text"] for one in last_lines(player))

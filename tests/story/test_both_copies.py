@@ -80,10 +80,10 @@ def test_a_full_stop_in_a_sentence_does_not_cost_it_the_remark():
     assert _with_remark(fitted("A leads.", "B is down."), ["Remark."]) == "A leads. B is down."
 
 
-def test_only_the_account_says_that_the_causes_are_unknown():
+def test_nothing_is_said_of_unknown_causes():
     player = Player("raft/?n=5&t=6&h=3&seed=8&live=1&until=101&do=crash:s1@39")
     player.add("cut:s1,s2,s3,s4/s5@53", "twin:s3:s1,s2/s4,s5@61")
-    assert "cannot tell" in player.account[-1]
+    assert player.account[-1] == "Waiting now."
     assert not player.situation["causes"]["parts"]
 
 

@@ -214,9 +214,9 @@ def test_with_many_faults_those_that_ended_long_ago_are_not_tried(play):
     assert player.causes == "Latest cause: the Ask message from the Client to S1 was dropped."
 
 
-def test_past_the_limit_the_faults_are_only_listed(play):
+def test_past_the_limit_no_cause_is_named(play):
     player = play(f"live=1{old_pauses(5)}&do=request:c:ask@30&do=drop:c~s.Ask.2")
-    assert player.causes.startswith("Faults so far: S2 was paused; the Ask message")
+    assert player.causes == ""
     assert player.situation["causes"]["tried"] == "none"
     assert " with " in player.title
     assert not any("Cause" in one or "No effect" in one for one in player.account)

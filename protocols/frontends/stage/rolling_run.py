@@ -90,6 +90,7 @@ class RollingRun(Run):
         old = (at for at, one in self._snapshots[::-1] if at <= last_count and one.now <= last_tick)
         if (stop := next(old, 0)) <= start:
             return
+        self._account.landmarks.read(self.events[stop - 1].at)
         kept = self._snapshots[:1]
         # The account replays the run from just before each fault.
         begun = self.world.effective

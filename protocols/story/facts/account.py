@@ -165,6 +165,7 @@ class Row(NamedTuple):
     has_erased: bool = False  # some of its node's state
     no_effect: NoEffect | None = None
     lies: tuple[Event, ...] = ()
+    still_holds: bool = False  # its node has kept that status, and has no successor
 
 
 class Group(NamedTuple):
@@ -172,23 +173,26 @@ class Group(NamedTuple):
 
     A run that has only timings has one group without rows, for its problems.
 
-    `goes_on`: the run has done what it would do without the group, and has no problem ahead;
-    `progress` is a step that shows it, or one that nodes take despite a lasting problem.
+    `is_harmless`: tolerated faults have acted, there was no problem and none is ahead, and the run
+    has done what it would do without them. `is_safe`: it is also the newest group, a safety
+    property has had something to judge, and none was ever violated.
+    `has_progress`: some nodes get on despite a lasting problem.
     `blockers` would make a new request wait. `saved` is the sentence of “Try this”.
-    `is_finished`: the nodes have run all their rounds. Past the limit of work, `is_judged` is off.
+    `is_finished`: the nodes have run all their rounds. `is_uneventful`: a replay shows no
+    reaction, and no problem so far or just ahead.
     `is_stalled`: the nodes are idle, and have made none of the progress that they would have made.
     """
 
     rows: Sequence[Row]
     episodes: Sequence[Episode] = ()
     reactions: Sequence[Step] = ()
-    goes_on: bool = False
-    progress: Step | None = None
+    is_harmless: bool = False
+    is_safe: bool = False
+    has_progress: bool = False
     pending: str | None = None  # what is missing for a liveness property that it delays
-    is_tolerated: bool = False
     blockers: Finding | None = None
     saved: str = ""
-    is_judged: bool = True
+    is_uneventful: bool = False
     is_finished: bool = False
     is_stalled: bool = False
 
@@ -199,20 +203,9 @@ class Group(NamedTuple):
         return {n for one in findings if one for n in (*one.causes, *one.further, *one.involved)}
 
     @property
-    def has_recovered(self) -> bool:
-        """Whether the run goes on after problems that have left no harm."""
-        is_harmed = any(one.word in ("Lost", "Broken") for one in self.episodes)
-        return self.goes_on and bool(self.episodes) and not (is_harmed or self.blockers)
-
-    @property
     def acting(self) -> list[int]:
         """The members that are not known to have had no effect."""
         return [one.fault for one in self.rows if not one.no_effect]
-
-    @property
-    def is_survived(self) -> bool:
-        """Whether tolerated faults have acted, there was never a problem, and the run goes on."""
-        return self.goes_on and self.is_tolerated and not (self.episodes or self.blockers)
 
 
 class Account(NamedTuple):
@@ -230,8 +223,6 @@ class Claim(Enum):
     COINCIDE = auto()
     WOULD_BLOCK = auto()
     NO_EFFECT = auto()
-    RECOVERED = auto()
-    SURVIVED = auto()
     NOTHING = auto()
 
 
@@ -258,21 +249,13 @@ def gist_of(account: Account) -> Gist:
         return Gist(Claim.CAUSE if causes else Claim.COINCIDE, causes or everything, worst)
     if blockers := groups[-1].blockers:
         return Gist(Claim.WOULD_BLOCK, blockers.causes)
-    acting = [group for group in groups if group.acting]
-    if not acting:
+    if not any(group.acting for group in groups):
         found_none = (row.no_effect for group in groups for row in group.rows)
         has_changed_state = any(one and one.has_changed_state for one in found_none)
         return Gist(Claim.NOTHING if has_changed_state else Claim.NO_EFFECT, everything)
-    acted = [one for group in acting for one in group.acting]
-    if worst and (causes := united(s for o in episodes for s in (*o.finding.sets, *o.latest.sets))):
-        if acting[-1].goes_on:
-            return Gist(Claim.RECOVERED, causes)
-        if worst.word != "Waiting" and (
-            causes := united((*worst.finding.sets, *worst.latest.sets))
-        ):
-            return Gist(Claim.CAUSE, causes, worst)
-    if all(group.is_survived for group in acting):
-        return Gist(Claim.SURVIVED, acted)
+    causes = united((*worst.finding.sets, *worst.latest.sets)) if worst else []
+    if worst and causes and worst.word != "Waiting":
+        return Gist(Claim.CAUSE, causes, worst)
     return Gist(Claim.NOTHING, everything)
 
 

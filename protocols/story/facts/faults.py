@@ -66,6 +66,16 @@ def exceeds_budget(protocol: Protocol, timing: Incident) -> bool:
     return not isinstance(timing.parts[0], do.Choose) and Fault.TIMER not in protocol.budget().free
 
 
+def is_down(faults: Iterable[RunFault], node: str | None, tick: int) -> bool:
+    """Whether one of the faults is a crash of the node that lasts at this tick."""
+    return any(
+        isinstance(part, do.Crash | do.PowerLoss) and part.node == identity(node or "")
+        for one in faults
+        if one.onset.tick <= tick and (one.until is None or tick < one.until)
+        for part in one.parts[:1]
+    )
+
+
 def link_parts(fault: RunFault) -> list[str]:
     """Its interventions as a link writes them, or the key of a setting."""
     return [fault.key] if isinstance(fault, Setting) else [str(one) for one in fault.parts]
@@ -95,6 +105,14 @@ def incidents(known: list[Started], now: int) -> list[Incident]:
         elif not (ended or isinstance(one, do.Request)):
             found.append(Incident((one,), onset, None if _lasts(one) else onset.tick))
     return found
+
+
+def planned_faults(scenario: Scenario) -> list[RunFault]:
+    """Those that a link asks for. Only a simulation tells whether and when they take effect."""
+    onsets = {str(one): Onset(0, getattr(one, "at", scenario.until)) for one in scenario.do}
+    known = [pair for pair in started(scenario, onsets) if not isinstance(pair[1], do.Say)]
+    made = (one for one in incidents(known, scenario.until) if not is_repair(one.parts[0]))
+    return [*settings(scenario), *(one for one in made if not one.is_timing)]
 
 
 def _lasts(one: do.Intervention) -> bool:

@@ -56,12 +56,12 @@ class Inquiry:
         self._first = max(history.last_change, history.now - TOLERANCE_TICKS)
         self._last = history.now + TOLERANCE_TICKS
 
-    def finding(self, group: FaultSet, survived: Iterable[int]) -> Finding:
+    def finding(self, group: FaultSet, harmless: Iterable[int]) -> Finding:
         """Earlier faults than those of the group stay in the replays, unless they are enough.
 
-        For a violation only the `survived` ones stay: any other may have prepared it.
+        For a violation only the `harmless` ones stay: any other may have prepared it.
         """
-        found = self._of_faults(group, survived)
+        found = self._of_faults(group, harmless)
         with suppress(Unanswered):
             found = self._with_bug(found)
         try:
@@ -102,11 +102,11 @@ class Inquiry:
         needed = [o for o in doubted if len(doubted) <= FAULTS_MAX and not stays_without([o])]
         return found._replace(timings=needed if needed and not stays_without(needed) else doubted)
 
-    def _of_faults(self, group: FaultSet, survived: Iterable[int]) -> Finding:
+    def _of_faults(self, group: FaultSet, harmless: Iterable[int]) -> Finding:
         history = self._history
         if not history.faults:
             return Finding(history.now, (), "all", [frozenset()])
-        whole = history.everything.difference(survived) if self._is_violation else group
+        whole = history.everything.difference(harmless) if self._is_violation else group
         for doubted in dict.fromkeys([whole, *self._suspects(group)]):
             with suppress(Unanswered):
                 found = self._among(doubted)

@@ -23,6 +23,7 @@ from protocols.story.facts.account import (
     Row,
     Step,
 )
+from protocols.story.facts.faults import is_down
 from protocols.story.readers.journal import Shown
 from protocols.story.readers.situation import TOLERANCE_TICKS
 from protocols.story.replay.causes import FAULTS_MAX, Inquiry
@@ -63,6 +64,7 @@ class Finder:
         self._source, self.results = source, results
         whole = History(source, ticks_max)
         ends = [whole.end_of(one) or 0 for one in whole.everything] + whole.moved_timeouts
+        ends += [one.at for one in source.landmarks.timeouts]
         onsets = (onset.tick for onset, _ in source.known)
         self._changes = sorted({0, *ends, *onsets, *(one.at for one in source.journal)})
         self._histories: dict[int, History] = {}
@@ -109,8 +111,8 @@ class Finder:
         )
         starts = [one for one in self._starts(tick) if one < len(history.faults)]
         closed = (self._closed(history.faults[b].onset.tick - 1, a) for a, b in pairwise(starts))
-        survived = (fault for one in closed if one.is_survived for fault in one.acting)
-        return Inquiry(history, shown).finding(_members(history, max(starts, default=0)), survived)
+        harmless = (fault for one in closed if one.is_harmless for fault in one.acting)
+        return Inquiry(history, shown).finding(_members(history, max(starts, default=0)), harmless)
 
     def _history(self, now: int) -> History:
         """It stays the same from one change to the next."""
@@ -171,14 +173,18 @@ class Finder:
             row = self._row(history, fault)
             if not (row.hit or fault in named or len(members) > FAULTS_MAX):
                 row = row._replace(no_effect=self._no_effect(now, fault, is_closed=is_closed))
-            rows.append(row)
+            rows.append(row._replace(still_holds=self._still_holds(history, row, last)))
         group = group._replace(rows=rows)
         if not group.acting:
             return group
         try:
             group = Comparison(self._history(last), group, self._steps(last, start), last).judged()
         except Unanswered:
-            return group._replace(is_judged=False)
+            return group
+        if group.is_harmless and not is_closed:
+            is_broken = any(one.question and one.question.problem.broken for one in history.shown)
+            is_judged = self._source.landmarks.is_safety_judged(last)
+            group = group._replace(is_safe=is_judged and not is_broken)
         is_watched = not is_closed and now < history.watched[-1][1]
         return group if is_watched else group._replace(pending=None)
 
@@ -196,6 +202,17 @@ class Finder:
         lies = {lie_named(one.event): one.event for one in reversed(hits) if lie_named(one.event)}
         told = sorted(lies.values(), key=lambda one: one.at)
         return row._replace(hit=(hit.event, hit.label), lies=tuple(told))
+
+    def _still_holds(self, history: History, row: Row, tick: int) -> bool:
+        fault, before = history.faults[row.fault], dict(row.held)
+        node = getattr(fault.parts[0], "node", "") if fault.parts else ""
+        if node not in before or fault.until is not None or is_down(history.faults, node, tick):
+            return False
+        with suppress(Unanswered):
+            holders = history.replay(history.everything, tick).at(tick).holders
+            peers = {one for one, held in holders.items() if held == before[node]}
+            return node in peers and all(before.get(one) == before[node] for one in peers)
+        return False
 
     def _no_effect(self, now: int, fault: int, *, is_closed: bool) -> NoEffect | None:
         """It is followed only to the end of the watched ticks in which it begins."""

@@ -13,8 +13,17 @@ from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.simulation.event import channel_of, lie_named
 from protocols.story.facts.account import FaultSet
-from protocols.story.facts.faults import Incident, RunFault, Setting, Started, incidents, without
+from protocols.story.facts.faults import (
+    Incident,
+    RunFault,
+    Setting,
+    Started,
+    incidents,
+    is_down,
+    without,
+)
 from protocols.story.readers.journal import Entry, Erased, Hit, Saved, Shown
+from protocols.story.readers.landmarks import Landmarks
 from protocols.story.readers.muted import muted
 from protocols.story.readers.request_button import request_button
 from protocols.story.replay.replays import Replay, Replays, Snapshots, Unanswered, Variant
@@ -25,6 +34,8 @@ WATCHED_TICKS: Final = 60
 """after a change, in which the steps of a live run count as reactions"""
 WATCHED_TICKS_TO_END: Final = 400
 """the same in a run with an end, whose messages and timeouts are often slower"""
+AFTER_TIMEOUT_TICKS: Final = 24
+"""that are watched after a timeout for which WATCHED_TICKS are too few"""
 EXTRA_EVENTS_MAX: Final = 30_000
 """that a replay may have beyond those of the run"""
 NEVER: Final = do.Heal(ticks_max + 1)
@@ -39,6 +50,7 @@ class Source(NamedTuple):
     journal: Sequence[Entry]
     snapshots: Snapshots
     replays: Replays
+    landmarks: Landmarks
 
 
 class History:
@@ -99,8 +111,13 @@ class History:
 
     @cached_property
     def first_hits(self) -> list[Hit | None]:
-        """For each fault; a heartbeat only if there is nothing else."""
-        return [min(each, key=_unimportance, default=None) for each in self.hits]
+        """For each fault; a heartbeat, or one to a node that is down, only as a last resort."""
+
+        def rank(hit: Hit) -> tuple[object, ...]:
+            is_moot = not hit.event.honest and is_down(self.faults, hit.event.receiver, hit.at)
+            return is_moot, *_unimportance(hit)
+
+        return [min(each, key=rank, default=None) for each in self.hits]
 
     def has_erased(self, fault: int) -> bool:
         """Whether it is a crash that has changed the state of its node."""
@@ -167,12 +184,21 @@ class History:
         for ticks in (during, recoveries):
             places = {bisect_left(ticks, one) for one in changes}
             starts.update(ticks[at] for at in places if at < len(ticks))
-        length = WATCHED_TICKS if self.scenario.live else WATCHED_TICKS_TO_END
         found: list[tuple[int, int]] = []
         for start in sorted(starts):
-            first = found.pop()[0] if found and start <= found[-1][1] else start
-            found.append((first, start + length))
+            first, last = found.pop() if found and start <= found[-1][1] else (start, start)
+            found.append((first, max(last, self._watched_until(start))))
         return found
+
+    def _watched_until(self, start: int) -> int:
+        """The stretch grows when the first late timer fires that has run since the change."""
+        if not self.scenario.live:
+            return start + WATCHED_TICKS_TO_END
+        last, timeouts = start + WATCHED_TICKS, self.source.landmarks.timeouts
+        ticks = last - CALM_TICKS, min(self.now, start + WATCHED_TICKS_TO_END)
+        first, stop = (bisect_right(timeouts, at, key=lambda one: one.at) for at in ticks)
+        awaited = (one for one in timeouts[first:stop] if one.set_at <= start + CALM_TICKS)
+        return next((one.at + AFTER_TIMEOUT_TICKS for one in awaited), last)
 
     def work_since(self, faults: Iterable[int]) -> int:
         """About how many events a replay without these faults has to simulate."""

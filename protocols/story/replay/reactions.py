@@ -100,35 +100,19 @@ class Comparison:
         group = self._group
         lasting = [one for one in group.episodes if one.end is None]
         pending = None if lasting else self._pending()
-        goes_on = not (lasting or pending or self._has_only_truthful_traitors()) and self._goes_on()
-        reactions, onset = self._reactions(), self._history.faults[group.acting[-1]].onset.tick
-        # What follows a fault at once may have been on its way before.
-        after = max([onset, *(one.at for one in lasting)]) + self._history.scenario.network.hi
-        progress = self._progress_after(
-            max(after, self._acts_since()), () if lasting else reactions
-        )
-        if self._is_finished:
-            decisions = (s for s in self._steps if s.is_honest and s.weight is Weight.DECISIVE)
-            last = max(decisions, default=None)
-            progress = last and self._with_all_nodes(last)
-            reactions = [s for s in reactions if not last or _deed(s) != _deed(last)]
-        shows_progress = (
-            goes_on
-            or pending
-            or self._is_finished
-            or any(one.word in BLOCKED for one in lasting)
-            or not (reactions or group.episodes)
-        )
+        is_troubled = group.episodes or group.blockers or pending
+        is_tested = not (is_troubled or self._has_only_truthful_traitors())
+        reactions = self._reactions()
         return group._replace(
             reactions=reactions,
-            progress=progress if shows_progress else None,
-            goes_on=goes_on,
+            is_uneventful=not (reactions or group.episodes or self._has_problem_ahead()),
+            is_harmless=is_tested and self._is_tolerated() and self._goes_on(),
+            has_progress=any(o.word in BLOCKED and self._has_progress_after(o.at) for o in lasting),
             pending=pending,
             is_finished=self._is_finished,
             is_stalled=self._is_at_rest
             and bool(self._expected)
             and not self._decisive(self._real, self._now),
-            is_tolerated=self._is_tolerated(),
         )
 
     def _acts_since(self) -> int:
@@ -200,10 +184,11 @@ class Comparison:
             new = [new[0], max((one for one in new[1:] if one != last), key=_weight), last]
         return sorted(map(self._with_all_nodes, new))
 
-    def _progress_after(self, tick: int, reactions: Sequence[Step]) -> Step | None:
-        """The last one after the tick and the reactions. If endless, each kind counts once."""
-        after = max([(tick + 1, 0), *(one[:2] for one in reactions)])
-        later = (s for s in reversed(self._progress) if s[:2] > after and s.weight < Weight.HOLDER)
+    def _has_progress_after(self, tick: int) -> bool:
+        # What follows a fault at once may have been on its way before.
+        onset = self._history.faults[self._group.acting[-1]].onset.tick
+        after = max(max(tick, onset) + self._history.scenario.network.hi, self._acts_since())
+        later = (one for one in self._progress if one.at > after and one.weight < Weight.HOLDER)
         history = self._history
         faults = [history.faults[one] for one in self._group.acting]
         if history.requests:
@@ -212,10 +197,7 @@ class Comparison:
         if all(one.until == one.onset.tick for one in faults):  # no later request meets them
             stop = self._next_request(faults[-1].onset.tick)
             later = (one for one in later if one.at < stop)
-        found = max(
-            {one.kind: one for one in later}.values() if self._never_rests else later, default=None
-        )
-        return found and self._with_all_nodes(found)
+        return any(later)
 
     def _next_request(self, tick: int) -> int:
         return next((one.at for one in self._history.requests if one.at > tick), self._ahead)
@@ -236,34 +218,28 @@ class Comparison:
         The ticks ahead can only withhold this, and are never told.
         """
         real, now, ahead, group = self._real, self._now, self._ahead, self._group
-        after = max([self._acts_since(), *(one.end - 1 for one in group.episodes if one.end)])
-        has_progress = any(one.at > after for one in self._progress)
-        unrepaired = (one for one in group.episodes if not one.is_repaired)
-        causes = (self._history.faults[n] for one in unrepaired for n in one.latest.causes)
-        if any(one.is_overtaken for one in group.episodes):
-            return False
-        if not has_progress and any(one.until is None for one in causes):
-            return False  # the nodes may only have given up
+        after = self._acts_since()
         # A fault without an effect so far may block a new request, which is tried only when calm.
         latest = max(after, self._history.faults[group.rows[-1].fault].onset.tick)
         is_calm = latest + CALM_TICKS <= now or real.at(now).is_idle
         if not (is_calm or any(one.at > latest for one in self._progress)):
             return False
-        if real.at(ahead).problem or any(one.problem for one in real.between(now, ahead)):
+        if self._has_problem_ahead():
             return False
         if self._never_rests:
             coming = (one for one in self._decisive(real, ahead) if one.kind in self._usual)
-            arrival = max(after, self._acts_since() + self._history.scenario.network.hi)
+            arrival = after + self._history.scenario.network.hi
             return any(o.at > arrival for o in self._progress) and any(o.at > now for o in coming)
-        if group.episodes:  # it has not recovered while a request that met a fault is open
-            ends = (self._history.end_of(one) or now for one in group.acting)
-            after = max(after, min(self._history.last_change, max(ends)) - 1)
         since = [real.at(now), *real.between(max(after + 1, self._first), now)]
         if real.at(ahead).pending or all(one.pending for one in since):
             return False
         due = [one for one in self._expected if one.at <= now and one.weight is Weight.DECISIVE]
         taken = {one.label for one in self._steps if one.is_honest and one.at >= self._first}
-        return bool(group.episodes) or self._is_finished or not due or due[-1].label in taken
+        return self._is_finished or not due or due[-1].label in taken
+
+    def _has_problem_ahead(self) -> bool:
+        ticks = self._real.at(self._ahead), *self._real.between(self._now, self._ahead)
+        return any(one.problem for one in ticks)
 
     def _pending(self) -> str | None:
         """What the run has not reached and does not reach soon, although it would have by now."""

@@ -22,6 +22,7 @@ from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import RunFault, Setting, incidents, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
 from protocols.story.readers.journal import Shown
+from protocols.story.readers.landmarks import Landmarks
 from protocols.story.replay.finder import Finder
 from protocols.story.replay.history import Source
 from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
@@ -56,6 +57,7 @@ class RunAccount:
     def __init__(self, live: LiveRun, annotations: Annotations, snapshots: Snapshots) -> None:
         self._live, self._annotations, self._snapshots = live, annotations, snapshots
         self._replays = Replays(live.machine, is_live=live.scenario.live)
+        self.landmarks = Landmarks(live.scenario.protocol, live.events, annotations.beside)
         self._results: dict[tuple[Any, ...], Any] = {}
         self._finder: tuple[object, Finder] | None = None  # with what it was made of
         self._keys: dict[str, str] = {}
@@ -69,13 +71,14 @@ class RunAccount:
         mine, theirs = self._live.scenario, other._live.scenario
         if mine.live or mine.until == theirs.until:  # else a replay depends on the last tick
             self._replays = other._replays
+            self.landmarks.adopt(other.landmarks, tick)
             self._results = {key: one for key, one in other._results.items() if key[0] < tick}
             self._changes = [NOTHING, *(one for one in other._changes[1:] if one.tick < tick)]
             self.told_until = max(min(other.told_until, tick - 1), -1)
 
     def facts(self, tick: int) -> Account:
         """The records at the end of that tick."""
-        return self._ready(inf).account(tick)
+        return self._ready(tick, inf).account(tick)
 
     def at(self, tick: int) -> Told:
         """The title and the lines at the end of that tick."""
@@ -85,7 +88,7 @@ class RunAccount:
         """Of the problem that is shown after this event, which is in that tick."""
         entries = (one for one in reversed(self._annotations.journal) if one.seq <= seq)
         shown = next(one for one in entries if isinstance(one, Shown))
-        return self._causes(shown, self._ready(inf).causes(shown, tick))
+        return self._causes(shown, self._ready(tick, inf).causes(shown, tick))
 
     def part(self, first: int, last: int, max_events: int) -> Json:
         """The changes in these ticks, as far as replaying about `max_events` events gives."""
@@ -114,7 +117,7 @@ class RunAccount:
         return not (is_simulated and has_news)
 
     def _tell_until(self, last: int, max_events: int) -> None:
-        finder = self._ready(max_events, is_new_question=False)
+        finder = self._ready(last, max_events, is_new_question=False)
         while (tick := finder.next_tick(self.told_until)) is not None and tick <= last:
             if self._replays.allowance <= 0:
                 return
@@ -145,14 +148,18 @@ class RunAccount:
     def _settings(self) -> list[Setting]:
         return list(settings(self._live.scenario))
 
-    def _ready(self, allowance: float, *, is_new_question: bool = True) -> Finder:
+    def _ready(self, tick: int, allowance: float, *, is_new_question: bool = True) -> Finder:
         scenario, world, journal = self._live.scenario, self._live.world, self._annotations.journal
-        basis = len(world.effective), len(world.undone), len(journal)
+        marks = self.landmarks
+        marks.read(tick)
+        basis = len(world.effective), len(world.undone), len(journal), len(marks.timeouts)
         if self._finder is None or self._finder[0] != basis:
             begun = world.effective | dict(world.undone)
             known = started(scenario, begun)
             run = Variant(scenario, {str(one): one for one in scenario.do})
-            source = Source(run, self._settings, known, journal, self._snapshots, self._replays)
+            source = Source(
+                run, self._settings, known, journal, self._snapshots, self._replays, marks
+            )
             self._finder = basis, Finder(source, self._results)
             moments = fault_moments(scenario, begun)
             made: list[RunFault] = [*self._settings, *incidents(known, world.now)]

@@ -16,9 +16,19 @@ from protocols.kernel.common.wording import capitalised, quantity
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, lie_named
-from protocols.story.facts.account import Account, Episode, Group, NoEffect, Row, Step, Weight
+from protocols.story.facts.account import (
+    BLOCKED,
+    Account,
+    Episode,
+    Finding,
+    Group,
+    NoEffect,
+    Row,
+    Step,
+    Weight,
+)
 from protocols.story.facts.fault_moments import FaultMoment
-from protocols.story.facts.faults import Incident, RunFault, Setting, repair_for
+from protocols.story.facts.faults import Incident, RunFault, Setting, is_down, repair_for
 from protocols.story.facts.guesses import in_plural
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
@@ -78,7 +88,7 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     """
     protocol, faults = scenario.protocol, account.faults
     rows = [_row(scenario, account, group, one) for one in group.rows]
-    lines = [line for one in group.episodes for line in _episode(protocol, one)]
+    lines = [line for one in group.episodes for line in _episode(protocol, account, one)]
     if not rows:
         yield from lines
         return
@@ -97,42 +107,35 @@ def group_lines(scenario: Scenario, account: Account, group: Group) -> Iterator[
     lines.sort(key=lambda one: (tick_of(one), one.seq))
     yield from merge(rows, lines, key=tick_of)
     last = max([_place(faults[group.rows[-1].fault]), *((one.seq, one.tick) for one in lines)])
-    for word, text, detail in _verdicts(protocol, account, group):
-        yield Line("verdict", *last, text, word, detail)
+    for text in _verdicts(account, group):
+        yield Line("verdict", *last, text)
     if group.blockers:
         line = Line("verdict", *last, f"If a new request came: {group.blockers.foreseen}")
-        yield line.with_causes(causes_by_number(protocol, group.blockers))
+        yield line.with_causes(_causes(protocol, account, group.blockers))
 
 
-def _verdicts(protocol: Protocol, account: Account, group: Group) -> Iterator[tuple[str, str, str]]:
-    """The word, the text and the detail of each."""
-    word, is_bare = "Survived" * group.is_survived, not (group.episodes or group.reactions)
-    step = group.progress
-    progress = f"{step_clause(protocol, step)} (tick {step.at})." if step else ""
+def _causes(protocol: Protocol, account: Account, finding: Finding, word: str = "") -> Parts:
+    is_obvious = len(account.faults) == 1 and finding.causes and not finding.timings
+    return () if is_obvious else causes_by_number(protocol, finding, word)
+
+
+def _verdicts(account: Account, group: Group) -> Iterator[str]:
     # A twin can leave a node behind in ways that the protocol does not report as a problem.
     has_twin = any(isinstance(p, do.Twin) for n in group.acting for p in account.faults[n].parts)
     pending = None if has_twin else group.pending
-    is_well = not (group.episodes or group.blockers or pending)
+    is_well = group.is_uneventful and not (group.blockers or pending)
     if group.saved and all(one.end is not None for one in group.episodes):
-        yield word, group.saved, ""
-    elif group.is_survived:
-        yield word, progress, ""
-    elif group.has_recovered and not has_twin:
-        yield "The run recovered", "", ""
-    elif group.is_finished and is_well:
-        yield "", f"In the end: {progress}" if progress else "No problem followed.", ""
-    elif progress and (is_well if group.goes_on else not group.episodes):
-        lead = "The run goes on" if group.goes_on and not has_twin else "Meanwhile"
-        yield "", f"{lead}: {progress}", ""
-    elif is_bare and not group.is_judged:
-        yield "", "Parley could not replay this run without these faults.", ""
-    elif is_bare and group.is_stalled and is_well:
-        yield "", "The nodes get no further, but that violates no property.", ""
-    elif is_bare and group.acting and is_well:
-        harm = "violation" if has_twin else "problem"
-        yield "", f"No {harm} {'so far' if group is account.groups[-1] else 'followed'}.", ""
+        yield group.saved
+    elif group.is_harmless:
+        if group.is_safe:
+            yield "No safety property is violated."
+    elif group.is_stalled and is_well and not group.is_finished:
+        yield "The nodes get no further, but that violates no property."
+    elif is_well:
+        is_open = group is account.groups[-1] and not group.is_finished
+        yield f"No {'violation' if has_twin else 'problem'} {'so far' if is_open else 'followed'}."
     if pending:
-        yield "", capitalised(pending), ""
+        yield capitalised(pending)
 
 
 def _title(protocol: Protocol, name: str) -> str:
@@ -172,11 +175,19 @@ def _has_onset(lasting: Episode) -> bool:
     return not (is_foreseen or is_younger)
 
 
-def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
+def _past_wait(account: Account, one: Episode) -> Line:
+    """Its sentence is in the present tense, so it is quoted. Several faults leave it no room."""
+    is_whole = not (one.is_overtaken or one.has_new_causes)
+    when = f"from tick {one.at} to {one.end}" if is_whole else f"at tick {one.at}"
+    text = "" if account.faults[1:] else f"“{one.text.translate(INNER_QUOTES)}”"
+    return Line("problem", one.seq, one.at, text, f"Was {one.word.lower()} {when}", is_over=True)
+
+
+def _episode(protocol: Protocol, account: Account, one: Episode) -> Iterator[Line]:
     """While the problem lasts, the situation has its sentence, or that of another violation."""
     is_worse = one.broken and one.finding.remaining == "Broken"
-    causes = causes_by_number(
-        protocol, one.finding if is_worse else one.finding._replace(others=()), one.word
+    causes = _causes(
+        protocol, account, one.finding if is_worse else one.finding._replace(others=()), one.word
     )
     is_over, when = one.end is not None, f"at tick {one.at}"
     if one.broken:
@@ -186,11 +197,12 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
             (violated, *causes)
         )
         return
-    if is_over and one.word == "Waiting":
-        when = f"from tick {one.at}"
-    # The word of a problem may go long before the nodes have what they waited for.
-    if one.is_repaired and one.word in ("Waiting", "Inconsistent") and not one.has_new_causes:
-        causes += (f" That obstacle ended at tick {one.end}.",)
+    if is_over and one.word in BLOCKED:
+        yield _past_wait(account, one).with_causes(causes)
+        return
+    # The word of a problem may go long before the nodes agree again.
+    if one.is_repaired and one.word == "Inconsistent" and not one.has_new_causes:
+        causes += (" " * bool(causes) + f"The fault ended at tick {one.end}.",)
     elif one.end and one.word == "Inconsistent" and not (one.is_repaired or one.is_overtaken):
         when = f"from tick {one.at} to {one.end}"
     if is_over or one.has_new_causes:
@@ -200,7 +212,7 @@ def _episode(protocol: Protocol, one: Episode) -> Iterator[Line]:
         when = f"since tick {one.at}" if _has_onset(one) else "now"
         place = (one.latest_seq, one.latest.at) if one.has_new_causes else (one.seq, one.at)
         line = Line("problem", *place, "", f"{one.word} {when}")
-        yield line.with_causes(causes_by_number(protocol, one.latest, one.word))
+        yield line.with_causes(_causes(protocol, account, one.latest, one.word))
 
 
 def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
@@ -209,15 +221,16 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
     if isinstance(fault, Setting):
         text = setting_clause(scenario, fault.key)
     else:
-        text = _heading(protocol, fault, row, group.reactions)
+        text = _heading(protocol, fault, row)
         details += _circumstances(scenario, fault, row)
         details.append(_erasure(protocol, fault, row, group))
     # The reactions to a single harmless fault say more than the first message that it met.
-    is_told = group.reactions and not (group.episodes or group.rows[1:])
+    # After the last round they may be only the decisions, which do not.
+    is_told = group.reactions and not (group.episodes or group.rows[1:] or group.is_finished)
     is_traitor = any(isinstance(one, do.Traitor | do.Twin) for one in fault.parts)
     if row.no_effect:
         details.append(_no_effect(protocol, fault, row.no_effect))
-    elif row.hit and (is_traitor or not is_told):
+    elif row.hit and (is_traitor or not (is_told or _is_moot(faults, row.hit[0]))):
         details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
     elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
         details.append(_no_hit(fault))
@@ -242,6 +255,11 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         is_unexpected=is_liar and bool(warning),
         warning=warning,
     )
+
+
+def _is_moot(faults: Sequence[RunFault], hit: Event) -> bool:
+    """Whether the network has lost a message whose receiver was down anyway."""
+    return hit.by in ("partition", "loss") and is_down(faults, hit.receiver, hit.at)
 
 
 def _erasure(protocol: Protocol, fault: Incident, row: Row, group: Group) -> str:
@@ -290,7 +308,7 @@ def _place(fault: RunFault) -> tuple[int, int]:
     return fault.onset.event - is_delay, fault.onset.tick
 
 
-def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[Step]) -> str:
+def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
     at, until = fault.onset.tick, fault.until
     when = {None: f" since tick {at}", at: f", tick {at}"}.get(until, f", ticks {at}–{until}")
     match first := fault.parts[0]:
@@ -311,8 +329,7 @@ def _heading(protocol: Protocol, fault: Incident, row: Row, reactions: Sequence[
     held = dict(row.held)
     if (node := getattr(first, "node", "")) in held:
         who, (status, is_office) = nodes_named(protocol, [node]), held[node]
-        successors = (o for o in reactions if o.weight is Weight.HOLDER and node not in o.nodes)
-        then = "then " * (until is not None or any(one.at >= at for one in successors))
+        then = "" if row.still_holds else "then "
         role = f"the {status}" if is_office else f"“{status}”"
         named = f"{who}, {role}," if is_office and not then else f"{who} ({then}{role})"
         said = said.replace(who, named, 1)

@@ -3,28 +3,28 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.wording import capitalised, listed
+from protocols.kernel.scenario.scenario import Scenario
 from protocols.story.facts.account import Account, Claim, Gist, gist_of
-from protocols.story.facts.faults import RunFault, kind_of_fault
+from protocols.story.facts.faults import RunFault, kind_of_fault, planned_faults
 
 TITLE_MAX_CHARACTERS: Final = 70
+LINK_TITLE_MAX_CHARACTERS: Final = 60
 NUMBERS: Final = {2: "two", 3: "three", 4: "four", 5: "five"}
 CLAIMS: Final = {
     Claim.WOULD_BLOCK: "{name}: {faults} would hinder a new request",
     Claim.NO_EFFECT: "{name}: no effect {when} from {faults}",
-    Claim.RECOVERED: "{name} recovers from {faults}",
-    Claim.SURVIVED: "{name} survives {faults}",
     Claim.NOTHING: "{name} with {faults}",
 }
 PROBLEMS: Final = {
     "Waiting": ("{faults} keep{s} {part}{name} waiting", ""),
-    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} cause{s} a standstill in {name}"),
+    "Stuck": ("{faults} leave{s} {part}{name} stuck", "{faults} caused a standstill in {name}"),
     "Inconsistent": (
         "{faults} leave{s} {name} inconsistent",
         "{faults} made {name} inconsistent",
@@ -43,6 +43,15 @@ def title_of(protocol: Protocol, account: Account) -> str:
     return capitalised(next(one for one in titles if len(one) <= TITLE_MAX_CHARACTERS))
 
 
+def title_of_link(scenario: Scenario) -> str:
+    """“Paxos with a partition and a delay”, without simulating. Empty without faults."""
+    protocol, faults = scenario.protocol, planned_faults(scenario)
+    if not faults:
+        return ""
+    detailed, short = (f"{protocol.title} with {one}" for one in _namings(protocol, faults))
+    return detailed if len(detailed) <= LINK_TITLE_MAX_CHARACTERS else short
+
+
 def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
     claim, faults, episode = gist
     form = PROBLEMS[episode.word][episode.end is not None] if episode else CLAIMS[claim]
@@ -54,19 +63,23 @@ def _titles(protocol: Protocol, account: Account, gist: Gist) -> Iterator[str]:
     ends = [n.until for g in account.groups for row in g.rows if (n := row.no_effect) and n.until]
     parts = {
         "s": "s" * (len(faults) == 1),
-        "part": "part of " * bool(account.groups[-1].progress),
+        "part": "part of " * account.groups[-1].has_progress,
         "when": f"up to tick {min(ends)}" if ends else "so far",
     }
-    nouns = counted_by_kind(protocol, (account.faults[one] for one in faults))
-    counted = _several(len(faults), "fault", "faults")
-    if faults[1:] and kind_of_fault(protocol, account.faults[faults[0]]) == MUTATION:
-        # Without the bug, the title would blame the correct protocol.
-        others = _several(len(faults) - 1, "fault", "faults")
-        counted = f"{counted_by_kind(protocol, account.faults[:1])} and {others}"
     for name in (protocol.title, "the protocol"):
-        for named in (nouns, counted):
+        for named in _namings(protocol, [account.faults[one] for one in faults]):
             for what in (*broken, ""):
                 yield form.format(name=name, what=what, faults=named, **parts)
+
+
+def _namings(protocol: Protocol, faults: Sequence[RunFault]) -> tuple[str, str]:
+    """By their kinds, and only counted."""
+    counted = _several(len(faults), "fault", "faults")
+    if faults[1:] and kind_of_fault(protocol, faults[0]) == MUTATION:
+        # Without the bug, the title would blame the correct protocol.
+        others = _several(len(faults) - 1, "fault", "faults")
+        counted = f"{counted_by_kind(protocol, faults[:1])} and {others}"
+    return counted_by_kind(protocol, faults), counted
 
 
 def counted_by_kind(protocol: Protocol, faults: Iterable[RunFault]) -> str:

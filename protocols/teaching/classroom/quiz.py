@@ -203,8 +203,4 @@ def _offer(ahead: Outlook, draft: Draft) -> Offer | None:
     shown = tuple(one for one in fitting if one in kept)
     because, seq, is_problem = draft.reason
     asked = Question(draft.name, said, shown, shown.index(draft.right), because, seq)
-    is_survived = ahead.faults and asked.answer == 0 and ahead.group.is_survived
-    good_word = "Survived" if is_survived else ""
-    return Offer(
-        asked, ahead.run, premise, ahead.word if is_problem else good_word, draft.is_obvious
-    )
+    return Offer(asked, ahead.run, premise, ahead.word if is_problem else "", draft.is_obvious)
