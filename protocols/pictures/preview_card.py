@@ -64,10 +64,10 @@ def preview_file(shown: Run, linked: Scenario) -> bytes:
 
 
 def preview_words(shown: Run, linked: Scenario) -> list[str]:
-    """The title, the summary and the result for the same link. Each may be empty."""
-    title, summary = preview_story(shown)
+    """The summary and the result for the same link. Each may be empty."""
+    _, summary = preview_story(shown)
     part = "" if shown.scenario == linked else f"Up to tick {shown.scenario.until}: "
-    return [title, *(text and part + text for text in (summary, shown.report()["result"]["text"]))]
+    return [text and part + text for text in (summary, shown.report()["result"]["text"])]
 
 
 def preview_headline(run: Run) -> str:

@@ -80,7 +80,7 @@ def test_a_preview_waits_for_a_dropped_message_and_names_its_tick():
     events = Run(parse("raft/?n=3&live=1&until=200")).finish().events
     late = [one for one in events if one.kind == "message-delivered"][-1]
     body = child.answer(Job("story.json", f"{RAFT}&do=drop:{late.message}"))
-    _, summary, _ = json.loads(gzip.decompress(body.gzipped))
+    summary, _ = json.loads(gzip.decompress(body.gzipped))
     assert summary.startswith(f"Up to tick {late.at + 80}: ") and "was dropped" in summary
 
 

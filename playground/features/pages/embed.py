@@ -18,7 +18,7 @@ from playground.features.pages.protocol_list import description, linked_scenario
 from playground.features.pages.run_title import title_of_run
 from playground.features.pages.stage import read_link
 from playground.features.pages.tour_list import tour_cards
-from protocols import catalogue, header
+from protocols import catalogue
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -46,7 +46,7 @@ def embed(request: HttpRequest, slug: str) -> HttpResponse:
 
     def context() -> dict[str, Any]:
         return {
-            "title": title_of_run(header(scenario)),
+            "title": title_of_run(scenario),
             "description": description(slug),
             "scenario": scenario.text,
             "forerun": first_frame(scenario.text),

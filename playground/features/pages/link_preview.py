@@ -18,6 +18,7 @@ from django.utils.cache import patch_vary_headers
 
 from playground.features.pages.known_results import result_of
 from playground.features.pages.protocol_list import description
+from playground.features.pages.run_title import details_of_run
 from playground.infrastructure.render_pool.job import Job, RenderBug
 from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.security.address_limits import request_address
@@ -33,15 +34,15 @@ RESULT_SECONDS: Final = 2.0
 
 
 class Story(NamedTuple):
-    """What is known of a run. A title and a summary name its fault and its outcome."""
+    """What is known of a run. The summary names its faults and its outcome."""
 
-    title: str = ""
     summary: str = ""
     result: str = ""
 
-    def description(self, slug: str) -> str:
+    def description(self, scenario: Scenario) -> str:
         """The text below the title of a link preview."""
-        return self.summary or f"{self.result} {description(slug)['subtitle']}".strip()
+        parts = self.result, details_of_run(scenario), description(scenario.slug)["subtitle"]
+        return self.summary or " ".join(filter(None, parts))
 
 
 def story_for(request: HttpRequest, scenario: Scenario, *, known: bool) -> Story:
@@ -55,7 +56,7 @@ def story_for(request: HttpRequest, scenario: Scenario, *, known: bool) -> Story
 
 
 def known_story(scenario: str) -> Story:
-    """That of a run that Parley links to, which keeps its own title."""
+    """That of a run that Parley links to."""
     return Story(result=(result_of(scenario) or {}).get("text", ""))
 
 

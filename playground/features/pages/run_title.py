@@ -6,41 +6,49 @@ from functools import cache
 from typing import Any, Final
 
 from playground.features.pages.protocol_list import description
-from protocols import parse
+from protocols import Scenario, header, parse
+from protocols.story.words.title import title_of_link
 
 CHANGES_MAX: Final = 3
-"""changes that a title names; it counts the others"""
+"""changes that a description names; it counts the others"""
 LABELS: Final = {"seed": "Seed", "net": "Network", "until": "Last tick"}
 """of the settings that every protocol has"""
 
 
-def title_of_run(head: dict[str, Any], name: str = "") -> str:
-    """`name`, or else `name_of_run`, with the protocol. `head` is `header(scenario)`.
+def title_of_run(scenario: Scenario) -> str:
+    """`name_of_run`, with the protocol and the site.
 
     The page's script replaces it, because it also knows from which preset a run was made.
     """
-    return f"{name or name_of_run(head)} · {description(head['slug'])['title']} · Parley"
+    protocol, own = scenario.protocol.title, _own_name(scenario)
+    return f"{own} · {protocol} · Parley" if own else f"{name_of_run(scenario)} · Parley"
 
 
-def name_of_run(head: dict[str, Any]) -> str:
-    """The preset's title, or how the run differs from the defaults. It simulates nothing."""
-    about = description(head["slug"])
-    if head["text"] == about["free_play"]:
-        return "Free play"
-    if preset := next((one for one in about["presets"] if one["query"] == head["text"]), None):
-        return str(preset["title"])
-    if head.get("live"):
-        return _counted(fault_sentences(head)) or "Free play"
-    faults = fault_sentences(head)
-    requests = [one["sentence"] for one in head["do"] if one["sentence"] not in faults]
-    settings = [one for one in _settings(head["text"]) if one not in _defaults(head["slug"])]
-    named = [_in_words(one, about["parameters"]) for one in settings]
-    return _counted([*faults, *requests, *named]) or "Default settings"
+def name_of_run(scenario: Scenario) -> str:
+    """The preset's title, or the protocol with the kinds of its faults. It simulates nothing."""
+    return _own_name(scenario) or title_of_link(scenario) or scenario.protocol.title
 
 
-def fault_sentences(head: dict[str, Any]) -> list[str]:
-    """The interventions of a run except its requests."""
-    return [one["sentence"] for one in head["do"] if not one["text"].startswith("request:")]
+def details_of_run(scenario: Scenario) -> str:
+    """A sentence on how the run differs from the defaults; empty if it has a name of its own."""
+    if _own_name(scenario):
+        return ""
+    made = header(scenario)["do"]
+    changes = [one["sentence"] for one in made if not one["text"].startswith("request:")]
+    if not scenario.live:
+        changes += [one["sentence"] for one in made if one["text"].startswith("request:")]
+        settings = [one for one in _settings(scenario.text) if one not in _defaults(scenario.slug)]
+        changes += [_in_words(one, description(scenario.slug)["parameters"]) for one in settings]
+    return f"{_counted(changes)}." if changes else ""
+
+
+def _own_name(scenario: Scenario) -> str:
+    about, text = description(scenario.slug), scenario.text
+    presets = [str(one["title"]) for one in about["presets"] if one["query"] == text]
+    if presets and text != about["free_play"]:
+        return presets[0]
+    is_free = text == about["free_play"] or (scenario.live and not title_of_link(scenario))
+    return "Free play" if is_free else ""
 
 
 def _counted(changes: list[str]) -> str:

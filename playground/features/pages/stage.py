@@ -45,9 +45,9 @@ def stage(request: HttpRequest, slug: str) -> HttpResponse:
     story = story_for(request, scenario, known=known)
 
     def context() -> dict[str, Any]:
-        return on_stage(scenario, story.title) | {
+        return on_stage(scenario) | {
             "forerun": first_frame(text),
-            "summary": story.description(slug),
+            "summary": story.description(scenario),
             "image": preview_path(text),
         }
 
@@ -58,12 +58,12 @@ def stage(request: HttpRequest, slug: str) -> HttpResponse:
     return vary_by_crawler(page, known=known)
 
 
-def on_stage(scenario: Scenario, name: str = "") -> dict[str, Any]:
-    """The template's context for a run. `name` is as in `title_of_run`."""
+def on_stage(scenario: Scenario) -> dict[str, Any]:
+    """The template's context for a run."""
     slug = scenario.text.partition("/")[0]
     head = header(scenario)
     return _about(slug) | {
-        "title_of_run": title_of_run(head, name),
+        "title_of_run": title_of_run(scenario),
         "families": families(),
         "protocol_links": protocol_links(slug),
         "scenario": scenario.text,

@@ -28,7 +28,7 @@ from playground.infrastructure.render_pool.job import Job, RenderBug, TooManyPic
 from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
-from protocols import Refused, errors, get, header, parse
+from protocols import Refused, errors, get, parse
 from protocols.pictures.options import PictureOptions, sender_notes
 
 TEXT: Final = "text/plain; charset=utf-8"
@@ -149,10 +149,11 @@ def preview_texts(request: HttpRequest, slug: str) -> HttpResponse:
         story = known_story(scenario)
     else:
         story = rendered_story(scenario, request_address(request), render_limits.answer_seconds)
+    parsed = parse(scenario)
     texts = {
         "site": f"Parley · {description(slug)['title']}",
-        "title": story.title or name_of_run(header(parse(scenario))),
-        "description": story.description(slug),
+        "title": name_of_run(parsed),
+        "description": story.description(parsed),
     }
     return JsonResponse(texts, headers={"Cache-Control": f"public, max-age={CACHE_SECONDS}"})
 
