@@ -94,17 +94,28 @@ def test_a_crawler_gets_the_page_while_the_renderer_is_busy(web: Client) -> None
 
 
 @pytest.mark.parametrize(
-    ("scenario", "title"),
+    ("scenario", "title", "details"),
     [
-        (CHANGED, "S1 crashes at tick 5; Servers: 5"),
+        (CHANGED, "Raft with a crash", "S1 crashes at tick 5; Servers: 5."),
         (
             "raft/?n=5&t=13&h=4&seed=2&until=9",
-            "Servers: 5; Election timeout: 13; Heartbeat interval: 4; 2 more changes",
+            "Raft",
+            "Servers: 5; Election timeout: 13; Heartbeat interval: 4; 2 more changes.",
         ),
+        (
+            "paxos/?live=1&do=cut:p1~a1,a2,a3,p2@18&do=heal@30&do=delay:p2~a3.Prepare:9",
+            "Paxos with a partition and a delay",
+            "Partition at tick 18",
+        ),
+        (f"{CHANGED}&do=recover:s1@9&do=fire:s2.election@2", "Raft with a crash", "S1 crashes"),
     ],
 )
-def test_the_title_names_the_changes(web: Client, scenario: str, title: str) -> None:
-    assert tags(web.get(f"/{scenario}").text)["title"] == f"{title} · Raft · Parley"
+def test_the_title_is_short_and_the_description_has_the_changes(
+    web: Client, scenario: str, title: str, details: str
+) -> None:
+    found, crawled = (tags(web.get(f"/{scenario}", headers=one).text) for one in (BROWSER, CRAWLER))
+    assert found["title"] == crawled["og:title"] == f"{title} · Parley"
+    assert found["description"].startswith(details)
 
 
 @pytest.mark.django_db(transaction=True)

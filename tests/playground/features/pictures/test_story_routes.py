@@ -30,7 +30,7 @@ def test_a_chat_and_the_share_dialog_get_the_same_fault_and_outcome(web: Client)
     page = tags(web.get(f"/{PARTITION}", headers=CRAWLER).text)
     texts = web.get(f"/raft/preview.json?{QUERY}").json()
     assert texts["title"] == "Raft with a partition"
-    assert page["og:title"] == f"{texts['title']} · Raft · Parley"
+    assert page["og:title"] == f"{texts['title']} · Parley"
     assert page["og:description"] == texts["description"]
     assert "S5 still acts as the leader" in texts["description"]
 
