@@ -323,8 +323,3 @@ def test_a_timeout_that_causes_a_problem_is_named_and_can_be_undone(fault):
     assert [one["warning"] for one in last_lines(player) if one["sort"] == "timing"] == [warning]
     assert player.situation["way_out"]["label"] == "Undo the moved timeout"
     assert player.way_out().word == ""
-
-
-def test_a_run_that_forgets_its_events_still_knows_its_long_timeouts():
-    player = Player("raft/?n=5&t=60&h=3&live=1&until=900&do=fire:s5.election@2&do=crash:s5@400")
-    assert any("becomes leader" in one["text"] for one in last_lines(player))

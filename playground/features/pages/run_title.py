@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from playground.features.pages.protocol_list import description
 from protocols import Scenario, header, parse
-from protocols.story.words.title import title_of_link
+from protocols.frontends.stage import title_of_link
 
 CHANGES_MAX: Final = 3
 """changes that a description names; it counts the others"""

@@ -20,10 +20,9 @@ from playground.features.web_page.recorded_runs import recording_key, recordings
 from playground.features.web_page.shell import shell
 from protocols import Refused, Scenario, pictures
 from protocols.frontends.cli.progress import follow
-from protocols.frontends.stage import Recording
+from protocols.frontends.stage import Recording, title_of_link
 from protocols.own_file.loading import Source, loaded_source
 from protocols.pictures.preparation import prepare, run_for_export
-from protocols.story.words.title import title_of_link
 from protocols.teaching.link_fragment import Notes, fragment_fields, read_notes
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")

@@ -19,6 +19,7 @@ from protocols.frontends.stage.stream import (
 )
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
 from protocols.kernel.scenario.link_parser import parse_changed
+from protocols.story.words.title import title_of_link
 
 __all__ = [
     "LIVE_EVENTS_MAX",
@@ -38,4 +39,5 @@ __all__ = [
     "is_tick_whole",
     "parse_changed",
     "record",
+    "title_of_link",
 ]
