@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{wb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{zb as o}from"./shared-72bdcfc6.content-hash.js";o(document);

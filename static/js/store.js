@@ -29,6 +29,7 @@
  * @property {Selection | null} selection
  * @property {string | null} hovered the message whose arrow or cell is under the pointer
  * @property {boolean} spoilers whether what is still to come shows
+ * @property {boolean} tellsFuture whether texts may tell it. Free play hides its arrows, but leaves this as it is
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("./run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {boolean} textbookClocks whether they count only sends, receipts and local events
@@ -37,8 +38,8 @@
  * @property {boolean} fresh the person has not changed this run yet
  * @property {boolean} canUndo
  * @property {boolean} canRedo
- * @property {import("./branches/remembered-runs.js").Branches} branches the runs made from this starting point
- * @property {boolean} compared whether the original and the changed run are offered side by side
+ * @property {import("./branches/compare-with-original.js").Branches} branches the original, and the run that is shown
+ * @property {boolean} compared whether a comparison is on, also while it shows the original
  * @property {"ticks" | "events"} rows what has a line of its own in the diagram
  * @property {ReadonlySet<number>} unfolded stretches of the run that are not folded
  * @property {import("./branches/diff/diff.js").Comparison} whatif this run against the one before
@@ -55,7 +56,7 @@
  * @property {string[] | null} [taskActions] during a tour's task, the only kinds of actions that a selection offers
  * @property {typeof import("./run/latest-annotation.js").explainedAt} [stepSituation] leaves out what a tour has not introduced
  * @property {string} stepView the name of the only state view to show, during a lesson's step; else empty
- * @property {boolean} offersActions whether the way out and “Try this” are offered; a challenge never has them
+ * @property {boolean} offersActions whether the page lets its user play freely; see run/permissions.js
  * @property {{title: string, lines: import("./run/account.js").Line[]}} account as it is shown now
  * @property {string} title of the link's sender; else empty
  * @property {ReadonlyMap<string, string>} notes of the link's sender, by keys that begin with their ticks

@@ -650,10 +650,19 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * A parameter with its value in free play, as a link writes it, and its label.
+ *
+ * @typedef {object} ForRequests
+ * @property {string} parameters
+ * @property {string} label
+ */
+
+/**
  * What is known of a run before it runs; `mutation` only if a mistake is switched on.
  *
  * `only_crashes`: nodes can lie, but with these parameters the protocol tolerates only crashes.
  * `given_state`: the warning that the given initial state is, or may be, unreachable.
+ * `for_requests`: the run has no request button, but would have one with this parameter.
  * `figure`: what the page shows of a diagram that the user draws.
  *
  * @typedef {object} Header
@@ -671,6 +680,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Change[]} do
  * @property {Broken} [mutation]
  * @property {string} [given_state]
+ * @property {ForRequests} [for_requests]
  * @property {Figure} [figure]
  */
 

@@ -208,11 +208,19 @@ class Broken(TypedDict):
     mended: str
 
 
+class ForRequests(TypedDict):
+    """A parameter with its value in free play, as a link writes it, and its label."""
+
+    parameters: str
+    label: str
+
+
 class Header(TypedDict):
     """What is known of a run before it runs; `mutation` only if a mistake is switched on.
 
     `only_crashes`: nodes can lie, but with these parameters the protocol tolerates only crashes.
     `given_state`: the warning that the given initial state is, or may be, unreachable.
+    `for_requests`: the run has no request button, but would have one with this parameter.
     `figure`: what the page shows of a diagram that the user draws.
     """
 
@@ -230,4 +238,5 @@ class Header(TypedDict):
     do: list[Change]
     mutation: NotRequired[Broken]
     given_state: NotRequired[str]
+    for_requests: NotRequired[ForRequests]
     figure: NotRequired[Figure]

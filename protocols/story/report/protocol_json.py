@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from typing import Any, Final
 
 from protocols.kernel.authoring.challenge import Challenge
@@ -10,6 +11,7 @@ from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.fault import Fault, in_order
+from protocols.kernel.authoring.free_play import free_play_of
 from protocols.kernel.authoring.handler import Request
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.mutation import MUTATION
@@ -21,7 +23,7 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.authoring.strategy import Documented, title_of
-from protocols.kernel.common.errors import Misdeclared
+from protocols.kernel.common.errors import Misdeclared, Refused
 from protocols.kernel.common.values import plain
 from protocols.kernel.scenario.intervention import kind_of
 from protocols.kernel.scenario.link_parser import Find, parse_scenario
@@ -33,6 +35,7 @@ from protocols.story.facts.free_play import (
     free_play_scenario,
 )
 from protocols.story.facts.preset_groups import group_of
+from protocols.story.readers.request_button import usual_request_of
 from protocols.story.report.keeps_going import keeps_going
 from protocols.story.words.events import intervention_sentence
 from protocols.story.words.tolerance import tolerance
@@ -316,6 +319,7 @@ def header(scenario: Scenario) -> dict[str, Any]:
             for one in scenario.do
         ],
         **_broken(scenario),
+        **_for_requests(scenario),
         **({"given_state": str(warning)} if (warning := state_warning(protocol)) else {}),
         **({"figure": drawn.figure_of(scenario)} if drawn else {}),
     }
@@ -327,6 +331,23 @@ def _is_for_crashes_only(protocol: Protocol) -> bool:
         return False
     budget = protocol.tolerates()
     return (budget.counting | budget.free) & {Fault.CRASH, Fault.TRAITOR} == {Fault.CRASH}
+
+
+def _for_requests(scenario: Scenario) -> dict[str, Any]:
+    """For a run without a request button, the parameter of free play that gives it one."""
+    protocol = type(scenario.protocol)
+    if usual_request_of(scenario.protocol) or not free_play_of(protocol):
+        return {}
+    usual, values = free_play_scenario(protocol).values, scenario.values
+    for one in protocol.parameters:
+        if usual[one.name] == values[one.name]:
+            continue
+        with suppress(Refused):
+            changed = scenario._replace(protocol=protocol(**values | {one.name: usual[one.name]}))
+            if usual_request_of(changed.doing(scenario.do).protocol):
+                parameters = f"{one.name}={one.print(usual[one.name])}"
+                return {"for_requests": {"parameters": parameters, "label": one.label}}
+    return {}
 
 
 def _broken(scenario: Scenario) -> dict[str, Any]:

@@ -1,4 +1,5 @@
 // Finds the shown run and the playhead in the adversary's report. See protocols/search/undecided/report.py.
+import { hasEnd } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {{count: number, text: string, intervenes: boolean, continuations: Record<string, number[]>}} Round */
@@ -10,7 +11,7 @@ import { interventionsOf } from "../text/run-names.js";
 export function mayBeOfAdversary(scenario) {
   const changes = interventionsOf(scenario).filter((one) => !/^request:.*@0$/.test(one));
   const onlyReorders = changes.every((one) => /^deliver:|^fire:.*\.running@/.test(one));
-  return changes.length > 0 && onlyReorders && !scenario.includes("&live=1");
+  return changes.length > 0 && onlyReorders && hasEnd(scenario);
 }
 
 /** The protocol, its parameters and the seed: all that a report depends on. @param {string} scenario */

@@ -1,19 +1,22 @@
 /**
- * Compares the run that is shown with the original, the run that was opened: each time the run
- * changes, finds what the changes did, and gives it to the diagram and the panel. A live run is
- * compared only when the user asks for it.
+ * Keeps track of the original, the run that was opened. On request it compares the run that is shown with
+ * that: finds what the changes did, and gives it to the diagram and the panel.
  *
  * @typedef {import("../types.js").Past} Past
  * @typedef {import("../store.js").Store} Store
  * @typedef {import("../store.js").State} State
  * @typedef {import("../player/run-cache.js").RunCache} Memory
  * @typedef {import("./diff/diff.js").Comparison} Comparison
+ * @typedef {object} Branches texts without the `until` of a live run
+ * @property {string} root the original
+ * @property {string} current the run that is shown
+ * @property {Past} [original] its events, if they are in memory
  * @typedef {object} Parts
  * @property {Store} store
  * @property {Memory} memory
  * @property {(previous: import("../diagram/layout/ghosts.js").PreviousRun | null) => void} showGhosts
  * @property {() => void} noted the address has something else to say
- * @property {(text: string, original: string, other: string | null) => void} turned
+ * @property {() => boolean} comparesAlways as a tour does
  * @property {(text: string) => string | null} sibling the run that a preset is shown beside
  * @property {(text: string) => Promise<Past>} bring a run that is not in memory
  * @property {(sentence: string) => void} sorry it cannot be had
@@ -22,10 +25,12 @@
 import { isLive, sameSettings } from "../player/live.js";
 import { isComplete } from "../run/trace.js";
 import { realNodes } from "../run/twins.js";
-import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
+import { hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 
 /** @type {Comparison} */
 export const NO_COMPARISON = { other: null, past: null, result: null, ghosts: true };
+/** @type {Branches} */
+export const NO_BRANCHES = { root: "", current: "" };
 
 /** @param {Parts} parts */
 export function createComparison(parts) {
@@ -33,6 +38,10 @@ export function createComparison(parts) {
   let shown = "";
   /** What the changed runs are compared with. */
   let original = "";
+  /** The latest of them that was shown. */
+  let changed = { scenario: "", until: 0 };
+  /** The original as the user or a link has asked to compare with it. @type {string | null} */
+  let asked = null;
   let pending = false;
   let sought = "";
   let drawn = store.get().whatif;
@@ -52,7 +61,8 @@ export function createComparison(parts) {
   function put(patch) {
     const { whatif } = store.get();
     const differs = Object.entries(patch).some(([key, value]) => Reflect.get(whatif, key) !== value);
-    if (differs) store.set({ whatif: { ...whatif, ...patch } });
+    const next = differs ? { ...whatif, ...patch } : whatif;
+    store.set({ whatif: next, compared: Boolean(asked || next.other || next.past) });
   }
 
   /** @param {State} state */
@@ -60,31 +70,46 @@ export function createComparison(parts) {
     const text = trace.header?.text;
     if (text === undefined) return;
     if (text !== shown) turned(text);
+    if (text !== original) changed = runOf(trace);
     if (isComplete(trace) && !isLive(trace)) memory.keep(text, { trace, story });
     if (pending) return;
     pending = true;
     queueMicrotask(settle);
   }
 
+  /** For a run that nobody has announced, such as the next one of a class. @param {string} text */
+  function isChange(text) {
+    const { presets } = store.get().description;
+    const suggested = presets.find(({ query }) => query === original)?.action?.query;
+    if ([original, changed.scenario, suggested].includes(text)) return true;
+    const isOtherScenario = !store.get().compared && presets.some(({ query }) => query === text);
+    return sameSettings(text, shown) && (parts.comparesAlways() || !isOtherScenario);
+  }
+
   /** The stage shows another run. @param {string} text */
   function turned(text) {
-    const related = store.get().branches.texts.includes(text) || sameSettings(text, shown);
-    const named = splitUntil(announced ?? text);
-    if (announced !== undefined || !related) original = named.scenario;
+    const before = original;
+    if (announced !== undefined || !isChange(text)) original = splitUntil(announced ?? text).scenario;
+    // A comparison goes on after an action. Free play has so many that the original would soon say nothing.
+    if (announced === undefined && text !== original && text !== changed.scenario) {
+      asked = store.get().compared && hasEnd(text) ? original : null;
+    }
+    if (original !== before) changed = { scenario: "", until: 0 };
+    if (asked && !sameRun(asked, original)) asked = null;
     announced = undefined;
     shown = text;
     if (beforeEdit?.text !== text) beforeEdit = null;
     originals.set(text, original);
-    const usual = text === original ? parts.sibling(text) : original;
-    // Only a link names a live original with its length.
-    const other = beforeEdit ? null : named.until > 0 ? joinUntil(named) : isLive(store.get().trace) ? null : usual;
+    const unasked = parts.comparesAlways() && hasEnd(text) ? original : null;
+    const other = beforeEdit ? null : text === original ? parts.sibling(text) : asked ?? unasked;
     put({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts, other });
-    parts.turned(text, original, other);
+    store.set({ branches: { root: original, current: text, original: memory.get(original) } });
   }
 
-  /** @param {string} text the run that comes @param {string | null} its original */
-  function announce(text, its) {
-    announced = its;
+  /** @param {string} text the run that comes @param {string | null} its original
+   * @param {boolean} [compares] whether the two are to be compared */
+  function announce(text, its, compares = false) {
+    [announced, asked] = [its, compares ? its : null];
     if (!sameRun(text, shown)) return;
     turned(shown);
     settle();
@@ -92,7 +117,7 @@ export function createComparison(parts) {
 
   function settle() {
     pending = false;
-    const { whatif, trace, story, description, sees } = store.get();
+    const { whatif, trace, story, sees } = store.get();
     const { other } = whatif;
     // A class's run stops at its question, where a node's view still needs the other run.
     if (!isComplete(trace) && !sees) return draw();
@@ -102,7 +127,7 @@ export function createComparison(parts) {
     if (!isComplete(trace)) return change({ past });
     if (compareRuns && (whatif.past !== past || judged !== trace.events || !whatif.result)) {
       judged = trace.events;
-      put({ past, result: compareRuns({ trace, story }, past, description) });
+      put({ past, result: compareRuns({ trace, story }, past) });
     }
     draw();
   }
@@ -122,7 +147,7 @@ export function createComparison(parts) {
     if (store.get().whatif.other !== text) return;
     if (real === text) settle();
     // A recording of a live run may end at another tick than was asked for.
-    else if (text === original || (real && sameRun(text, original))) announce(shown, real);
+    else if (text === original || (real && sameRun(text, original))) announce(shown, real, true);
     else change({ other: null });
   }
 
@@ -139,11 +164,30 @@ export function createComparison(parts) {
     draw();
   }
 
+  /** The other one of the original and the changed run; null if there is only one. */
+  function counterpart() {
+    const { until } = store.get();
+    if (shown !== original) return hasEnd(original) ? original : joinUntil({ scenario: original, until });
+    return changed.scenario ? joinUntil({ ...changed, until: changed.until && Math.max(changed.until, until) }) : parts.sibling(shown);
+  }
+
+  function dismiss() {
+    [asked, beforeEdit] = [null, null];
+    change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts });
+  }
+
+  /** Begins or ends the comparison. One that the page has begun only loses its arrows.
+   * @returns {boolean} false if there is nothing to compare with */
   function toggle() {
-    const { trace, until, whatif } = store.get();
-    if (!isLive(trace)) return change({ ghosts: !whatif.ghosts });
-    put({ ...NO_COMPARISON, other: whatif.other || shown === original ? null : joinUntil({ scenario: original, until }) });
-    return settle();
+    const { whatif, compared } = store.get();
+    if (compared && (beforeEdit || parts.comparesAlways())) change({ ghosts: !whatif.ghosts });
+    else if (compared) dismiss();
+    else {
+      asked = shown === original ? null : counterpart();
+      put({ ...NO_COMPARISON, other: asked ?? parts.sibling(shown) });
+      settle();
+    }
+    return compared || store.get().compared;
   }
 
   store.watch(["trace"], heard);
@@ -155,16 +199,21 @@ export function createComparison(parts) {
       if (shown) settle();
     },
     /** @param {string} text a change of the original */
-    changing: (text) => announce(text, original),
+    changing: (text) => announce(text, original, store.get().compared && hasEnd(text)),
     /** @param {string} text a run that Undo or Redo returns to */
-    returning: (text) => announce(text, originals.get(text) ?? (sameSettings(text, original) ? original : null)),
+    returning(text) {
+      const its = originals.get(text) ?? (sameSettings(text, original) ? original : null);
+      announce(text, its, its === asked && its !== text && hasEnd(text));
+    },
     /** @param {string} text the run that comes @param {Past | null} past the run before the edit */
     edited: (text, past) => {
       beforeEdit = past && !isLive(past.trace) ? { text, past } : null;
       if (!sameRun(text, shown)) announced = null;
+      if (past) asked = null;
       if (past || !store.get().whatif.other) change({ other: null, past: null, result: null });
     },
-    dismiss: () => change({ ...NO_COMPARISON, ghosts: store.get().whatif.ghosts }),
+    counterpart,
+    dismiss,
     toggle,
   };
 }

@@ -1,11 +1,12 @@
-// Puts together what compares runs on the stage: the comparison with the original, the list of
-// runs, and the panel that says what changed.
+// Puts together what compares runs on the stage: the comparison with the original, its controls and its panel.
 import { createComparison } from "./compare-with-original.js";
 import { loadRun } from "./load-run.js";
-import { createRunList, NO_BRANCHES } from "./run-list.js";
 import { readOther } from "../player/opening-position.js";
-import { joinUntil } from "../text/live-text.js";
-import { byId, set } from "../ui/dom.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
+import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
+
+const ORIGINAL_KEY = "parley.original";
+const ALONE = "There is only this run so far.";
 
 /**
  * @typedef {object} Parts
@@ -15,6 +16,7 @@ import { byId, set } from "../ui/dom.js";
  * @property {{flip: (text: string) => void, seek: (count: number) => void,
  *   noted: () => void}} session
  * @property {(previous: import("../diagram/layout/ghosts.js").PreviousRun | null) => void} showGhosts
+ * @property {() => boolean} comparesAlways
  */
 
 /** The run that a preset wants to be seen beside.
@@ -36,52 +38,54 @@ function loadPanelWhenNeeded(store, hands) {
   });
 }
 
+/** The original that the run had before a reload. A link or a later visit begins anew. @param {string} text */
+function originalBeforeReload(text) {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  const [current, root] = recallInTab(ORIGINAL_KEY, "").split("\n");
+  return (navigation?.type === "reload" && sameRun(current, text) && root) || null;
+}
+
 /** @param {Parts} parts @param {() => import("../connection/stage-socket.js").Wire} connect
  * @param {string} fragment */
-export function createBranches({ store, memory, toast, session, showGhosts }, connect, fragment) {
+export function createBranches({ store, memory, toast, session, showGhosts, comparesAlways }, connect, fragment) {
   const scenario = joinUntil(store.get());
   const sibling = (/** @type {string} */ text) => presetToCompare(store.get().description.presets, text);
   const comparing = createComparison({
-    store, memory, showGhosts, sibling,
+    store, memory, showGhosts, sibling, comparesAlways,
     noted: session.noted,
-    turned: (text, original, other) => runs.turned(text, original, other),
     bring: (text) => loadRun("", text, { connect }),
     sorry: (sentence) => toast("The run to compare with could not be loaded.",
       { hint: sentence, bad: true }),
   });
-  const runs = createRunList(store, {
-    go: session.flip, toast,
-    parted: (text) => store.get().whatif.other === text && comparing.dismiss(),
-  });
   /** @param {string} text the run of a link @param {string | null} other what the link compares it with */
-  const linked = (text, other) => comparing.announce(text, other === sibling(text) ? null : other);
-  linked(scenario, readOther(fragment, scenario));
-  byId("ghosts").addEventListener("click", comparing.toggle);
-  store.watch(["whatif", "trace"], ({ whatif: { ghosts, result }, trace }) =>
-    set(byId("ghosts"), { "aria-pressed": String(ghosts && (!trace.header?.live || result !== null)) }));
+  const linked = (text, other) => comparing.announce(text, other === sibling(text) ? null : other, true);
+  const toggle = () => void (comparing.toggle() || toast(ALONE));
+  const other = readOther(fragment, scenario);
+  if (other) linked(scenario, other);
+  else comparing.announce(scenario, originalBeforeReload(scenario));
+  addEventListener("pagehide", () => {
+    const { current, root } = store.get().branches;
+    rememberInTab(ORIGINAL_KEY, `${current}\n${root}`);
+  });
+  byId("compare").addEventListener("click", toggle);
+  store.watch(["whatif", "compared"], ({ whatif, compared }) =>
+    set(byId("compare"), { "aria-pressed": String(compared && whatif.ghosts) }));
   loadPanelWhenNeeded(store, { look: (sees) => store.set({ sees }), seek: session.seek });
   return {
     linked,
     startComparing: comparing.start,
-    flip: runs.flip,
-    forget: runs.remove,
-    toggle: comparing.toggle,
+    flip() {
+      const text = comparing.counterpart();
+      if (text === null) toast(ALONE);
+      else session.flip(text);
+    },
+    toggle,
     edited: comparing.edited,
     changing: comparing.changing,
-    /** @param {string} text a run that Undo or Redo returns to */
-    returning: (text) => {
-      store.set({ compared: false });
-      comparing.returning(text);
-    },
+    returning: comparing.returning,
     /** Stops comparing; the run that is shown stays. */
-    dismiss: () => {
-      comparing.dismiss();
-      store.set({ compared: false });
-    },
+    dismiss: comparing.dismiss,
     /** @param {string} text a run that is opened, and so becomes the original */
-    opening: (text) => {
-      store.set({ branches: NO_BRANCHES, compared: false });
-      comparing.announce(text, null);
-    },
+    opening: (text) => comparing.announce(text, null),
   };
 }

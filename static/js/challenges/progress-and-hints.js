@@ -1,15 +1,16 @@
 // A challenge on the stage. The server's report of each run says whether it is solved. For hints,
 // and for whether a solution with fewer faults exists, the server searches for a counterexample.
 import { challengeResult } from "./check-solution.js";
-import { unknownInGoal } from "./goal.js";
+import { goalCount, unknownInGoal } from "./goal.js";
 import { readChallenge } from "./read-link.js";
 import { challengeKey, withoutFaults } from "./link.js";
 import { goalText, solvedText, whyUnsolved } from "./task-and-result-texts.js";
 import { createChallengePanel } from "./panel.js";
 import { isSolved, markCurrent, markSolved, rememberSolved } from "./remember-solved.js";
 import { createLabSocket } from "../connection/lab-socket.js";
+import { AFTER_START, bestCount } from "../player/opening-position.js";
 import { SEARCHED } from "../text/fault-counts.js";
-import { joinUntil, sameRun } from "../text/live-text.js";
+import { hasEnd, joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, set } from "../ui/dom.js";
@@ -35,7 +36,7 @@ const SECONDS = 10;
 /**
  * @param {object} stage
  * @param {import("../store.js").Store} stage.store
- * @param {{noted: () => void}} stage.session
+ * @param {ReturnType<typeof import("../player/session.js").createSession>} stage.session
  * @param {import("../connection/lab-socket.js").Connect} stage.connect
  * @param {(text: string) => void} stage.open shows another run
  * @param {(tab: string) => void} stage.openTab of the side panel
@@ -50,6 +51,8 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
   let held = null;
   /** @type {((answer: Answer) => void) | null} what waits for the search */
   let then = null;
+  /** The last run that was judged. */
+  let judged = "";
   const panel = createChallengePanel({ hint, solution, impossible, again, handIn, leave });
   const lab = createLabSocket(connect, "c", {
     line: ({ finding }) => finding && learn(finding),
@@ -120,11 +123,19 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     const isSolution = now.reached && now.wrong.length === 0 && !isShown;
     panel.offerHandIn(rather === null || (isSolution && !sameRun(header.text, start)), rather !== null);
     if (now.wrong.length > 0) openTab("tab-why");
+    if (header.text !== judged && (isShown || rather === null)) showGoal(challenge.goal, isShown ? session.seek : session.playTo);
+    judged = header.text;
     if (rather !== null) return panel.say(rather, now.wrong.length > 0);
     win();
     panel.say(solvedText(now.faults, answer));
     if (now.faults > 0 && !answer) ask(draw);
     return undefined;
+  }
+
+  /** Waits until the session has placed the playhead in the new run. @param {string} goal @param {(count: number) => void} go */
+  function showGoal(goal, go) {
+    const { events, report } = store.get().trace;
+    queueMicrotask(() => go(goalCount(goal, /** @type {any} */ (report), events, true) ?? bestCount(events)));
   }
 
   /** Solved, by hand. */
@@ -185,7 +196,9 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
   }
 
   function again() {
-    if (held) open(held.start);
+    if (!held) return;
+    open(held.start);
+    if (hasEnd(held.start)) session.expect(AFTER_START);
   }
 
   /** `parley check` reads the link without opening it, so a local address does no harm. */

@@ -23,7 +23,8 @@ const BELOW_PLAYHEAD_PX = 36;
 const ABOVE_FAULT_PX = 20;
 /** Scrolling takes a moving playhead from one share of the height to another, and a resting one to a third.
  * In a hidden future there is nothing to see. */
-const TURN = { usual: { from: 0.82, to: 0.3, rest: 0.8 }, hidden: { from: 0.96, to: 0.86, rest: 0.9 } };
+const TURN = { usual: { from: 0.82, to: 0.3 }, hidden: { from: 0.96, to: 0.86 } };
+const REST = 0.9;
 /** A live playhead above this share of the height moves down, so that the room shows the past. */
 const LIVE_HIGHEST = 0.8;
 
@@ -136,11 +137,11 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     // A live run never pauses by itself, so scrolling back to its playhead follows it again.
     if (rate === 0 || (live && !scrolling && y > 0 && y < high())) follows = true;
     if (!follows || led()) return;
-    const { from, to, rest } = live || !spoilers ? TURN.hidden : TURN.usual;
+    const { from, to } = live || !spoilers ? TURN.hidden : TURN.usual;
     const highest = live && top() > 0 && !scrolling ? high() * LIVE_HIGHEST : 0;
     const lowest = high() - BELOW_PLAYHEAD_PX;
     const sinceFault = now - fault + ABOVE_FAULT_PX;
-    const past = Math.max(high() * rest, sinceFault <= lowest ? sinceFault : 0);
+    const past = Math.max(high() * REST, sinceFault <= lowest ? sinceFault : 0);
     if (rate > FAST) scrollTo(now - high() * (live ? to : 0.6), false);
     else if (rate > 0 && (y < highest || y > high() * from)) scrollTo(now - high() * to, true);
     // At rest the user reads what led to the playhead, so most of the window shows the past.

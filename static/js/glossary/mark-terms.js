@@ -12,14 +12,14 @@ import { lexiconOf, piecesOf } from "./find-terms.js";
 
 /** In each of these a term is marked once. */
 const BLOCKS = [
-  ...["#about > .lead", "#about > .facts", "#about > section", "#scenario-text", "#scenario-hint", ".broken-card"],
-  ...["#why", "#selected-title", "#selected-what", "#selected-why", "#selected-more", "#budget", "#whatif-outcome", "#challenge"],
+  ...["#about > .lead", "#about > .facts", "#about > section", "#scenario-text", ".broken-card"],
+  ...["#why", "#selected-title", "#selected-what", "#selected-why", "#selected-more", "#budget", "#challenge"],
   ...["#look", "#differs .more", "#tour-text", "#tour-reply"],
 ].join();
 /** What is pressed for another reason, names and titles, and what is laid out piece by piece. */
 const LEFT_ALONE = [
   ...["a, button, label, select, summary, code, kbd, .term, .definition"],
-  ...[".sources, cite, #scenario-text h3, #budget h3, #challenge h2, #differs span, .budget-word, .lesson-name"],
+  ...[".sources, cite, #budget h3, #challenge h2, #differs span, .budget-word, .lesson-name"],
 ].join();
 const TEXTS = 4; // NodeFilter.SHOW_TEXT
 

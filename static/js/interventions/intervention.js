@@ -1,5 +1,6 @@
 // What all interventions share: the form of an action, the change that it makes to the scenario,
 // and the reasons why it is impossible now.
+import { isFreePlay } from "../run/permissions.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").Story} Story */
@@ -13,7 +14,7 @@
  * What actions are judged by. `next` is the first tick at which a change leaves alone what has
  * been seen.
  * @typedef {{trace: Trace, story: Story, description: Description, count: number, now: Now,
- *   next: number, hidesTwins?: boolean, hidesLies?: boolean}} View
+ *   next: number, continues?: boolean, hidesTwins?: boolean, hidesLies?: boolean}} View
  */
 /** @typedef {Selection} Held */
 /** @typedef {{value: string, label: string, note?: string}} Choice a note says more of it */
@@ -65,9 +66,10 @@ export function whyNoSuchFault(description, fault) {
 
 /** Whether all that happens has happened before a change at the playhead would take effect.
  * @param {View} view */
-function isLate({ trace, next }) {
+function isLate(view) {
+  const { trace, next } = view;
   const last = trace.events.findLast((event) => event.kind !== "run-ended")?.at ?? 0;
-  return trace.done && !trace.partial && !trace.header?.live && next > last;
+  return trace.done && !trace.partial && !isFreePlay(view) && next > last;
 }
 
 /** Whether a limit stops the run before a change at the playhead would take effect.
@@ -87,9 +89,9 @@ export function withinLimit(action, view) {
   return isNow ? { ...action, reason: "the run has reached its limit" } : action;
 }
 
-/** Whether a live run comes to rest, and no request can continue it. @param {View} view */
-const decidesOnce = ({ trace: { header, events, report } }) =>
-  Boolean(header?.live) && !events[0]?.button && Boolean(report) && !/^(horizon|limit)/.test(report?.end?.reason);
+/** Whether free play comes to rest, and no request can continue it. @param {View} view */
+const decidesOnce = (view) =>
+  isFreePlay(view) && !view.trace.events[0]?.button && view.trace.report?.end?.reason === "quiescence";
 
 /** A fault takes effect now. If the run is over and no request can continue it, it is replayed with the fault.
  * @param {View} view */
@@ -105,8 +107,8 @@ export function fittingLie(id, { trace, description, now }) {
 /** Whether a node that becomes a traitor lies from the next tick on. The run replays if only past messages are
  * left to lie in. @param {View} view @param {string} id */
 export function liesStartNow(view, id) {
-  const { trace: { header, events }, description, next } = view;
-  if (!header?.live || next === 0 || isPastLimit(view)) return false;
+  const { trace: { events }, description, next } = view;
+  if (!isFreePlay(view) || next === 0 || isPastLimit(view)) return false;
   const lie = description?.lies && fittingLie(id, view);
   if (!(lie?.replays || decidesOnce(view))) return true;
   return events.some((one) => one.node === id && one.at >= next && (lie ? one.could_lie || one.honest : one.arrow));

@@ -4,6 +4,8 @@ import { createLabSocket } from "../connection/lab-socket.js";
 import {
   allowWidening, createAttackForm, faultChoices, progressText, readForm, setMutated, shrunkText,
 } from "./counterexample-form.js";
+import { isFault } from "../run/account.js";
+import { permissions } from "../run/permissions.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 
@@ -17,8 +19,8 @@ import { button, el, fill, icon, set, setText, show } from "../ui/dom.js";
 const MINIMAL = "No counterexample has fewer faults: the search has tried all such runs.";
 
 /** A challenge, a lesson or an exercise is about its own scenario, so the search must keep that.
- * @param {{aim: string, offersActions: boolean}} state */
-const mayWiden = ({ aim, offersActions }) => offersActions && aim === "";
+ * @param {import("../store.js").State} state */
+const mayWiden = (state) => permissions(state).repairs;
 
 /**
  * @param {import("../challenges/create-dialog.js").Stage & {open: (text: string) => void,
@@ -131,6 +133,7 @@ export function createAttack(stage) {
   function cardOf({ found, minimal }, hands) {
     const [first, ...rest] = found.told;
     const here = store.get().scenario === found.scenario;
+    const rows = (here && store.get().trace.accounts.at(-1)?.lines.filter(isFault)) || [];
     const line = (/** @type {import("../connection/lab-socket.js").Moment} */ { text, seq }) => el("li", {},
       here && seq >= 0 ? button({ class: "attack-moment" }, () => seek(seq + 1), text) : text);
     return el("article", { class: "attack" },
@@ -140,6 +143,9 @@ export function createAttack(stage) {
       el("div", { class: "measure-hands" }, !here && button(
         { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
       here && button({ class: "button button-small create-challenge" }, dare, "Create a challenge"), ...hands),
+      // The situation names its causes by these numbers, and this tab covers the account.
+      rows.length > 0 && el("ul", { class: "attack-faults", "aria-label": "Faults" }, ...rows.map(({ number, text }) =>
+        el("li", {}, el("span", { class: "fault-number" }, number), text))),
       el("ol", { class: "attack-told" }, ...rest.map(line)));
   }
 

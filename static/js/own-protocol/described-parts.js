@@ -20,9 +20,9 @@ export function followDescription({ store }, address = addressOf) {
     set(byId("free-play"), { href: address(description.free_play, null, "") });
     for (const list of byId("presets").querySelectorAll("[data-group]")) {
       const presets = description.presets.filter(({ group }) => group === list.getAttribute("data-group"));
-      fill(list, ...presets.map(({ name, title, text, query }) => el("li", {},
+      fill(list, ...presets.map(({ name, title, query }) => el("li", {},
         el("a", { href: address(query, null, ""), "data-preset": name, "aria-current": query === branches.root && "true" },
-          el("strong", {}, title), el("span", {}, text)))));
+          el("strong", {}, title)))));
     }
     const about = byId("about");
     fill(about, about.firstElementChild, ...aboutSections(description), about.lastElementChild);

@@ -14,6 +14,7 @@ import { createLoadingNotice } from "../panels/loading-notice.js";
 import { followAccount } from "../panels/account/follow.js";
 import { createNewestFault } from "../panels/account/newest-fault.js";
 import { rowButton } from "../panels/account/row-button.js";
+import { createAllowRequests } from "../panels/allow-requests.js";
 import { createAnnouncements } from "../panels/announcements.js";
 import { createNarration } from "../panels/narration.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
@@ -33,7 +34,7 @@ import { addressOf, createHistory, memoryHistory } from "../player/undo-history.
 import { linkDigest } from "../run/trace.js";
 import { createStore } from "../store.js";
 import { fragmentOf } from "../text/link-text.js";
-import { joinUntil } from "../text/live-text.js";
+import { joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, el, fill, set, show } from "../ui/dom.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { lacks, siteOrigin } from "../ui/site.js";
@@ -116,6 +117,7 @@ const session = createSession({
 }, fragment);
 document.addEventListener("visibilitychange", session.visibilityChanged);
 const shared = followSharedRun({ store, session, toast, open }, fragment);
+store.watch(["scenario"], ({ scenario }) => store.set({ branches: { root: splitUntil(original).scenario, current: scenario } }));
 followAccount(store, diagram.update);
 
 const menu = createMenu(byId("menu"), () => viewOf(store), {
@@ -129,7 +131,8 @@ createNarration(store, allowsFaults ? shared.restore : undefined);
 createReplay(store, session, playback.crossFoldsUntil);
 // An embed has no Undo, so the author's faults stay.
 const { noteRepair } = createClearFaults(store, { replay, open: (text) => connected().open(text, false), say: toast }, () => original);
-createWayOut(store, { act, replay, open, noteRepair }, false);
+createWayOut(store, { act, replay, open, noteRepair });
+createAllowRequests(store, replay, toast);
 createAnnouncements(store);
 createRequestButton(store, act);
 if (!isCompact && !isDemo) createNewestFault(store, (row) => [row.repair && rowButton(store, act, row)]);
@@ -189,7 +192,7 @@ window.addEventListener("hashchange", () => location.reload());
 /** @param {import("../interventions/intervention.js").Held} held @param {DOMRect} anchor */
 function openMenu(held, anchor) {
   if (!allowsFaults) return;
-  resumesAfterAction ||= playback.playing && isLive(store.get().trace);
+  resumesAfterAction ||= playback.playing;
   playback.pause();
   menu.open(held, anchor);
 }

@@ -7,7 +7,7 @@ import { openSavedRun } from "../saved-page/saved-run.js";
 import { offerWatchOnStage } from "../stage/connect-watch.js";
 import { createStage } from "../stage/create-stage.js";
 import { loadChallengeWhenNeeded } from "../stage/load-challenge.js";
-import { byId, set, setText } from "../ui/dom.js";
+import { byId, setText, show } from "../ui/dom.js";
 import { passSlideKeysToParent } from "../ui/slide-keys.js";
 
 /** @typedef {import("../stage/create-stage.js").Stage} Stage */
@@ -20,7 +20,9 @@ void openSavedRun(({ scenario, description, fragment, recordings }, python) => {
     () => true,
     (state, place) => stage.session.back(state, place),
   );
-  const withoutKeys = python || Object.keys(recordings).length > 1 ? [] : KEYS_FOR_TWO_RUNS;
+  const isOneRun = !python && Object.keys(recordings).length === 1;
+  const withoutKeys = isOneRun ? KEYS_FOR_TWO_RUNS : [];
+  show(byId("compare"), !isOneRun);
   const create = description.drawn ? createDrawingStage : createStage;
   const stage = create({ scenario, description, fragment, history, withoutKeys });
   followDescription(stage, () => "#");
@@ -28,7 +30,7 @@ void openSavedRun(({ scenario, description, fragment, recordings }, python) => {
   byId("skip").addEventListener("click", skipToPicture);
   passSlideKeysToParent(() => document.querySelector("[data-presenting], dialog[open]") !== null);
   if (python) allowChanges(stage, python);
-  else describeRecording(stage);
+  else setText(byId("recording-note"), "Recording");
 });
 
 /** @param {Stage} stage @param {import("../standalone/python.js").Python} python */
@@ -44,15 +46,6 @@ function allowChanges(stage, python) {
     if (isStarted || !trace.done) return;
     isStarted = true;
     setTimeout(python.startInBackground);
-  });
-}
-
-/** @param {Stage} stage */
-function describeRecording({ store }) {
-  store.watch(["branches"], ({ branches: { root, texts }, description }) => {
-    const preset = description.presets.find(({ query }) => query === root);
-    setText(byId("recording-note"), preset ? `Recording of “${preset.title}”` : "Recording");
-    set(document.body, { "data-one-run": texts.length < 2 });
   });
 }
 

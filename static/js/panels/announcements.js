@@ -2,11 +2,9 @@
 // The caption is no live region, because it also shows passing sentences while a run is replaced or plays.
 import { sentencesAt } from "./narration.js";
 import { plainText } from "./situation.js";
-import { suggestionOf } from "./suggested-change.js";
 import { afterPaint } from "../ui/draw-order.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { explainedAt } from "../run/latest-annotation.js";
 import { sameRun } from "../text/live-text.js";
 import { byId, el } from "../ui/dom.js";
 
@@ -133,24 +131,16 @@ function reportOf(state) {
   const why = !state.stepSituation && (causeParts.some(Number.isInteger) ? causes : causeParts.join(""));
   // A problem is announced when it begins, so its sentence does not say that the run has ended.
   const end = word && playing && isAtEnd(state) && trace.events.at(-1)?.text;
-  const sentences = [plainText({ word, text }), why, !sees && wayOutSentence(state), plainText(small), end];
+  const sentences = [plainText({ word, text }), why, !sees && wayOutSentence(), plainText(small), end];
   return { word, sentences: sentences.flatMap((one) => one || []) };
 }
 
-/** @param {State} state */
-function wayOutSentence(state) {
+function wayOutSentence() {
   const wayOut = byId("way-out");
-  // An embed has neither skip links nor a suggested change.
+  // An embed has no skip links.
   const isOnStage = wayOut.closest(".stage") !== null;
-  if (wayOut.hidden) return isOnStage ? suggestionSentence(state) : "";
+  if (wayOut.hidden) return "";
   const key = wayOut.getAttribute("aria-keyshortcuts");
   if (key) return `Press ${key} for “${wayOut.textContent}”.`;
   return `${isOnStage ? "A skip link leads to the" : "There is a"} button “${wayOut.textContent}”.`;
-}
-
-/** The button of a scenario's suggested change replaces a way out that does the same. @param {State} state */
-function suggestionSentence(state) {
-  if (!state.offersActions || state.hidesSituation || state.aim) return "";
-  const label = explainedAt(state.trace, state.count)?.way_out?.label;
-  return label && label === suggestionOf(state)?.label ? `There is a button “${label}”.` : "";
 }

@@ -21,6 +21,7 @@ export function createFutureOption(store, tell) {
   });
   store.watch(["spoilers"], ({ spoilers, trace }) => {
     if (!isLive(trace)) rememberInTab(key, spoilers ? "shown" : "hidden");
+    if (!isLive(trace) || key !== FUTURE) store.set({ tellsFuture: spoilers });
     set(byId("stage").ownerDocument.body, { "data-future": spoilers ? null : "hidden" });
     set(byId("future"), { "aria-pressed": String(!spoilers) });
     tell({ spoilers });

@@ -2,6 +2,7 @@
 import { createSituationLine, writeSentence } from "./situation.js";
 import { explainedAt, situationAt } from "../run/latest-annotation.js";
 import { exactKind } from "../run/hardware-faults.js";
+import { isSuggestedRun } from "../run/original.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { button, byId, fill, set, setText, show } from "../ui/dom.js";
@@ -50,7 +51,7 @@ export function createNarration(store, startNewRun) {
   const drawSituation = createSituationLine(byId("situation"));
   const isProjector = byId("narration").closest(".in-room-screen") !== null;
   followStepping(store);
-  store.watch(["trace", "count", "whatif", "playing", "stepping", "stepSituation", "hidesSituation", "premise", "sees", "seenSentences"], (state) => {
+  store.watch(["trace", "count", "whatif", "branches", "playing", "stepping", "stepSituation", "hidesSituation", "premise", "sees", "seenSentences"], (state) => {
     // A student's run opens at its first fault, and the projector has no list of faults.
     const tellsFault = isProjector && !state.playing && state.trace.events[state.count - 1]?.by === "you";
     const [large, small] = sentencesAt(tellsFault ? { ...state, stepping: true } : state);
@@ -143,9 +144,10 @@ export function sentencesAt(state) {
 /** At the end of a changed run, how the original ended, if that differs.
  * @param {State} state @param {string} outcome of the changed run */
 function originalOutcome(state, outcome) {
-  const { whatif: { past, other }, branches } = state;
-  const edited = other === null; // then `past` is the run of the earlier code
-  if (!past || !isAtEnd(state) || !(edited || other === branches.root)) return "";
+  const { whatif, branches } = state;
+  const edited = whatif.other === null && whatif.past !== null; // then `past` is the run of the earlier code
+  const past = edited || whatif.other === branches.root ? whatif.past : isSuggestedRun(state) && branches.original;
+  if (!past || !isAtEnd(state)) return "";
   const original = state.stepSituation?.(past.trace, past.trace.events.length) ?? situationAt(past.trace.events, past.trace.events.length);
   if (!original || original.text === outcome) return "";
   return `${edited ? "Before the edit" : "Original"}: ${original.text}`;

@@ -1,13 +1,14 @@
 // The buttons “From the start” and “Clear faults”, on the stage and in an embed.
-import { isLive } from "../player/live.js";
+import { viewOf } from "../player/session.js";
 import { faultsOf, repairOf, withoutFaults } from "../player/without-faults.js";
+import { isFreePlay } from "../run/permissions.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";
 import { byId, focused } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /**
  * @typedef {object} Hands
- * @property {(text: string, tick: number) => void} replay plays another live run from a tick
+ * @property {(text: string, tick: number) => void} replay plays another run from a tick
  * @property {(text: string) => void} open shows another run, paused at the same tick
  * @property {(sentence: string) => void} say
  */
@@ -33,11 +34,11 @@ export function createClearFaults(store, { replay, open, say }, start) {
   let repair = null;
 
   element?.addEventListener("click", () => {
-    const { scenario, until, trace, playing, tick } = store.get();
+    const { scenario, until, playing, tick } = store.get();
     const { text, said } = withoutFaults(scenario, start(), repair);
     const next = joinUntil({ scenario: text, until });
     store.set({ fresh: false });
-    if (playing && isLive(trace)) replay(next, tick);
+    if (playing && isFreePlay(viewOf(store))) replay(next, tick);
     else open(next);
     say(said);
   });

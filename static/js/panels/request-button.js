@@ -1,9 +1,9 @@
-// The buttons for the protocol's usual requests in a live run. Python sends their labels and their next
+// The buttons for the protocol's usual requests. Python sends their labels and their next
 // requests beside the events.
 import { isPastLimit } from "../interventions/intervention.js";
-import { isLive } from "../player/live.js";
 import { viewOf } from "../player/session.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
+import { isFreePlay, PERMISSION_KEYS } from "../run/permissions.js";
 import { interventionsOf } from "../text/run-names.js";
 import { button, byId, el, set, setText, show } from "../ui/dom.js";
 
@@ -17,7 +17,7 @@ const REASON_MS = 4_000;
 function buttonsAt(view) {
   const { trace, count } = view;
   const { events } = trace;
-  if (!isLive(trace)) return [];
+  if (!isFreePlay(view)) return [];
   const buttons = /** @type {const} */ (["button", "further_buttons"]).flatMap(
     (key) => (events[0]?.[key] && latestAnnotation(events, key, Math.max(count, 1))) ?? [],
   );
@@ -96,6 +96,6 @@ export function createRequestButton(store, act) {
   store.watch(["scenario"], ({ scenario }) => {
     clicked = clicked.slice(clicked.findLastIndex((one) => interventionsOf(scenario).includes(one)) + 1);
   });
-  store.watch(["trace", "count", "tick"], draw);
+  store.watch([...PERMISSION_KEYS, "count", "tick"], draw);
   return () => send(0);
 }

@@ -1,8 +1,8 @@
-// The list of scenarios in the drawer, and the scenario's name in the top bar and the page's title.
+// The list of scenarios in the drawer, and the scenario's name in the page's title.
 import { afterPaint } from "../ui/draw-order.js";
-import { isLive } from "../player/live.js";
+import { hasEnd } from "../text/live-text.js";
 import { runTitle } from "../text/run-names.js";
-import { byId, set, setText } from "../ui/dom.js";
+import { byId, set } from "../ui/dom.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -27,13 +27,11 @@ function choose(event, { presets, free_play }, open) {
 }
 
 /** @param {State} state */
-function drawPresets({ branches: { root, current }, description, trace, title, sees, held }) {
+function drawPresets({ branches: { root, current }, description, title, sees, held }) {
   if (!root) return;
   // The title of a scenario often tells how it ends.
   const preset = held ? undefined : description.presets.find(({ query }) => query === root);
-  const name = preset ? preset.title + (current === root ? "" : ", changed") : "Custom scenario";
-  const live = isLive(trace);
-  setText(byId("scenario-name"), live || held ? "" : name);
+  const live = !hasEnd(root);
   const { mode } = byId("stage").dataset;
   const ofRun = (mode === "screen" ? "Projector" : mode && "Class") || title || (sees && "What one node sees") || (live ? "Free play" : runTitle(current, root, description));
   byId("stage").ownerDocument.title = `${ofRun} · ${description.title} · Parley`;

@@ -108,8 +108,8 @@ function deeds({ byKey, request, wayOut, undo, redo }) {
 /** @param {Reach} reach */
 function others({ help, release, ghosts, flip }) {
   return [
-    bind("b", "B", "switch between the last two runs, such as Original and Changed", flip),
-    bind("g", "G", "show or hide the original’s arrows", ghosts),
+    bind("b", "B", "switch between the original and the changed run", flip),
+    bind("g", "G", "compare with the original, or stop that", ghosts),
     bind("?", "?", "this help", help),
     bind("Escape", "Esc", "deselect, or leave Present", release),
   ];

@@ -1,19 +1,15 @@
 // “Try this” in the side panel of free play: the protocol's classic faults. See TryThis in wire.js.
 import { faultsSince } from "../interventions/latest-faults.js";
 import { isPastLimit } from "../interventions/intervention.js";
-import { isLive } from "../player/live.js";
 import { viewOf } from "../player/session.js";
 import { withChanges } from "../player/undo-history.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
+import { PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, icon, show } from "../ui/dom.js";
 
 /** @typedef {import("../wire.js").TryThis} TryThis */
 /** @typedef {Pick<import("./way-out.js").Hands, "act" | "replay"> & {chosen: () => void}} Hands */
-
-/** @param {import("../store.js").State} state */
-const isFreePlay = ({ trace, offersActions, hidesSituation, held, aim }) =>
-  isLive(trace) && offersActions && (!hidesSituation || Boolean(held)) && !aim;
 
 /** @param {import("../store.js").State} state @returns {TryThis[]} */
 function triesAt({ trace: { events }, count }) {
@@ -64,11 +60,11 @@ export function createTryThis(store, { act, replay, chosen }) {
       ),
     );
 
-  store.watch(["trace", "count", "offersActions", "hidesSituation", "aim"], (state) => {
+  store.watch([...PERMISSION_KEYS, "count"], (state) => {
     const rows = triesAt(state).map(
       (one) => isPossible(one) && { label: one.label, replays: one.replays, occurred: one.occurred && !state.held },
     );
-    show(byId("try-this"), isFreePlay(state));
+    show(byId("try-this"), permissions(state).tryThis);
     show(byId("partition-hint"), state.description.menu.includes("partition"));
     if (JSON.stringify(rows) === drawn) return;
     drawn = JSON.stringify(rows);

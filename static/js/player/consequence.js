@@ -4,9 +4,11 @@
 import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
+import { isFreePlay, permissions } from "../run/permissions.js";
+import { stateAt } from "../run/state.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { tickOf } from "./after-change.js";
-import { goesOn, isLive } from "./live.js";
+import { goesOn } from "./live.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -17,10 +19,15 @@ import { goesOn, isLive } from "./live.js";
  * @property {boolean} pauses again at the end
  * @property {boolean} mayRequest until it is known whether the system is idle
  * @property {number} [tick] of the action, once its run has come
+ * @property {number} [count] where to pause, if that is known from the start
+ * @property {number} [lastTick] that is waited for, once the run shows whether a timeout is needed
  */
 
-/** What happens later than this after an action is not waited for. */
-const CONSEQUENCE_TICKS = 40;
+/** What happens later than this after an action is not waited for, except for the next timeout. */
+export const CONSEQUENCE_TICKS = 40;
+/** By then, the messages that were in flight at an action have set their timers. */
+const IN_FLIGHT_TICKS = 10;
+const TIMEOUT_MAX_TICKS = 400;
 /** The faults that a later request can meet. The strategy `person` tells no lie by itself. */
 const LASTING_FAULT = /^(crash|powerloss|wipe|pause|clock|cut|hold|twin|traitor(?!:\w+:person)):/;
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
@@ -29,13 +36,25 @@ const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const countAfter = (events, tick) => countWhile(events, ({ at }) => at <= tick);
 
 /** @param {WireEvent[]} events @param {number} tick */
-const eventsFrom = (events, tick) =>
-  events.slice(countAfter(events, tick - 1), countAfter(events, tick + CONSEQUENCE_TICKS));
+const eventsFrom = (events, tick, lastTick = tick + CONSEQUENCE_TICKS) =>
+  events.slice(countAfter(events, tick - 1), countAfter(events, lastTick));
+
+/** The last tick that is waited for. Nodes that do nothing but wait for a long timeout get the time to react to it.
+ * @param {Trace} trace @param {number} tick of the action */
+function lastAwaitedTick(trace, tick) {
+  const usual = tick + CONSEQUENCE_TICKS;
+  if (eventsFrom(trace.events, tick + IN_FLIGHT_TICKS, usual).some(({ moment }) => moment)) return usual;
+  const [early, late] = [tick + IN_FLIGHT_TICKS, usual].map((at) =>
+    Object.values(stateAt(trace, countAfter(trace.events, at)).nodes).flatMap(({ timers }) => timers),
+  );
+  const timeout = Math.min(...late.filter(({ name }) => early.some((one) => one.name === name)).map(({ due }) => due));
+  return timeout <= tick + TIMEOUT_MAX_TICKS ? timeout + CONSEQUENCE_TICKS / 2 : usual;
+}
 
 /** The main button's request after a fault that leads to nothing but quiet messages. The button is read from the
  * run with the fault, so it addresses no node that has just crashed.
- * @param {import("../store.js").State} state @param {number} tick of the fault */
-function requestIfIdle({ trace: { events }, story }, tick) {
+ * @param {import("../store.js").State} state @param {number} tick of the fault @param {number} lastTick */
+function requestIfIdle({ trace: { events }, story }, tick, lastTick) {
   const count = countAfter(events, tick);
   // Retries to a node that was already out of reach go on for ever, and show nothing of this fault.
   const earlier = events.slice(countAfter(events, tick - CONSEQUENCE_TICKS), countAfter(events, tick - 1));
@@ -46,7 +65,7 @@ function requestIfIdle({ trace: { events }, story }, tick) {
   // An outcome in the fault's own tick only finishes earlier work.
   const isNews = (/** @type {WireEvent} */ { moment, situation, at }) =>
     (moment && (at > tick || moment.sort !== "outcome")) || situation?.word;
-  const isBusy = eventsFrom(events, tick).some((one) => isNews(one) || (isLoud(one) && !isRetry(one)));
+  const isBusy = eventsFrom(events, tick, lastTick).some((one) => isNews(one) || (isLoud(one) && !isRetry(one)));
   if (isBusy || situationAt(events, count)?.word) return null;
   const button = latestAnnotation(events, "button", count);
   return button?.do[0]
@@ -75,13 +94,13 @@ function requestsForLie({ events, header }, turn) {
 }
 
 /** The end of a run that comes to rest. Otherwise the tick after which it is quiet and the account stays as it is.
- * @param {Trace} trace @param {number} tick of the action */
-function settledTick({ events, accounts, report, done, partial }, tick) {
+ * @param {Trace} trace @param {number} tick of the action @param {number} lastTick */
+function settledTick({ events, accounts, report, done, partial }, tick, lastTick) {
   if (done && !partial && report?.end?.reason !== "horizon") return Infinity;
-  const later = eventsFrom(events, tick);
+  const later = eventsFrom(events, tick, lastTick);
   const step = later.findLast(({ moment, loud }) => moment || loud !== undefined)?.at ?? tick;
   const quietFrom = later.find(({ quiet, at }) => quiet !== undefined && at > step)?.at ?? 0;
-  const told = accounts.findLast((one) => one.tick <= tick + CONSEQUENCE_TICKS)?.tick ?? 0;
+  const told = accounts.findLast((one) => one.tick <= lastTick)?.tick ?? 0;
   return Math.max(step, quietFrom - 1, told);
 }
 
@@ -110,7 +129,8 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
       isNamedLie(one, description) || (LASTING_FAULT.test(one) && tickOf(one) >= tick);
     if (added.some((one) => !one.startsWith("request:"))) store.set({ addedRequest: null });
     const pauses = awaited?.pauses ?? !playback.playing;
-    awaited = { added, plays, pauses, mayRequest: isLive(trace) && added.some(mayNeedRequest) };
+    const isFree = isFreePlay({ trace, ...permissions(store.get()) });
+    awaited = { added, plays, pauses, mayRequest: isFree && added.some(mayNeedRequest) };
   }
 
   // The frames that follow an action's first one reach the store only after the paint.
@@ -119,21 +139,26 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
   function followNow() {
     if (!awaited || !isShown()) return;
     const { trace, tick: now, description } = store.get();
+    if (awaited.count !== undefined) return awaited.pauses ? playToStop(true) : cancel();
     awaited.tick ??= now;
     const { tick, added, mayRequest } = awaited;
     const last = Math.max(tick, ...added.map(tickOf));
-    const isShort = goesOn(trace) && (trace.header?.until ?? 0) < last + CONSEQUENCE_TICKS;
+    const endsBefore = (/** @type {number} */ at) => goesOn(trace) && (trace.header?.until ?? 0) < at;
+    if (trace.done && !endsBefore(last + CONSEQUENCE_TICKS)) awaited.lastTick ??= lastAwaitedTick(trace, last);
+    const { lastTick = last + CONSEQUENCE_TICKS } = awaited;
+    const isShort = endsBefore(lastTick);
     const hasEvents = trace.done && !isShort;
     if (!mayRequest && !(awaited.plays && awaited.pauses)) return cancel();
     const turn = added.findLast((one) => isNamedLie(one, description));
     const latest = turn ? violationTick(trace, tick) : Infinity;
-    stop = countAfter(trace.events, mayRequest ? last : Math.min(settledTick(trace, last), latest));
-    if (trace.done && isShort) extend(last + CONSEQUENCE_TICKS);
+    stop = countAfter(trace.events, mayRequest ? last : Math.min(settledTick(trace, last, lastTick), latest));
+    if (trace.done && isShort) extend(lastTick);
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
     awaited.mayRequest = false;
-    const addedRequest = turn ? requestsForLie(trace, turn) : requestIfIdle(store.get(), last);
+    const addedRequest = turn ? requestsForLie(trace, turn) : requestIfIdle(store.get(), last, lastTick);
     if (turn && addedRequest) awaited.added = [...added, ...addedRequest.do];
+    if (addedRequest) awaited.lastTick = undefined;
     store.set({ addedRequest });
     if (addedRequest) request(addedRequest.do);
     else follow();
@@ -158,6 +183,11 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
   return {
     expect,
     follow,
+    /** Plays, and pauses after so many events. @param {number} count */
+    playTo(count) {
+      [awaited, stop] = [{ added: [], plays: true, pauses: true, mayRequest: false, count }, count];
+      follow();
+    },
     /** The user has gone to another moment or run. A run that was paused is paused again. */
     abandon() {
       if (awaited?.pauses) playback.pause();

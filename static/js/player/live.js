@@ -19,9 +19,9 @@ export const goesOn = (trace) => trace.partial || (isLive(trace) && trace.report
 export const limitOf = (trace) => /^limit:(.+)$/.exec(trace.report?.end?.reason ?? "")?.[1];
 
 /** @param {string} text */
-const settingsOf = (text) => text.split(/[?&]/).filter((part) => part && !/^(do|until)=/.test(part));
+const settingsOf = (text) => text.split(/[?&]/).filter((part) => part && !/^(do|live|until)=/.test(part));
 
-/** Whether two runs differ only in their interventions and their length.
+/** Whether two runs differ only in their interventions, their length and whether they are live.
  * @param {string} one @param {string} other */
 export const sameSettings = (one, other) => settingsOf(one).join("&") === settingsOf(other).join("&");
 

@@ -61,6 +61,15 @@ export function readOther(fragment, text) {
   return query && query.length <= LONGEST && other !== text ? other : null;
 }
 
+/** The end of tick 0. @type {Stand} */
+export const AFTER_START = { events: [], count: 0, tick: 0 };
+
+/** Whether a link is the start of a challenge. At the end of its run, a fault would come too late.
+ * @param {import("../store.js").State} state as the page opens @param {string} fragment */
+export const beginsChallenge = ({ aim, scenario, until, description }, fragment) =>
+  aim !== "" && until === 0 && readFragment(fragment).wanted === "best"
+  && (!/&do=(?!request:)/.test(scenario) || description.challenges.some(({ link }) => link.startsWith(`${scenario}#`)));
+
 /** The tick that a preset wants to be opened at; 0 where it does not say.
  * @param {{presets: {query: string, at: number}[]}} description @param {string | undefined} text */
 export const presetTick = ({ presets }, text) => presets.find(({ query }) => query === text)?.at ?? 0;

@@ -2,7 +2,7 @@
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { actingIn } from "../interventions/intervention.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
-import { createConsequence } from "./consequence.js";
+import { CONSEQUENCE_TICKS, createConsequence } from "./consequence.js";
 import { afterPaint, drawTogether, paintFirst } from "../ui/draw-order.js";
 import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
@@ -11,14 +11,15 @@ import { createLongRun, isFarFromWanted } from "./long-run.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
-  countAfterChange, countToShow, countWhenUntouched, isAmong, presetTick, readAim, readFragment,
+  AFTER_START, countAfterChange, countToShow, countWhenUntouched, isAmong, presetTick, readAim, readFragment,
   sameMomentIn,
 } from "./opening-position.js";
 import { readStory } from "../run/messages-and-faults.js";
+import { isFreePlay, PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
 import { isComplete, linkDigest } from "../run/trace.js";
-import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
+import { asFreePlay, hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 
@@ -104,6 +105,7 @@ export function createSession(parts, fragment) {
   parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
   parts.store.watch(["playing"], () => writeAddressSoon(session));
   parts.store.watch(["missingViews", "whatif"], session.long.askForMissing);
+  parts.store.watch(PERMISSION_KEYS, (state) => parts.diagram.update({ continues: permissions(state).continues }));
   const idle = createIdlePause(parts.store, {
     // A hidden page does not play. If a hidden host paused, the class would go back to the host's old playhead.
     mayPause: () => isLive(session.trace) && !isAtEnd(parts.store.get()) && !session.follows && !parts.isHidden(),
@@ -115,6 +117,10 @@ export function createSession(parts, fragment) {
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
     seek: (/** @type {number} */ count) => seek(session, count),
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by, true),
+    playTo: (/** @type {number} */ count) => {
+      seek(session, Math.min(parts.store.get().count, count));
+      session.consequence.playTo(count);
+    },
     stopLoading: () => stopLoading(session),
     toggle: () => toggle(session),
     act: (/** @type {Change} */ change) => act(session, change),
@@ -175,7 +181,7 @@ function takeFrames(session, frame) {
   if (session.ignoresUntil || session.follows) return;
   const changes = frame.header ? takeArrived(session.sent, frame.revision) : [];
   if (frame.done) session.extendsAfter = 0;
-  if (changes.length > 0 && isLive(session.trace) && !session.parts.isHidden()) paintFirst();
+  if (changes.length > 0 && frame.header?.live && session.trace.header && !session.parts.isHidden()) paintFirst();
   takeFrame(session, frame, {
     gap: () => request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent])),
     began: (next) => startRun(session, next, frame, changes),
@@ -212,8 +218,14 @@ function stopFollowing(session) {
   session.draw();
 }
 
+/** A run that has become free play comes again from its first event. The stage must not go back meanwhile.
+ * @param {Session} session @param {Trace} trace */
+const isBehindPlayhead = ({ wanted, parts }, trace) => isLive(trace) && !trace.done && !isLive(parts.store.get().trace)
+  && wanted !== null && typeof wanted === "object" && "tick" in wanted && !isAmong(wanted, trace.events);
+
 /** The run as it is now, everywhere on the page. @param {Session} session @param {Trace} whole */
 function showEverywhere(session, whole) {
+  if (isBehindPlayhead(session, whole)) return;
   const trace = session.hold ? session.hold.visible(whole, session.sent.length === 0) : whole;
   if (trace) drawTogether(() => showTrace(session, trace));
 }
@@ -252,7 +264,7 @@ function prepareLive(session, trace) {
   session.parts.store.set(runOf(trace));
   if (session.wanted !== "best" || session.follows || isReplaced(session)) return;
   const plays = !trace.header?.given_state || trace.header.do.length > 0;
-  Object.assign(session, { wanted: plays ? 0 : { events: [], count: 0, tick: 0 }, untouched: false, plays });
+  Object.assign(session, { wanted: plays ? 0 : AFTER_START, untouched: false, plays });
 }
 
 /** Whether another run was asked for; `wanted` is then a position in that run. @param {Session} session */
@@ -266,7 +278,8 @@ const isAction = (changes) => changes.some(({ added, removed }) => added.length 
 function startRun(session, next, { keep }, changes = []) {
   const { trace: old, parts: { store, history } } = session;
   const text = joinUntil(runOf(next));
-  session.wanted ??= positionAfterAction(session, old, changes) ?? positionInOtherRun(session, old, keep);
+  const isFree = isLive(old) || (isLive(next) && isAction(changes));
+  session.wanted ??= (isFree ? positionInFreePlay(session, old, changes) : positionBeforeEnd(session, old, changes, keep));
   const sameUndo = changes.length > 0 && changes.every((one) => one.sameUndo);
   if (old.header && !sameUndo && !sameRun(text, history.current())) {
     if (!isLive(old) || !isAction(changes)) writeAddress(session);
@@ -280,26 +293,24 @@ function startRun(session, next, { keep }, changes = []) {
   store.set({ ...runOf(next), canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
 
-/** Null if nothing was added, or if the result is to be shown: in a task, and when the past of a
- * paused scenario was edited. @param {Session} session @param {Trace} old @param {SentChange[]} changes */
-function positionAfterAction(session, old, changes) {
-  const { store, hasTask } = session.parts;
-  const { count, tick, playing } = store.get();
+/** @param {Session} session @param {Trace} old @param {SentChange[]} changes @returns {Wanted} */
+function positionInFreePlay(session, { events }, changes) {
+  const { count, tick } = session.parts.store.get();
   const added = changes.flatMap((one) => one.added);
-  if (added.length === 0) return null;
-  if (!isLive(old)) {
-    const isNow = added.some((one) => tickOf(one) === viewOf(store).next);
-    if (hasTask?.() || !(isNow || playing)) return null;
-    session.plays = !showsConsequence(session) && isAtEnd(store.get());
-  }
-  session.untouched = false;
-  return { events: old.events, count, tick, added };
+  if (isAction(changes)) session.untouched = false;
+  return { events, count, tick, ...(added.length > 0 && { added }) };
 }
 
-/** @param {Session} session @param {Trace} old @param {number} keep @returns {Wanted} */
-function positionInOtherRun(session, old, keep) {
-  const { count, tick, description, playing } = session.parts.store.get();
-  if (isLive(old)) return { events: old.events, count, tick };
+/** In a run that keeps its end. It shows the result in a lesson, and when the past of the paused run was edited.
+ * @param {Session} session @param {Trace} old @param {SentChange[]} changes @param {number} keep @returns {Wanted} */
+function positionBeforeEnd(session, old, changes, keep) {
+  const { store, hasTask } = session.parts;
+  const { count, description, playing, aim } = store.get();
+  const isNow = changes.some(({ added }) => added.some((one) => playing || tickOf(one) === viewOf(store).next));
+  if (isNow && (aim || !hasTask?.())) {
+    session.plays = !showsConsequence(session) && isAtEnd(store.get());
+    return positionInFreePlay(session, old, changes);
+  }
   if (playing) return count;
   if (session.untouched || count > keep) session.consequence.abandon(); // the result is shown immediately
   if (!session.untouched) return countAfterChange(old.events, keep, count);
@@ -368,7 +379,8 @@ export const isAtEnd = ({ trace, count }) => trace.done && !goesOn(trace) && cou
 /** What the actions are judged by. @param {Store} store @returns {import("../interventions/intervention.js").View} */
 export function viewOf(store) {
   const { trace, story, description, count, now, tick, hidesTwins, hidesLies } = store.get();
-  return { ...actingIn(trace, count, tick), story, description, count, now, hidesTwins, hidesLies };
+  const { continues } = permissions(store.get());
+  return { ...actingIn(trace, count, tick), story, description, count, now, continues, hidesTwins, hidesLies };
 }
 
 /** A person moved the playhead.
@@ -386,7 +398,7 @@ function seek(session, count, stepped = false) {
   writeAddressSoon(session);
 }
 
-/** Plays from the playhead. Only a recording or a run that is not live begins again at its end.
+/** Plays from the playhead. Only a recording or a run with an end begins again at its end.
  * @param {Session} session */
 function toggle(session) {
   if (session.hold?.isReached()) return session.hold.release();
@@ -414,7 +426,7 @@ function act(session, { add, remove, also = [], plays = false, notice }) {
   session.parts.store.set({ fresh: false });
   if (held || session.hold?.staysPaused(added)) session.consequence.abandon();
   else if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
-  else if (plays && isLive(session.trace)) session.plays = true;
+  else if (plays && isFreePlay(viewOf(session.parts.store))) session.plays = true;
   send(session, { added, removed: remove });
   if (notice) session.parts.toast?.(notice);
   session.parts.acted?.();
@@ -431,23 +443,33 @@ function send(session, asked) {
     session.sent.push({ ...change, id: added.length ? socket.add(added[0], near) : socket.remove(removed[0], near) });
   } else {
     const changed = withChanges(withSent(joinUntil(store.get()), session.sent), [...removed, ...added], added);
-    const text = joinUntil({ scenario: changed, until });
+    const text = lasting(session, changed, until);
     session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
   }
 }
 
-/** An action at the end of a run that is not live gets so many ticks, if it has less than half of them. */
+/** An action at the end of a compared run gets so many ticks, if it has less than half of them. */
 const AFTER_ACTION_TICKS = 100;
 
 /** The `until` that an action needs; 0 if the run is long enough.
  * @param {Session} session @param {number} tick of the action; negative if it has none */
 function untilForAction({ trace, parts: { store, hasTask } }, tick) {
   const left = (trace.header?.until ?? Infinity) - tick;
+  if (!isLive(trace) && permissions(store.get()).continues) {
+    // The page announces the scenario's later faults, so the run must reach them.
+    const rows = trace.accounts.at(-1)?.lines.filter(({ number }) => number) ?? [];
+    return Math.max(Math.max(tick, store.get().tick + 1) + CONSEQUENCE_TICKS, ...rows.map((row) => row.tick));
+  }
   if (tick < 0) return 0;
   if (isLive(trace)) return left < 1 ? tick + 2 * AHEAD_TICKS : 0;
   const atEnd = isAtEnd(store.get()) && tick >= store.get().tick;
   return !hasTask?.() && left < (atEnd ? AFTER_ACTION_TICKS / 2 : 1) ? tick + AFTER_ACTION_TICKS : 0;
 }
+
+/** The changed run, as free play if that is permitted. @param {Session} session @param {string} text
+ * @param {number} until see `untilForAction` */
+const lasting = ({ parts }, text, until) =>
+  (permissions(parts.store.get()).continues ? asFreePlay(text, until) : joinUntil({ scenario: text, until }));
 
 /** Asks for a run in place of all that was asked for. @param {Session} session @param {string} text */
 function request(session, text) {
@@ -469,7 +491,7 @@ function open(session, text, atResult) {
   request(session, text);
 }
 
-/** Plays a changed live run from the end of a tick. @param {Session} session @param {string} text @param {number} tick */
+/** Plays a changed run from the end of a tick. @param {Session} session @param {string} text @param {number} tick */
 function replay(session, text, tick) {
   const { store } = session.parts;
   const pausesAgain = !store.get().playing && showsConsequence(session);
@@ -478,7 +500,7 @@ function replay(session, text, tick) {
   session.plays = !(pausesAgain || isHeld);
   store.set({ fresh: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
-  request(session, joinUntil({ scenario: text, until }));
+  request(session, lasting(session, text, until));
   if (pausesAgain && !isHeld) session.consequence.expect([], true);
 }
 
@@ -526,7 +548,8 @@ function back(session, state, hash) {
     return;
   }
   // In a live run only the change is taken back, not the time. A longer run is from before “Start a new run”.
-  const keepsTime = isLive(trace) && sameSettings(text, scenario) && !isLonger;
+  const keepsTime = isLive(trace) && !hasEnd(text) && sameSettings(text, scenario) && !isLonger;
+  if (isLive(trace) && hasEnd(text)) session.parts.playback.pause();
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
   session.hold?.change(text);
   session.parts.returning?.(target.scenario);
@@ -549,7 +572,9 @@ const AGAIN_MS = 1_000;
 function opening({ trace, long, wanted, parts }, scenario) {
   const near = long.nearIn(scenario);
   const stays = isLive(trace) && wanted === null && { tick: parts.store.get().tick };
-  return { scenario, have: trace.events.length, digest: trace.digest, ...stays, ...(near !== undefined && { near }) };
+  // A digest does not cover what is shown beside the events, and that differs in free play.
+  const held = hasEnd(scenario) === isLive(trace) ? { have: 0, digest: "" } : { have: trace.events.length, digest: trace.digest };
+  return { scenario, ...held, ...stays, ...(near !== undefined && { near }) };
 }
 
 /** Shows a run: from memory where it is there, else as the server brings it. Until the server has
@@ -558,7 +583,7 @@ function opening({ trace, long, wanted, parts }, scenario) {
  * @param {boolean} [only] runs that were asked for earlier are not shown meanwhile */
 function showRun(session, text, only = false) {
   const { store, history, memory } = session.parts;
-  const past = isLive(session.trace) ? undefined : memory.get(text);
+  const past = hasEnd(text) ? memory.get(text) : undefined;
   if (past) {
     session.trace = past.trace;
     store.set({ ...runOf(past.trace), canUndo: history.canUndo(), canRedo: history.canRedo() });
@@ -568,22 +593,22 @@ function showRun(session, text, only = false) {
   session.ignoresUntil = past || only ? id : "";
 }
 
-/** Goes to another run of the list, at the same tick. @param {Session} session
+/** Goes to the original or the changed run, at the same tick. @param {Session} session
  * @param {string} text */
 export function flip(session, text) {
   const { store, history, memory, playback } = session.parts;
-  const { trace, count, until } = store.get();
+  const { trace, count } = store.get();
   playback.pause();
   session.hold?.open(text);
   const stand = { events: trace.events, count };
-  const past = memory.get(text);
+  const past = hasEnd(text) ? memory.get(text) : undefined;
   const wanted = past ? sameMomentIn(stand, past.trace.events) : stand;
   Object.assign(session, { wanted, untouched: false, digest: "" });
   if (past) {
     writeAddress(session);
     history.push(text, count);
   }
-  showRun(session, joinUntil({ scenario: text, until }));
+  showRun(session, text);
 }
 
 /** The server has understood a command. @param {Session} session

@@ -34,9 +34,9 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
   store.watch(["trace"], update);
   return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, restore, write, visit };
 
-  /** Whether the run on the stage is the link's. Playing on does not change it. */
-  function isShown() {
-    return opened.text === "" || sameRun(opened.text, store.get().scenario);
+  /** Whether a run, by default that on the stage, is the link's. Playing on does not change it. */
+  function isShown(text = store.get().scenario) {
+    return opened.text === "" || sameRun(opened.text, text);
   }
 
   function update() {

@@ -14,7 +14,7 @@ import { byId } from "../ui/dom.js";
 /** @typedef {ReturnType<typeof createStageInRoom>} InRoom */
 
 /** What only looks, and what comes from the server, goes on. */
-const LED = /** @type {const} */ (["seek", "step", "toggle", "flip", "open", "replay"]);
+const LED = /** @type {const} */ (["seek", "step", "playTo", "toggle", "flip", "open", "replay"]);
 
 /** @param {Window & typeof globalThis} tab @param {(sentence: string) => void} say */
 export function createStageInRoom(tab, say) {

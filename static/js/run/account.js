@@ -8,8 +8,8 @@ import { isComplete } from "./trace.js";
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../wire.js").AccountLine} AccountLine */
 /** @typedef {ReadonlyMap<string, string>} Notes */
-/** `count` is the place of the playhead that shows the line: the end of its tick.
- * @typedef {Omit<AccountLine, "sort"> & {sort: AccountLine["sort"] | "request" | "note", count: number}} Line */
+/** `count` is the place of the playhead that shows the line: the end of its tick. `isOwn`: it has a change by the user.
+ * @typedef {Omit<AccountLine, "sort"> & {sort: AccountLine["sort"] | "request" | "note", count: number, isOwn?: boolean}} Line */
 
 /** @type {Pick<import("./account-changes.js").Account, "title" | "lines">} */
 const NO_ACCOUNT = { title: "", lines: [] };
@@ -41,12 +41,19 @@ function placed(events, line) {
 }
 
 /** The lines that the first `count` events have reached. A note that no fault has is a line at its tick.
- * @param {Trace} trace @param {number} count @param {Notes} [notes] */
-export function linesAt(trace, count, notes = new Map()) {
+ * A moved timer or a chosen coin has a line only with a note, or if it is the user's.
+ * @param {Trace} trace @param {number} count @param {Notes} [notes] @param {(change: string) => boolean} [isOwn] */
+export function linesAt(trace, count, notes = new Map(), isOwn = () => false) {
   const { events } = trace;
-  const lines = accountAt(trace, count).lines.map((line) =>
-    placed(events, isFault(line) ? line : { ...line, key: "" }),
-  );
+  const lines = accountAt(trace, count)
+    .lines.map((line) =>
+      placed(events, {
+        ...line,
+        key: isFault(line) || line.sort === "timing" ? line.key : "",
+        ...(line.changes.some(isOwn) && { isOwn: true }),
+      }),
+    )
+    .filter((line) => line.sort !== "timing" || line.isOwn || notes.has(line.key));
   for (const key of notes.keys()) {
     const tick = tickOfKey(key);
     const hasArrived = isComplete(trace) || tick < (events.at(-1)?.at ?? 0);

@@ -1,17 +1,19 @@
 // Creates the panels and controls around the diagram, and the keyboard shortcuts for them.
+import { createAllowRequests } from "../panels/allow-requests.js";
 import { createDrawer } from "../panels/drawer.js";
 import { createFutureOption } from "../panels/future-option.js";
 import { createHelp } from "../panels/help.js";
 import { followAccount } from "../panels/account/follow.js";
 import { createNarration } from "../panels/narration.js";
+import { createRunSwitch } from "../panels/original-or-changed.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createPresenting } from "../panels/presenting.js";
 import { createReplay } from "../panels/replay-and-clear.js";
 import { createRequestButton } from "../panels/request-button.js";
+import { createScenarioCard } from "../panels/scenario-card.js";
 import { createScenarioList } from "../panels/scenario-list.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
-import { createNextStep } from "../panels/suggested-change.js";
 import { createUndoButtons } from "../panels/undo-buttons.js";
 import { createAxisOption, createCausalityOptions, createFoldOption } from "../panels/view-options.js";
 import { createWayOut } from "../panels/way-out.js";
@@ -20,6 +22,7 @@ import { ALL_FOLDS } from "../run/folds.js";
 import { byId, set } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { withToolStyles } from "../ui/style-sheet.js";
+import { createToasts } from "../ui/toast.js";
 import { createRunOpeners } from "./open-runs.js";
 
 const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[data-chosen="true"]';
@@ -35,7 +38,7 @@ const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[da
  */
 export function connectPanels(parts, selection, options) {
   const { shortcuts = [], withoutKeys = [], changeKeys, onFirstOpen } = options;
-  const { store, session, diagram, playback, history, branches, inRoom } = parts;
+  const { store, session, diagram, playback, history, branches, inRoom, shared } = parts;
   const player = {
     toggle: session.toggle,
     seek: session.seek,
@@ -53,7 +56,7 @@ export function connectPanels(parts, selection, options) {
   const openedTabs = new Set();
   const sidePanel = createSidePanel({ drawn: showTab, closed: selection.close });
   const drawer = createDrawer(sidePanel.close);
-  const { startNewRun, noteRepair, ...openers } = createRunOpeners(parts, () => drawer.close(true));
+  const { startNewRun, noteRepair, replay, ...openers } = createRunOpeners(parts, () => drawer.close(true));
 
   byId("step-controls").addEventListener("click", () => {
     set(byId("step-controls"), { "aria-pressed": String(document.body.toggleAttribute("data-step-controls")) });
@@ -66,15 +69,16 @@ export function connectPanels(parts, selection, options) {
   createDropDowns(document.body);
   createPlaybackControls(store, player);
   createNarration(store, startNewRun);
-  const { act, replay } = session;
-  createWayOut(store, { act, replay, open: openers.openChanged, noteRepair }, true);
+  createWayOut(store, { act: session.act, replay, open: openers.openChanged, noteRepair });
+  createAllowRequests(store, replay, createToasts(byId("toasts")));
   // The students' pages play a live run at its usual speed, so a host who crossed folds would leave them behind.
   createReplay(store, session, (count) => inRoom.code || playback.crossFoldsUntil?.(count));
   store.watch(["trace"], ({ trace }) => set(document.body, { "data-live": isLive(trace) }));
   store.watch(["aim"], ({ aim }) => set(document.body, { "data-challenge": aim !== "" }));
   createScenarioList(store, openers.open);
   followAccount(store, diagram.update);
-  createNextStep(store, { perform: openers.openChanged, show: session.flip, dismiss: branches.dismiss });
+  createScenarioCard(store, { ...openers, hasSender: (text) => shared.hasWords && shared.isShown(text) });
+  createRunSwitch(store, branches);
   createUndoButtons(store, { undo: history.undo, redo: history.redo });
   createCausalityOptions(store, diagram.update);
 

@@ -2,6 +2,7 @@
 // back to the shared run. The code in watch/ is loaded when it is first needed.
 import { accountedTrace, toldCount } from "../panels/account/follow.js";
 import { readFragment } from "../player/opening-position.js";
+import { accountAt } from "../run/account.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, el, set, show } from "../ui/dom.js";
@@ -34,7 +35,8 @@ export function offerWatchOnStage(stage, fragment) {
   // The address of one's own run has a playhead too.
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isAgain = navigation?.type === "reload" || navigation?.type === "back_forward";
-  const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !isAgain);
+  const hasCard = store.get().description.presets.some(({ query }) => query === store.get().scenario);
+  const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !(isAgain || hasCard));
   offerWatch(parts, { ...shared, isOpened }, fragment ?? "", matchMedia(NARROW_STAGE).matches);
 }
 
@@ -44,6 +46,8 @@ export function offerWatch(parts, shared, fragment, isPhone) {
   const { store } = parts;
   const opener = byId("watch");
   const { hasStory, isShared } = readSender(store.get(), shared, fragment);
+  // An embed has no Undo, and “Clear faults” does not give a run its end back.
+  const needsWayBack = isShared || (opener.matches(".embed:not([data-demo]) *") && store.get().until === 0);
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let watch;
 
@@ -74,10 +78,14 @@ export function offerWatch(parts, shared, fragment, isPhone) {
   store.watch(["scenario", "trace", "count", "account", "spoilers", "hidesSituation", "watchEnd", "aim"], (state) => {
     const { trace, account, hidesSituation, watchEnd, aim } = state;
     const hasStops =
-      !hidesSituation && account.lines.length + annotatedBefore(trace.events, "moment", toldCount(state)) > 0;
+      !hidesSituation &&
+      account.lines.length +
+        accountAt(trace, toldCount(state)).lines.length +
+        annotatedBefore(trace.events, "moment", toldCount(state)) >
+        0;
     const isChanged = trace.header !== null && !shared.isShown();
     show(opener, isShared && !isChanged && hasStops && watchEnd === null && !aim);
-    for (const one of waysBack) show(one, isShared && isChanged && !aim);
+    for (const one of waysBack) show(one, needsWayBack && isChanged && !aim);
   });
 
   if (!hasStory || !isPhone) return;

@@ -5,7 +5,14 @@ import { openConnection } from "../connection/transport.js";
 import { loadGlossary } from "../glossary/lazy-loading.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { createLoadingNotice } from "../panels/loading-notice.js";
-import { describesRun, readAim, readOther, readSees } from "../player/opening-position.js";
+import {
+  AFTER_START,
+  beginsChallenge,
+  describesRun,
+  readAim,
+  readOther,
+  readSees,
+} from "../player/opening-position.js";
 import { createRunCache } from "../player/run-cache.js";
 import { createSession } from "../player/session.js";
 import { followSharedRun } from "../player/shared-run.js";
@@ -92,7 +99,8 @@ export function createStage(options = {}) {
     address,
   );
   const memory = createRunCache();
-  const hasTask = () => store.get().aim !== "" || document.body.matches(".tour, [data-lesson]");
+  const isLesson = () => document.body.matches(".tour, [data-lesson]");
+  const hasTask = () => store.get().aim !== "" || isLesson();
   const unguardedSession = createSession(
     {
       store,
@@ -113,12 +121,20 @@ export function createStage(options = {}) {
     fragment,
   );
   const session = inRoom.guard(unguardedSession);
+  if (beginsChallenge(store.get(), fragment)) session.expect(AFTER_START);
 
   const selection = loadSidePanel(store, toast, ({ fillSidePanel }) =>
     fillSidePanel({ ...parts, toast, link, connect }, panels, options.loadWholeView),
   );
   const branches = createBranches(
-    { store, memory, toast, session, showGhosts: (previousRun) => diagram.update({ previousRun }) },
+    {
+      store,
+      memory,
+      toast,
+      session,
+      comparesAlways: isLesson,
+      showGhosts: (previousRun) => diagram.update({ previousRun }),
+    },
     () => {
       if (waits && isFirstFrame()) socket.retry(); // the stage's own run comes first
       return connect("");

@@ -2,7 +2,6 @@
 // the selection with its actions. It also adds dragging, causes and clocks to the diagram, and prepares printing.
 // The skip links and the announcements for screen readers come with it.
 // The first diagram needs none of it, so load-side-panel.js loads this file.
-import { createCompareMenu } from "../branches/compare-menu.js";
 import { compareRuns } from "../branches/diff/diff.js";
 import { drawCausality } from "../diagram/draw/causality.js";
 import { drawGhosts } from "../diagram/draw/ghosts.js";
@@ -11,6 +10,7 @@ import { drawHandles } from "../diagram/input/drag-handles.js";
 import { layoutGhosts } from "../diagram/layout/ghosts.js";
 import { printPages } from "../diagram/print-pages.js";
 import { createOverview } from "../panels/explanation/overview.js";
+import { createNextFault } from "../panels/account/next-fault.js";
 import { createAccountSection } from "../panels/account/section.js";
 import { createAnnouncements } from "../panels/announcements.js";
 import { createLostChangesNotice } from "../panels/lost-changes.js";
@@ -29,7 +29,7 @@ import { createSelection } from "./selection.js";
  * @param {import("./parts.js").Parts & {toast: import("../ui/toast.js").Toast, link: () => string,
  *   connect: import("../connection/lab-socket.js").Connect}} parts
  * @param {{actions: {closePanel: () => void, closeDrawer: () => void}
- *   & Pick<Openers, "open" | "openWithParameters" | "openChanged" | "beforeNewParameters">,
+ *   & Pick<Openers, "open" | "openChanged" | "beforeNewParameters">,
  *   explain: (hasSelection: boolean) => void}} panels
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} loadWholeView
  */
@@ -37,11 +37,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   const { store, session, diagram, branches } = parts;
   const selection = createSelection(parts, actions.open);
   createTryThis(store, { act: session.act, replay: session.replay, chosen: actions.closePanel });
-  createOverview(store, {
-    select: selection.take,
-    visit: selection.visit,
-    open: (text) => actions.openWithParameters(text, true),
-  });
+  createOverview(store, { select: selection.take, visit: selection.visit });
   createAccountSection(store, {
     seek: session.seek,
     act: session.act,
@@ -55,7 +51,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   diagram.update({ ghostCode: { layoutGhosts, drawGhosts } });
   diagram.addTools({ createDragging, drawHandles, drawCausality });
   branches.startComparing(compareRuns);
-  createCompareMenu(store, { go: session.flip, forget: branches.forget });
+  createNextFault(store, session.playTo);
   connectViews(store, diagram, loadWholeView);
   createPrintedParameters(store);
   actions.beforeNewParameters(createLostChangesNotice(store));

@@ -1,6 +1,5 @@
 // The state of the stage and of the embed page before the first event has arrived.
-import { NO_BRANCHES } from "../branches/run-list.js";
-import { NO_COMPARISON } from "../branches/compare-with-original.js";
+import { NO_BRANCHES, NO_COMPARISON } from "../branches/compare-with-original.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { stateAt } from "../run/state.js";
 import { emptyTrace } from "../run/trace.js";
@@ -12,7 +11,7 @@ export function initialState(description, scenario, aim = "") {
   const trace = emptyTrace();
   return {
     description, ...splitUntil(scenario), trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
-    playing: false, speed: 1, selection: null, spoilers: true, causality: false, clocks: "none", textbookClocks: true, axis: "ticks",
+    playing: false, speed: 1, selection: null, spoilers: true, tellsFuture: true, causality: false, clocks: "none", textbookClocks: true, axis: "ticks",
     link: "connecting", fresh: true, hovered: null, tick: 0, full: false, pausedIdle: false,
     canUndo: false, canRedo: false, arrived: null, missingViews: null,
     whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",

@@ -1,7 +1,7 @@
 // The ways to put another run on the stage. They differ in what becomes of the original run.
 import { createClearFaults } from "../panels/replay-and-clear.js";
 import { restarted } from "../player/live.js";
-import { joinUntil, splitUntil } from "../text/live-text.js";
+import { hasEnd, joinUntil, splitUntil } from "../text/live-text.js";
 import { byId } from "../ui/dom.js";
 import { createToasts } from "../ui/toast.js";
 
@@ -13,13 +13,13 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
   const { noteRepair, forgetRepair } = createClearFaults(
     store,
     {
-      replay: session.replay,
+      replay,
       open: (text) => openChanged(text, false),
       say: (sentence) => toast(sentence, { hint: "Undo reverses this." }),
     },
     () => store.get().description.free_play ?? "", // the editor has none until Python has started
   );
-  return { open, openChanged, openWithParameters, beforeNewParameters, noteRepair, startNewRun };
+  return { open, openChanged, openWithParameters, beforeNewParameters, noteRepair, replay, startNewRun };
 
   /** @param {(text: string) => void} note */
   function beforeNewParameters(note) {
@@ -40,6 +40,13 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     session.open(text, atResult);
   }
 
+  /** Plays a changed run from a tick. A scenario stays the original, whatever the parameters.
+   * @param {string} text @param {number} tick */
+  function replay(text, tick) {
+    if (!inRoom.reins.held && hasEnd(store.get().branches.root)) branches.changing(text);
+    session.replay(text, tick);
+  }
+
   /** The faults and requests are those of the text. Free play plays them again from tick 0, and stays as
    * long as it was, so that the report covers all of them.
    * @param {string} text @param {boolean} [atResult] outside free play */
@@ -50,7 +57,7 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     if (next === joinUntil(store.get())) return;
     forgetRepair();
     if (!inRoom.reins.held) noteLostChanges?.(next);
-    if (until === 0) return openChanged(next, atResult);
+    if (until === 0 || hasEnd(store.get().branches.root)) return openChanged(next, atResult || until > 0);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);
   }

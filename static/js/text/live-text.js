@@ -21,6 +21,14 @@ export function splitUntil(text = "") {
 export const joinUntil = ({ scenario, until }) =>
   until > 0 ? scenario.replace(/(&until=\d+)?(?=&do=|$)/, `&until=${until}`) : scenario;
 
+/** @param {string} text split or joined */
+export const hasEnd = (text) => !/[?&]seed=.*&live=1\b/.test(text);
+
+/** The same run as free play, up to that tick. Its events stay, apart from those that close it.
+ * @param {string} text @param {number} until */
+export const asFreePlay = (text, until) =>
+  joinUntil({ scenario: hasEnd(text) ? text.replace(/(?=&until=|&do=|$)/, "&live=1") : text, until });
+
 /** @param {import("../types.js").Trace} trace @returns {SplitText} */
 export const runOf = ({ header }) => ({ scenario: header?.text ?? "", until: header?.live ? header.until : 0 });
 

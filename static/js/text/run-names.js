@@ -5,6 +5,7 @@
 import { FAULT_WORDS } from "./fault-words.js";
 
 import { plural } from "./format.js";
+import { hasEnd } from "./live-text.js";
 import { readName } from "./message-names.js";
 
 /** @typedef {Partial<Pick<import("../store.js").Description, "strategies" | "lies" | "roles">>} Titles of a protocol */
@@ -99,17 +100,6 @@ export function differences(text, root, titles) {
   return [...more, ...less];
 }
 
-/** @param {string} text @param {string} root
- * @param {Titles & {presets?: {title: string, query: string}[]}} [description] a preset names a run that differs in much */
-export function branchName(text, root, { presets = [], ...titles } = {}) {
-  if (text === root) return "Original";
-  const all = differences(text, root, titles);
-  const preset = presets.find(({ query }) => query === text);
-  if (preset && all.length > 2) return preset.title;
-  if (all.length <= 2) return all.join(" + ") || "other parameters";
-  return `${all.slice(0, 2).join(" + ")} + ${plural(all.length - 2, "change")}`;
-}
-
 /** How many changes a page's title names; it counts the others. */
 const TITLE_CHANGES_MAX = 4;
 
@@ -122,7 +112,8 @@ export function runTitle(text, root, { presets, parameters, ...titles }) {
   const defaults = parameters.map(({ name, default: value }) =>
     `${name}=${typeof value === "boolean" ? Number(value) : value}`);
   const base = preset?.query ?? `?${defaults.join("&")}&seed=1`;
-  const [mine, theirs] = [text, base].map((one) => comparableStart(one).split("&").slice(1));
+  const isContinued = !hasEnd(text);
+  const [mine, theirs] = [text, base].map((one) => comparableStart(one).split("&").slice(1).filter((part) => !isContinued || !/^(live|until)=/.test(part)));
   const removed = preset ? theirs.filter((one) => !text.includes(`${one.split("=")[0]}=`)) : [];
   const changes = [
     ...mine.filter((one) => !theirs.includes(one)), ...removed.map((one) => `no ${one}`),

@@ -42,7 +42,9 @@ export function createMoments({ store, session, playback, diagram, branches, his
   /** @param {number | null} count null: to the run's result @param {number | null} playFrom null: jump */
   function playTo(count, playFrom) {
     const { trace, description, speed } = store.get();
-    const target = count ?? bestCount(trace.events, presetTick(description, joinUntil(store.get())));
+    // An answer may come after the tick at which its scenario opens.
+    const opensAt = playFrom === null ? presetTick(description, joinUntil(store.get())) : 0;
+    const target = count ?? bestCount(trace.events, opensAt);
     const from = reducedMotion() ? target : Math.min(playFrom ?? target, target);
     session.seek(from);
     if (from < target) {

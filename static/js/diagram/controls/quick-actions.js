@@ -56,6 +56,7 @@ export function actionView(view, now = stateAt(view.trace, view.count)) {
     description: { ...description, menu },
     count,
     now,
+    continues: view.continues,
     hidesTwins,
     hidesLies: hidesLies(view),
   };

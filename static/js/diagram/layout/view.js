@@ -23,6 +23,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {boolean} hideQuiet whether quiet messages are left out until the user asks for them
  * @property {boolean} spoilers whether the future shows, ghosted
  * @property {boolean} controls whether the viewer may change the run
+ * @property {boolean} [continues] see run/permissions.js
  * @property {boolean} [recorded] nobody can change the run, so no caption asks for it
  * @property {string[]|null} faults the kinds of fault that have a control; null: all of the protocol's
  * @property {boolean} [hidesTwins] a task or a game does not allow them

@@ -2,12 +2,14 @@
 import { faultTick } from "../../interventions/intervention.js";
 import { viewOf } from "../../player/session.js";
 import { accountAt, isFault, lastCount, linesAt } from "../../run/account.js";
+import { preparedChanges } from "../../run/original.js";
+import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
 import { isDrawn } from "../../ui/skip-unchanged.js";
 
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../../store.js").Store} Store */
 
-/** How many events the account may tell of. @param {State} state */
+/** How many events a shared story may tell of. @param {State} state */
 export const toldCount = ({ trace, count, spoilers }) => (spoilers ? trace.events.length : count);
 
 /** Resolves once the run on the stage and its account have come. @param {Store} store @returns {Promise<State["trace"]>} */
@@ -22,19 +24,18 @@ export async function withAccount(store, state) {
 
 /** During a hold, only the names of the faults. @param {State} state */
 function shownLines(state) {
-  const { trace, notes, held, hidesSituation } = state;
-  const lines = hidesSituation && !held ? [] : linesAt(trace, toldCount(state), notes);
-  return held ? lines.filter(isFault).map((row) => ({ ...row, detail: "", find_harm: false })) : lines;
+  const { trace, count, notes, held, hidesSituation } = state;
+  const prepared = preparedChanges(state);
+  const lines = hidesSituation && !held ? [] : linesAt(trace, count, notes, (one) => !prepared.has(one));
+  return held ? lines.filter(isFault).map((row) => ({ ...row, detail: "", warning: "", find_harm: false })) : lines;
 }
 
 /** @param {Store} store @param {(view: {faultRows: State["account"]["lines"]}) => void} updateDiagram */
 export function followAccount(store, updateDiagram) {
   store.watch(["account"], ({ account }) => updateDiagram({ faultRows: account.lines.filter(isFault) }));
-  store.watch(["trace", "count", "spoilers", "notes", "hidesSituation", "held", "offersActions", "aim"], (state) => {
-    const { trace, notes, hidesSituation, held } = state;
-    const count = toldCount(state);
-    // A repair happens at the playhead. Where the account tells of later ticks, the fault may not have begun there.
-    const offersRepairs = state.offersActions && !state.aim && !state.spoilers;
+  store.watch([...PERMISSION_KEYS, "count", "notes", "branches"], (state) => {
+    const { trace, count, notes, hidesSituation, held, branches } = state;
+    const offersRepairs = permissions(state).repairs;
     // Where the run is over for good, a traitor has no lies left to stop.
     const isOver = offersRepairs && faultTick(viewOf(store)) < viewOf(store).next;
     const canRepair = (/** @type {State["account"]["lines"][number]} */ { repair }) =>
@@ -43,7 +44,8 @@ export function followAccount(store, updateDiagram) {
     // Most moves of the playhead pass no line. A note may stand at any tick.
     const reached = notes.size > 0 ? count : told.lines.filter(({ seq }) => seq < count).length;
     const isAtLast = count >= lastCount(trace.events);
-    if (isDrawn(store, trace, told, held, notes, hidesSituation, offersRepairs, isOver, reached, isAtLast)) return;
+    if (isDrawn(store, trace, told, held, notes, branches, hidesSituation, offersRepairs, isOver, reached, isAtLast))
+      return;
     const lines = shownLines(state).map((line) => (canRepair(line) ? line : { ...line, repair: null }));
     const account = { title: lines.some(isFault) && !held ? told.title : "", lines };
     if (JSON.stringify(account) !== JSON.stringify(state.account)) store.set({ account });

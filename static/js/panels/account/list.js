@@ -30,7 +30,8 @@ function groupsOf(lines) {
   const groups = [];
   lines.forEach((line, place) => {
     if (isFault(line) && groups.at(-1)?.shared.length !== 0) groups.push({ faults: [], shared: [] });
-    if (line.sort !== "note") groups.at(-1)?.[isFault(line) ? "faults" : "shared"].push(place);
+    if (line.sort !== "note" && line.sort !== "timing")
+      groups.at(-1)?.[isFault(line) ? "faults" : "shared"].push(place);
   });
   return groups;
 }
@@ -48,9 +49,12 @@ export function boxParts(lines) {
   return parts;
 }
 
-/** The newest fault, all lines of its group, and the line that sums up what the group did. @param {Line[]} lines */
+/** The newest fault, all lines of its group, and the line that sums up what the group did.
+ * The user's own faults come before a scenario's later ones. @param {Line[]} lines */
 export function newestOf(lines) {
-  const [row] = lines.filter(isFault).sort((a, b) => b.number - a.number);
+  const [row] = lines
+    .filter(isFault)
+    .sort((a, b) => Number(b.isOwn ?? 0) - Number(a.isOwn ?? 0) || b.number - a.number);
   const found = groupsOf(lines).find(({ faults }) => faults.includes(lines.indexOf(row)));
   if (!found) return null;
   const places = [...found.faults, ...found.shared];
@@ -69,10 +73,10 @@ export const tintOf = (result) => (result?.word && !result.is_over ? result.sort
  * @param {Pick<import("../../store.js").State, "notes" | "count" | "watchEnd">} state @param {Hands} hands */
 export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
   const reached = lines.filter(({ seq, sort }) => seq < count && sort !== "verdict");
-  const marksCurrent = watchEnd !== null || lines.some(({ seq }) => seq >= count);
-  const current = marksCurrent && reached.sort((a, b) => a.seq - b.seq).at(-1);
+  const current = watchEnd !== null && reached.sort((a, b) => a.seq - b.seq).at(-1);
   const parts = boxParts(lines);
   const newest = hands.afterNewest && newestOf(lines);
+  const blamed = lines.findLast((line) => line.parts && !line.is_over)?.parts ?? [];
   /** @type {(Line | null)[]} */
   const items = lines.flatMap((line) => (line === newest?.group.at(-1) ? [line, null] : [line]));
   set(list, { "data-tint": tintOf(newest?.result) });
@@ -83,19 +87,23 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
     (line) => (line ? lineItem(line, notes.get(line.key), hands) : /** @type {HTMLElement} */ (hands.afterNewest)),
     (item, line) => {
       if (!line) return;
-      const detail = line.parts ?? [line.detail];
-      if (!isDrawn(item, JSON.stringify(detail)))
-        fill(/** @type {Element} */ (item.querySelector(".account-detail")), ...withFaultNumbers(detail));
+      const { parts: causes, detail, warning = "" } = line;
+      if (!isDrawn(item, JSON.stringify([causes, detail]))) {
+        const [first, second] = item.querySelectorAll(".account-detail, .account-warning");
+        fill(first, ...withFaultNumbers(causes ?? [detail.slice(0, detail.length - warning.length)]));
+        fill(second, warning);
+      }
       set(item, {
         "data-box": parts[lines.indexOf(line)] || null,
         "data-newest": newest?.group.includes(line) && (line === newest.row ? "row" : "group"),
         "data-over": line.is_over,
-        "data-ahead": line.seq >= count,
+        "data-own": line.isOwn,
+        "data-needed": blamed.includes(line.number) || Boolean(warning && line.repair),
         "aria-current": line === current && "step",
       });
     },
     // A row keeps its buttons, and the focus, while its detail changes.
-    (line) => JSON.stringify(line && [{ ...line, detail: "" }, notes.get(line.key)]),
+    (line) => JSON.stringify(line && [{ ...line, detail: "", warning: "" }, notes.get(line.key)]),
   );
 }
 
@@ -121,6 +129,7 @@ function lineItem(line, note, { visit, buttonOf, scenario }) {
       isFault(line) && faultNumber(line),
       el("span", { class: "account-text" }, ...wordAndText(line)),
       el("span", { class: "account-detail" }),
+      el("span", { class: "account-warning" }),
     ),
     buttonOf?.(line),
     line.is_unexpected && scenario && scenarioLink(scenario),

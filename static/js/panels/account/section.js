@@ -1,7 +1,10 @@
-// “Your faults” in the side panel: the account, and below it the interventions that have no row there.
+// “Faults” in the side panel: the account, and below it the interventions that have no row there.
 import { afterPaint } from "../../ui/draw-order.js";
-import { isLive } from "../../player/live.js";
+import { goesOn } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
+import { isOriginal, openedPreset, preparedChanges } from "../../run/original.js";
+import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
+import { hasEnd } from "../../text/live-text.js";
 import { plural } from "../../text/format.js";
 import { interventionsOf } from "../../text/run-names.js";
 import { button, byId, el, icon, set, setText, show } from "../../ui/dom.js";
@@ -42,8 +45,8 @@ export function createAccountSection(store, hands) {
 
   /** @param {import("../../run/account.js").Line} line */
   function visit(line) {
-    const { trace, count, tick, spoilers } = store.get();
-    if (!spoilers) left ??= { events: trace.events, count, tick };
+    const { trace, count, tick } = store.get();
+    left ??= { events: trace.events, count, tick };
     hands.seek(line.count);
   }
 
@@ -73,8 +76,9 @@ export function createAccountSection(store, hands) {
     drawn = next;
     const isEmpty = account.lines.length === 0;
     set(byId("account"), { "data-empty": isEmpty, "aria-labelledby": !isEmpty && "account-heading" });
+    set(byId("account"), { "data-as-opened": Boolean(openedPreset(state)) && isOriginal(state) });
     const hasOnlyNotes = account.lines.length > 0 && account.lines.every(({ sort }) => sort === "note");
-    setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Your faults");
+    setText(byId("account-heading"), hasOnlyNotes ? "Notes" : "Faults");
     drawAccount(list, account.lines, state, {
       visit,
       buttonOf,
@@ -133,9 +137,10 @@ function harmButton(store, { loadHarmSearch }) {
     },
     FIND_HARM,
   );
-  store.watch(["account", "trace", "offersActions", "aim"], ({ account, trace, offersActions, aim }) => {
+  store.watch([...PERMISSION_KEYS, "account"], (state) => {
+    const { account, trace } = state;
     const breaksLater = trace.report?.properties.some((one) => one.type === "safety" && one.status === "violated");
-    show(element, offersActions && !aim && !breaksLater && account.lines.some((line) => line.find_harm));
+    show(element, permissions(state).repairs && !breaksLater && account.lines.some((line) => line.find_harm));
   });
   return element;
 }
@@ -150,7 +155,7 @@ function drawOtherChanges(store, act) {
   const listed = new Set(account.lines.flatMap(({ changes }) => changes));
   const others = (trace.header?.do ?? []).filter(({ text }) => !listed.has(text));
   const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
-  const words = isLive(trace) ? "This has had no effect so far." : "This has no effect in this run.";
+  const words = goesOn(trace) ? "This has had no effect so far." : "This has no effect in this run.";
   const row = (/** @type {{text: string, sentence: string}} */ { text, sentence }) =>
     el(
       "li",
@@ -170,8 +175,13 @@ function drawOtherChanges(store, act) {
   show(byId("other-changes"), others.length > 0 && watchEnd === null);
   const requests = others.filter(({ text }) => text.startsWith("request:")).length;
   const rest = others.length - requests;
-  show(byId("changes-open"), requests > 0);
-  set(byId("other-changes"), { "data-only-requests": rest === 0 && !listsAll });
+  show(byId("changes-open"), others.length > 0);
+  // What an author has prepared needs no attention, unless a link has it in vain.
+  const state = store.get();
+  const prepared = hasEnd(state.branches.root) ? preparedChanges(state) : new Set();
+  const isInVain = (/** @type {string} */ text) => idle.has(text) && isOriginal(state) && !openedPreset(state);
+  const hasNews = others.some(({ text }) => !text.startsWith("request:") && (!prepared.has(text) || isInVain(text)));
+  set(byId("other-changes"), { "data-on-request": !(hasNews || listsAll) });
   const counts = [requests && plural(requests, "request"), rest && plural(rest, "other change")].filter(Boolean);
   setText(byId("other-changes-title"), listsAll ? `Faults and requests: ${others.length}` : counts.join(" and "));
 }

@@ -5,6 +5,12 @@ import { byId, set, setText, show } from "../../ui/dom.js";
 
 /** Boxes are measured in whole pixels. */
 const ROUNDING_PX = 1;
+/** What is left out first. The last reaction stays if nothing follows it. */
+const DISPENSABLE = [
+  '[data-newest="row"] .account-detail',
+  '[data-sort="outcome"]:has(~ .account-line)',
+  "[data-over]:has(~ .account-line)",
+];
 
 /** @param {HTMLElement} list @returns {() => void} brings the newest fault into view */
 export function scrollByWholeLines(list) {
@@ -25,16 +31,16 @@ export function scrollByWholeLines(list) {
     for (const line of all) set(line, { "data-outside": cut.includes(line) });
   }
 
-  /** A cause, a verdict or a button that is out of sight confuses more than a missing detail.
-   * @param {number} excess px by which the newest group is too long */
-  function leaveOut(excess) {
+  /** A cause, an exceeded budget or a button that is out of sight confuses more than a missing detail.
+   * @param {number} excess px by which the needed lines are too long @param {HTMLElement} first of those */
+  function leaveOut(excess, first) {
     if (excess <= 0) return;
-    const parts = /** @type {HTMLElement[]} */ ([
-      ...list.querySelectorAll('[data-newest="row"] .account-detail'),
-      ...list.querySelectorAll('[data-newest][data-sort="outcome"]:has(+ [data-newest])'),
-    ]);
+    const parts = DISPENSABLE.flatMap(
+      (selector) => /** @type {HTMLElement[]} */ ([...list.querySelectorAll(selector)]),
+    );
     let saved = 0;
-    const needed = parts.filter(({ offsetHeight }) => {
+    const below = parts.filter((part) => (part.closest("li")?.offsetTop ?? 0) >= first.offsetTop);
+    const needed = below.filter(({ offsetHeight }) => {
       const isNeeded = saved < excess;
       saved += offsetHeight;
       return isNeeded;
@@ -56,9 +62,9 @@ export function scrollByWholeLines(list) {
     set(list, { "data-brief": isTooLong && !isExpanded });
     show(more, isTooLong || isExpanded);
     const all = lines();
-    const last = all.find((line) => line.matches(".account-actions"));
-    const group = all.find((line) => line.dataset.newest);
-    if (!isExpanded && last && group) leaveOut(bottomOf(last) - group.offsetTop - list.clientHeight);
+    const last = all.at(-1);
+    const group = all.find((line) => line.matches("[data-newest], [data-needed]"));
+    if (!isExpanded && last && group) leaveOut(bottomOf(last) - group.offsetTop - list.clientHeight, group);
     // The list begins with a fault, so that no effect stands there without its cause.
     const first =
       last &&
@@ -78,7 +84,7 @@ export function scrollByWholeLines(list) {
     set(more, { "aria-expanded": String(isExpanded) });
     const word = isExpanded ? "Less" : "More";
     setText(more, word);
-    set(more, { "aria-label": `${word} about your faults` });
+    set(more, { "aria-label": `${word} about the faults` });
     showNewest();
   });
   list.addEventListener("scroll", hideCutLines, { passive: true });

@@ -1,5 +1,5 @@
 // The side panel below the state view while nothing is selected: the event that the user has stepped to, and
-// folded below the account the scenario's text, the properties and the fault budget.
+// folded below the account the properties and the fault budget.
 import { afterPaint } from "../../ui/draw-order.js";
 import { chainOf, reasonOf } from "./reasons.js";
 import { verdictAt } from "./selected-texts.js";
@@ -9,7 +9,7 @@ import { isAtEnd } from "../../player/session.js";
 import { conflictingEvents } from "../../run/conflicting-events.js";
 import { faultsWord } from "../../text/fault-counts.js";
 import { nodeTitle } from "../../text/format.js";
-import { button, byId, el, fill, icon, set, show } from "../../ui/dom.js";
+import { button, byId, el, fill, icon, set } from "../../ui/dom.js";
 
 /** @typedef {import("../../store.js").Store} Store */
 /** @typedef {import("../../store.js").State} State */
@@ -21,7 +21,6 @@ import { button, byId, el, fill, icon, set, show } from "../../ui/dom.js";
  * @typedef {object} Hands
  * @property {(selection: Selection) => void} select
  * @property {(seq: number) => void} visit goes to an event and selects it
- * @property {(text: string) => void} open another run
  */
 
 /** @param {Store} store @param {Hands} hands */
@@ -61,10 +60,8 @@ export function createOverview(store, hands) {
 
   store.watch(["trace", "count"], afterPaint(drawProperties));
   store.watch(["trace", "count", "selection", "stepping"], drawStep);
-  store.watch(["trace", "branches", "aim"], afterPaint(drawScenario));
   store.watch(["trace"], afterPaint((state) => {
-    const warning = state.trace.header?.given_state;
-    fill(byId("bug"), bugNotice(state, hands), warning && el("p", { class: "muted small" }, warning));
+    fill(byId("given-state"), state.trace.header?.given_state);
     fill(byId("budget"), ...budget(state.trace));
   }));
   openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);
@@ -100,25 +97,6 @@ const CLOCKS_DIFFER = "An assumption is broken: the protocol guarantees its prop
 /** Whether a clock has run fast or slow by now, which the protocol does not tolerate. @param {State} state */
 const breaksClockAssumption = ({ trace, now }) => trace.report?.budget.tolerated.clock === 0
   && Object.values(now.nodes).some(({ clockSpeed }) => clockSpeed !== undefined);
-
-/** @param {State} state @param {Hands} hands */
-function bugNotice({ trace }, { open }) {
-  const bug = trace.header?.mutation ?? null;
-  return bug && el("section", { id: "mutation", class: "bug" },
-    el("p", {}, el("strong", {}, `${bug.plate}.`), ` ${bug.sentence}`),
-    button({ class: "button button-small", "data-needs": "python", "data-key": "mend" }, () => open(bug.mended), "Fix the bug"));
-}
-
-/** What the scenario shows and suggests; after the suggested change, what that change was meant to
- * show. The text describes no other run. @param {State} state */
-function drawScenario({ description, branches: { root, current }, aim }) {
-  const preset = aim ? undefined : description.presets.find(({ query }) => query === root);
-  const unchanged = preset !== undefined && current === root;
-  const hint = (unchanged || current === preset?.action?.query) && preset?.hint;
-  show(byId("scenario-fold"), unchanged);
-  fill(byId("scenario-text"), ...unchanged ? [el("h3", {}, preset.title), el("p", {}, preset.text)] : []);
-  fill(byId("scenario-hint"), ...hint ? [el("h3", {}, unchanged ? "Try this" : "What you tried"), el("p", {}, hint)] : []);
-}
 
 /** @param {Judged[]} judged @param {Hands} hands */
 function drawVerdicts(judged, { select }) {
