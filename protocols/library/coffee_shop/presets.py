@@ -39,6 +39,7 @@ PRESETS = (
         "customer.",
         action=Action("Set “Maximum attempts” to 2", "&attempts=2",
             ("server.result=refused", "payment.refunded=1")),
+        at=23,
     ),
     Preset(
         "worker-dies", "Replay: the worker crashes after the payment",
@@ -60,6 +61,7 @@ PRESETS = (
         action=Action("Restart the Barista only at tick 60",
             "pieces=9&do=crash:barista@21&do=recover:barista@60",
             ("server.result=served", "sent=37")),
+        at=33,
     ),
     Preset(
         "out-of-milk", "Out of milk: the payment is refunded", "do=request:inventory:refuse@0",
@@ -102,6 +104,7 @@ PRESETS = (
         "Send the order a third time, during brewing: the customer still pays only once.",
         action=Action("Send the order a third time", "&do=request:customer:order_again@20",
             ("payment.charged=1", "sent=32")),
+        at=6,
     ),
     Preset(
         "how-is-it", "A status query leaves the history unchanged",
@@ -112,5 +115,6 @@ PRESETS = (
         "gets no answer.",
         action=Action("Crash the Worker at tick 15", "&do=crash:worker@15",
             ("customer.news=null", "not ends_well")),
+        at=20,
     ),
 )  # fmt: skip

@@ -86,6 +86,7 @@ PRESETS = (
         "The server repeats its request until the restarted service recognises the key.",
         "Turn off “Idempotency keys”: the customer is then charged twice.",
         action=Action("Turn off “Idempotency keys”", "&keys=0", ("payment.charged=2",)),
+        at=28,
     ),
     Preset(
         "heartbeat", "Heartbeats: packing resumes after a crash",
@@ -96,6 +97,7 @@ PRESETS = (
         "and the second attempt repeats part 3.",
         action=Action("Drop the third heartbeat", "&do=drop:shipping~server.Heartbeat.3",
             ("server.result=shipped", "sent=32")),
+        at=33,
     ),
     Preset(
         "changed-code", "Non-determinism: changed code fails the replay",
@@ -106,6 +108,7 @@ PRESETS = (
         group="beyond",
         action=Action("Deploy the original code",
             "&do=request:worker:deploy:code=original@40", ("server.result=shipped",)),
+        at=20,
     ),
     Preset(
         "durable-timer", "A durable timer survives a worker crash",
@@ -116,5 +119,6 @@ PRESETS = (
         action=Action("Restart the Worker only at tick 100",
             "pause=50&do=crash:worker@20&do=recover:worker@100",
             ("server.history~TaskTimedOut", "server.result=shipped")),
+        at=66,
     ),
 )  # fmt: skip

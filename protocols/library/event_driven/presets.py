@@ -52,6 +52,7 @@ PRESETS = (
             "story=user&do=crash:notes@0&do=recover:notes@40" + NOTE_LATER,
             ("users.rows~created",),
         ),
+        at=10,
     ),
     Preset(
         "down-queue",
@@ -64,6 +65,7 @@ PRESETS = (
         action=Action(
             "Set “Delivery attempts” to 5", "&attempts=5", ("broker.dead~UserCreated ann",)
         ),
+        at=45,
     ),
     Preset(
         "down-forget",

@@ -45,6 +45,7 @@ PRESETS = (
         "from the in-sync replicas (ISR). B1 restarts and fetches the record from B2.",
         "Let B2 and B3 lose power too: no broker has flushed record a, so it is lost.",
         action=Action("Let all brokers lose power", BLACKOUT, ("not durability",)),
+        at=26,
     ),
     Preset(
         "slow-follower", "A follower leaves the ISR and joins it again",

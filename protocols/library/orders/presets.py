@@ -110,6 +110,7 @@ PRESETS = (
             "&do=drop:user~order.Ok.8",
             ("c5.told=rejected",),
         ),
+        at=65,
     ),
     Preset(
         "late-reserve",

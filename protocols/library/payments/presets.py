@@ -68,6 +68,7 @@ PRESETS = (
             "dates=4&errors=16&breaker=3&patience=200",
             ("p1.taken={}", "p2.taken~order-3", "p2.taken~order-4"),
         ),
+        at=62,
     ),
     Preset(
         "no-breaker",

@@ -87,6 +87,7 @@ PRESETS = (
         "Crash S4 at tick 12: S3 and S5 are then only two of five servers and cannot elect a "
         "leader before the partition heals.",
         action=Action("Crash S4", "&do=crash:s4@12", ("s3.led=[]", "s5.led=[]")),
+        at=27,
     ),
     Preset(
         "split-vote", "Split vote: a term without a leader",
@@ -118,6 +119,7 @@ PRESETS = (
         action=Action("Let S7 time out first",
             "n=7&t=60&h=20&logs=figure-7&do=fire:s7.election@2"
             "&do=request:s1:submit:command=a@22", ("s7.led=[]", "s4.role=leader")),
+        at=8,
     ),
     Preset(
         "figure-8", "Figure 8: an entry on a majority is overwritten", FIGURE_8 + LOST,
@@ -127,6 +129,7 @@ PRESETS = (
         "then commits command b, and S5 still overwrites it.",
         action=Action("Turn on the bug", "&mutation=commits-old-terms",
             ("leader_completeness=violated", "s1.applied~2b")),
+        at=44,
     ),
     Preset(
         "figure-8-broken", "Figure 8: a committed entry is overwritten",
@@ -146,6 +149,7 @@ PRESETS = (
         "overwrites command b.",
         action=Action("Drop the last AppendEntries to S3",
             f"{FIGURE_8_KEPT}&do=drop:s1~s3.AppendEntries.4", ("s5.led~5", "s3.log~3c")),
+        at=59,
     ),
     Preset(
         "twins", "A traitor votes twice and elects two leaders",

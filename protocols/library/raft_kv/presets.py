@@ -70,6 +70,7 @@ PRESETS = (
         "S1 with the vote of S2. In etcd, S2 would ignore S3, as with “Sticky leader”.",
         "Turn on “PreVote”: S2 still hears S1 and refuses to support S3, so S1 keeps leading.",
         action=Action("Turn on PreVote", "&prevote=1", ("not disruption", "s1.role=leader")),
+        at=25,
     ),
     Preset(
         "half-connected", "Half-connected servers depose leaders", HALF_CONNECTED,

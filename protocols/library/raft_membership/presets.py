@@ -82,6 +82,7 @@ PRESETS = (
         action=Action("Ignore the removed server",
             f"n=3&live=1&until=40&{ELECTED}&do=request:s1:remove:server=s3@7",
             ("not disruption", "s1.role=leader", "s1.term=1")),
+        at=23,
     ),
     Preset(
         "majority-lost", "Too late to remove the crashed servers",
@@ -91,6 +92,7 @@ PRESETS = (
         "cannot commit it, and refuses to remove S2 as well.",
         "Restart S2 at tick 20: S1 then commits the removal of S3.",
         action=Action("Restart S2", "&do=recover:s2@20", ("s1.commit=2",)),
+        at=15,
     ),
     Preset(
         "membership-bug", "The membership bug of 2015 loses a commit",

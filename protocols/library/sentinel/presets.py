@@ -48,6 +48,7 @@ PRESETS = (
         "Redis 2. No write is lost, because both replicas already have write a.",
         "Give Redis 3 priority 10: the Sentinels then promote Redis 3.",
         action=Action("Give Redis 3 priority 10", "&priority3=10", ("r2.master=r3",)),
+        at=26,
     ),
     Preset(
         "min-replicas", "min-replicas-to-write limits the loss",
@@ -69,6 +70,7 @@ PRESETS = (
         group="beyond",
         action=Action("Give Redis 2 and Redis 3 priority 0", "&priority2=0&priority3=0",
             ("not diverged", "not split_brain")),
+        at=49,
     ),
     Preset(
         "empty-master", "A master without persistence empties its replicas",

@@ -73,7 +73,7 @@ PRESETS = (
         "Switch off “Check generations”: Node 3 then accepts the old token, and Nodes 1 and "
         "3 enter at the same time.",
         action=Action("Switch off “Check generations”", "&generations=0",
-            ("mutual_exclusion=violated",))),
+            ("mutual_exclusion=violated",)), at=22),
     Preset("paused-holder", "Without fencing, a paused node overwrites data",
         "regeneration=1&fencing=0&do=request:3:want@0&do=request:0:want@1&do=pause:3@4-34",
         "Node 3 is paused in the critical section, and Node 0 enters with a new token at tick "

@@ -86,6 +86,7 @@ PRESETS = (
         "R2, which is shorter than the log of R0 but from a later view.",
         "Turn on the bug “The new primary chooses the longest log”: the log of R0 then wins.",
         action=Action("Turn on the bug", "&mutation=longest-log", ("not durability",)),
+        at=25,
     ),
     Preset(
         "majority-restarts", "Two of three replicas restart: no recovery",
@@ -96,6 +97,7 @@ PRESETS = (
         "Crash R2 only at tick 10, after R1 has recovered: R2 then recovers too.",
         action=Action("Crash them one after the other", f"{TWO_RESTARTS}&do=crash:r2@10",
             ("settled", "r2.log~a@c1")),
+        at=14,
     ),
     Preset(
         "forgotten-view-change", "Recovery without a disk forgets a view change",

@@ -707,3 +707,13 @@ def test_always_choosing_the_same_position_does_not_pass_the_tours(position):
         assert sum(hits) <= len(hits) // 2 + 1, tour
         everywhere += hits
     assert 0.3 < sum(everywhere) / len(everywhere) < 0.45
+
+
+@pytest.mark.parametrize("tour", SOURCES)
+def test_no_answer_stops_at_the_opening_tick_of_a_scenario(tour):
+    """Without a position, the page would play only up to that tick."""
+    questions = (step["question"] for step in steps_of(tour).values() if step.get("question"))
+    for outcome in (one["outcome"] for one in questions):
+        if outcome and outcome["count"] is None:
+            presets = protocols.describe(protocols.parse(outcome["scenario"]).slug)["presets"]
+            assert outcome["scenario"] not in {one["query"] for one in presets if one["at"]}
