@@ -90,14 +90,22 @@ def _quoted(activity: str) -> str:
 
 
 def _ended(view: NetworkView, server: Server) -> str:
-    """The result, with a refusal or else with what had to be repeated."""
+    """The result, with a refusal or else with what had to be repeated.
+
+    After a failure, a retry that has succeeded is left out, because it would read as the cause.
+    """
     result: str = server.protocol.result_of(view)
     failed = (one for one in server.history if one.kind is Kind.ACTIVITY_FAILED)
+    failures = (Kind.ACTIVITY_FAILED, Kind.ACTIVITY_TIMED_OUT)
+    given_up = {one.name for one in server.history if one.kind in failures}
+    relevant = [one for one in server.history if one.name in given_up] or server.history
+    if server.result in ("cancelled", "expired"):
+        relevant = []
     if refused := next((one.name for one in failed if one.detail == REFUSED), ""):
         how = f" after {_quoted(refused)} was refused"
-    elif retried := next((one for one in server.history if one.attempt > 1), None):
+    elif retried := next((one for one in relevant if one.attempt > 1), None):
         how = f"; {_quoted(retried.name)} took {retried.attempt} attempts"
-    elif any(one.kind is Kind.TASK_TIMED_OUT for one in server.history):
+    elif any(one.kind is Kind.TASK_TIMED_OUT for one in relevant):
         how = "; its workflow needed a replay"
     else:
         return result

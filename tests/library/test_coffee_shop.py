@@ -389,7 +389,7 @@ def test_a_restarted_customer_still_comes_for_the_coffee():
 )
 def test_a_payment_without_a_coffee_is_a_loss(query):
     player = Player(f"coffee-shop/?live=1&until=100&{query}")
-    assert player.word == "Lost" and "has paid, but gets no coffee" in player.situation["text"]
+    assert player.word == "Lost" and "Customer has paid, but" in player.situation["text"]
     assert player.way_out().word == ""
 
 

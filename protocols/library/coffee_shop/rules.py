@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from protocols.kernel import Message, durable, quantity, recovered, request, timeout, upon
+from protocols.kernel import Message, durable, ghost, quantity, recovered, request, timeout, upon
 from protocols.kernel import Status as NodeStatus
 from protocols.services import workflow_history, workflow_messages
 from protocols.services.side_effect_texts import effect_status, payment_status
@@ -87,7 +87,8 @@ class Customer(Client):
     """The customer orders a coffee, and picks it up or cancels the order."""
 
     chips = ("news",)
-    per_instance = (*Client.per_instance, "walk")
+    per_instance = (*Client.per_instance, "walk", "was_called")
+    was_called: bool = ghost(False, in_events=False)
 
     def knows_result(self) -> bool:
         """A coffee that is ready can still expire or be cancelled."""
@@ -117,6 +118,7 @@ class Customer(Client):
     @upon(Ready)
     def hear(self, sender: str, ready: Ready) -> None:
         """{self} hears that the coffee is ready."""
+        self.was_called = True
         if self.knows_result():
             self.narrate(f"{self.title} ignores the call, because the order has already ended.")
             return

@@ -9,7 +9,7 @@ from protocols.services.workflow_situation import current_order
 
 from .._shared.workflow_lies import situation_with_lies
 from .._shared.workflow_timeouts import answers_too_late
-from .rules import CANCELLED, EXPIRED, PICKED_UP, SERVED, Counter, Payment
+from .rules import CANCELLED, EXPIRED, PICKED_UP, SERVED, Counter, Customer, Payment
 
 if TYPE_CHECKING:
     from . import CoffeeShop
@@ -34,6 +34,9 @@ def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None
     if payment.charged <= payment.refunded:
         return None
     order, loss = f"Order {server.instance}", "The Customer has paid, but gets no coffee."
+    if server.result == EXPIRED and not view.get("customer", Customer).was_called:
+        untold = "the Customer has paid, but was never told that the coffee was ready"
+        return Problem("Lost", f"{order} has expired: {untold}.", kind=EXPIRED)
     if server.result == EXPIRED:
         way_out = None if 0 < protocol.comes <= protocol.pickup else COME_SOONER
         return Problem("Lost", f"{order} has expired without a pickup. {loss}", way_out, EXPIRED)
