@@ -139,7 +139,7 @@ def cut_off(view: NetworkView) -> Problem | None:
     ]
     if not behind:
         return None
-    said = f"{named_or_counted(behind)} cannot catch up, while the other validators go on."
+    said = f"The other validators go on, but {named_or_counted(behind)} cannot catch up."
     return Problem("Waiting", said, view.repair(heal=True), f"behind {behind[0].id}")
 
 

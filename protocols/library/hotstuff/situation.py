@@ -7,12 +7,12 @@ from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 
 from .._shared import too_few_nodes
+from .._shared.missed_commits import missed_commit
 from .display import after_gap, result_of
 from .pacemaker import EndlessReplica
 from .rules import COMMANDS, RELAXED, SAME, Proposal, Replica
@@ -40,15 +40,17 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
         newest = max((one.now_in for one in running), default=1)
         return blocked or f"{_who_leads(protocol, view, newest)} {result_of(protocol, view)}"
     replicas = view.up(EndlessReplica)
-    executed = {one.id: len(one.commands) for one in view.each(EndlessReplica)}
+    executed = {one.id: one.commands for one in view.each(EndlessReplica)}
     ahead = max(replicas, key=lambda one: len(one.executed), default=None)
     if ahead is None:
         return blocked or result_of(protocol, view)
     waiting = {one for each in replicas for one in each.missing_from(ahead.commands)}
     problem = _stopped_by_traitors(protocol, view, is_blocked=bool(blocked))
-    if problem := problem or (blocked if waiting else None) or left_behind(view, executed):
+    if problem := problem or (blocked if waiting else None):
         return problem
-    if not waiting and any(executed[one.id] < executed[ahead.id] for one in replicas):
+    if behind := missed_commit(view, executed, "replicas", "executed command {last}"):
+        return behind
+    if not waiting and any(len(one.commands) < len(ahead.commands) for one in replicas):
         last = ahead.commands[-1]
         return f"Command {last} is committed, but not all replicas have executed it yet."
     if not waiting and blocked:

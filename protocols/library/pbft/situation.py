@@ -13,11 +13,11 @@ from protocols.services.byzantine_replication import (
     Request,
     executed_in_words,
 )
-from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared import too_few_nodes
+from .._shared.missed_commits import missed_commit
 from .display import reporters
 from .rules import Replica
 
@@ -53,9 +53,11 @@ def _progress(protocol: PBFT, view: NetworkView) -> str | Problem:
         return _nobody_repeats(op, blocked)
     if blocked and op and (protocol.endless or "retry" in view.timers(client)):
         return blocked
-    executed = {one.id: len(one.executed) for one in replicas}
-    if protocol.endless and (behind := left_behind(view, executed)):
-        return behind._replace(sentence=f"A quorum has committed. {behind.sentence}")
+    logs = {one.id: one.executed for one in replicas}
+    executed = {one: len(log) for one, log in logs.items()}
+    behind = missed_commit(view, logs, "replicas", "executed operation {last}")
+    if protocol.endless and behind:
+        return behind
     running = view.up(Replica) or replicas
     entered = max(one.entered for one in running)
     primary = view.get(running[0].primary(entered), Replica)

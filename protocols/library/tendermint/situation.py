@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 from .._shared import too_few_nodes
+from .._shared.missed_commits import missed_commit
 from .constants import OVER
 from .display import result_of
 from .rules import Validator
@@ -42,13 +42,16 @@ def _progress(protocol: Tendermint, view: NetworkView) -> str | Problem:
             return _after_last_round(protocol, view, undecided)
         if len(undecided) < len(running):
             blocked = None
-    decided = {one.id: len(one.decisions()) for one in view.each(Validator)}
+    chains = {one.id: one.decisions() for one in view.each(Validator)}
+    decided = {one: len(chain) for one, chain in chains.items()}
     most = max((decided[one.id] for one in running), default=0)
     voting = [one for one in undecided if decided[one.id] == most]
     problem = _stopped_by_traitors(protocol, view, undecided)
     if problem := problem or (blocked if voting or not running else None):
         return problem
-    if behind := left_behind(view, decided) or _unheard(protocol, view, voting):
+    done = "decided value {last}" + " at height {length}" * protocol.endless
+    behind = missed_commit(view, chains, "validators", done) or _unheard(protocol, view, voting)
+    if behind:
         return behind
     if voting:
         return _in_round(protocol, view, max(voting, key=lambda one: one.round))
