@@ -29,8 +29,9 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.paxos_ballots import Vote
-from protocols.services.shortened_lists import all_or_named, listed_or_counted
+from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.running_nodes import running_or_named
 from .rules import ASKING, LEADING, Accept, Accepted, Commit, Missing, Prepare, Promise, Replica
 
 if TYPE_CHECKING:
@@ -146,7 +147,7 @@ def result_of(protocol: MultiPaxos, view: View) -> str:
     most = max((one.executed for one in up), key=len, default=[])
     if not most:
         return f"{leads}, and no live replica has executed a command."
-    who = all_or_named([one for one in up if one.executed == most], protocol.n, "replica")
+    who = running_or_named(view, [one for one in up if one.executed == most], Replica, "replica")
     who = who.replace("All ", "all ").replace("Both ", "both ")
     return f"{leads}, and {who} executed {listed_or_counted(most, 'command')}."
 

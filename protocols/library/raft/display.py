@@ -33,9 +33,10 @@ from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
 from protocols.services.raft_diagram import election_phase, server_label
 from protocols.services.raft_properties import ever_applied, newest_leader
 from protocols.services.replicated_log import last_term, term_of
-from protocols.services.shortened_lists import all_or_named, listed_or_counted
+from protocols.services.shortened_lists import listed_or_counted
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.running_nodes import running_or_named
 from .adapter import as_raft_server
 from .narration import all_entries_in_words
 from .rules import AppendEntries, AppendReply, Server
@@ -146,13 +147,13 @@ def result_of(protocol: Raft, view: View) -> str:
     up = view.up(Server)
     leader = newest_leader(up)
     if leader is None:
-        return f"No live server is the leader. {_applied_in_words(protocol, up)}"
+        return f"No live server is the leader. {_applied_in_words(view, up)}"
     leads = f"{leader.title} leads term {leader.term}"
     if not leader.log:
         return f"{_failed_terms(protocol, view, leader.term)} {leads}.".lstrip()
     if leader.commit < len(leader.log):
         leads += f", with {_commands(leader.log)} in its log"
-    return f"{leads}. {_applied_in_words(protocol, up)}"
+    return f"{leads}. {_applied_in_words(view, up)}"
 
 
 def outage_of(protocol: Raft, view: View, periods: Iterator[Period]) -> str:
@@ -194,14 +195,14 @@ def _can_commit(protocol: Raft, period: Period) -> bool:
     return max(reached, default=0) >= protocol.majority
 
 
-def _applied_in_words(protocol: Raft, up: list[Server]) -> str:
+def _applied_in_words(view: View, up: list[Server]) -> str:
     """Which live servers have applied the most commands."""
     applied = {s.id: [*ever_applied(as_raft_server(s)).values()] for s in up}
     most = max(applied.values(), key=len, default=[])
     if not most:
         return "No live server has applied a command."
     servers = [s for s in up if applied[s.id] == most]
-    return f"{all_or_named(servers, protocol.n, 'server')} applied {_commands(most)}."
+    return f"{running_or_named(view, servers, Server, 'server')} applied {_commands(most)}."
 
 
 def _failed_terms(protocol: Raft, view: View, term: int) -> str:

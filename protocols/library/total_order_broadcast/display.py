@@ -28,8 +28,9 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import LISTED_VALUES_MAX, all_or_named, nodes_with_verb
+from protocols.services.shortened_lists import LISTED_VALUES_MAX, nodes_with_verb
 
+from .._shared.running_nodes import running_or_named
 from .account import operation_text
 from .deliveries import find_disorder, forgotten_count, not_delivered
 from .member import Broadcast, Member
@@ -180,7 +181,7 @@ def result_of(protocol: TotalOrderBroadcast, view: View) -> str:
         return said if live else "All members are down."
     if behind := [one for one in live if not_delivered(one, members)]:
         return f"{nodes_with_verb(behind)} not delivered every broadcast."
-    have = all_or_named(live, len(members), "member")
+    have = running_or_named(view, live, Member, "member")
     count, balances = live[0].delivered_count, {one.balance for one in live}
     if len(balances) > 1:
         return f"{have} delivered {count} broadcasts, but their balances differ."

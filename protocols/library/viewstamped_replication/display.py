@@ -31,8 +31,8 @@ from protocols.kernel import (
 )
 from protocols.services.client_updates import value_of
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import all_or_named
 
+from .._shared.running_nodes import running_or_named
 from .client import Client
 from .messages import (
     Commit,
@@ -317,7 +317,7 @@ def result_of(protocol: ViewstampedReplication, view: View) -> str:
         return as_far_as_fits(leads, "No live replica has executed an operation.")
     done = [one for one in up if one.log[: one.commit] == most]
     return as_far_as_fits(
-        leads, f"{all_or_named(done, protocol.n, 'replica')} executed {operations(most)}."
+        leads, f"{running_or_named(view, done, Replica, 'replica')} executed {operations(most)}."
     )
 
 

@@ -31,8 +31,8 @@ from protocols.kernel import (
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
-from protocols.services.shortened_lists import all_or_named
 
+from .._shared.running_nodes import running_or_named
 from .election import Leading, Vote
 from .narration import credentials, last, transactions_in_words
 from .reads import Client, Read, Value
@@ -269,10 +269,7 @@ def result_of(protocol: Zab, view: View) -> str:
     if not most:
         return as_far_as_fits(leads, "No live server has committed a transaction.")
     servers = [server for server in up if committed[server.id] == most]
-    who = all_or_named(servers, protocol.n, "server")
-    if 1 < len(servers) == len(up) < protocol.n:
-        # Their titles would suggest that a crashed server has not.
-        who = all_or_named(servers, len(up), "running server")
+    who = running_or_named(view, servers, Server, "server")
     return as_far_as_fits(leads, f"{who} committed {transactions_in_words(most)}.")
 
 

@@ -1,0 +1,22 @@
+"""The subject of a sentence about what the running nodes have done."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from protocols.kernel import Node, View
+from protocols.services.shortened_lists import all_or_named
+
+
+def running_or_named(
+    view: View, nodes: Sequence[Node[Any]], role: type[Node[Any]], noun: str
+) -> str:
+    """As `all_or_named`, but “Both running servers have” if all others of the role are down.
+
+    Their titles would suggest that a crashed node has not done the same.
+    """
+    everyone = {one.id for one in view.each(role)}
+    if 1 < len(nodes) == len(everyone - view.down) < len(everyone):
+        return all_or_named(nodes, len(nodes), f"running {noun}")
+    return all_or_named(nodes, len(everyone), noun)
