@@ -63,7 +63,7 @@ def test_a_late_duplicate_of_a_confirmation_counts_for_no_later_record():
     records = "do=request:p:produce:value=a@0&do=request:p:produce:value=a@10"
     faults = "do=drop:p~b1.Produce.2&do=copy:b1~p.Produced&do=delay:b1~p.Produced*2:10"
     player = Player(f"kafka/?retries=1&live=1&until=60&{records}&{faults}")
-    assert "confirmed and kept 2 copies of record a" in player.situation["text"]
+    assert "confirmed and kept 2 copies of record a." in player.situation["text"]
 
 
 def test_confirmations_of_later_records_do_not_postpone_the_retry_of_a_lost_one():

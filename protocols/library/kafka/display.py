@@ -276,19 +276,22 @@ def most_repeated(records: Sequence[str]) -> tuple[str, int]:
 
 
 def result_of(protocol: Kafka, view: View) -> str:
-    """Who leads, and what was confirmed."""
+    """Who leads, what was confirmed, and which recent record is stored more than once."""
     controller = view.get(CONTROLLER, Controller)
     confirmed = dict.fromkeys(view.get(PRODUCER, Producer).confirmed)  # a reply may arrive twice
     values = [record[-1] for _, record in confirmed]
-    kept = "No record is confirmed."
+    kept = "No record is confirmed"
     if values:
-        kept = f"Kafka has confirmed and kept {records_in_words(values)}."
+        kept = f"Kafka has confirmed and kept {records_in_words(values)}"
     leads = "No live broker leads."
-    if controller.leader and controller.leader in (
-        one.id for one in protocol.running_brokers(view)
-    ):
-        leads = f"{controller.leader.upper()} leads epoch {controller.leader_epoch}."
-    return as_far_as_fits(kept, leads)
+    running = protocol.running_brokers(view)
+    if leader := next((one for one in running if one.id == controller.leader), None):
+        leads = f"{leader.title} leads epoch {controller.leader_epoch}."
+        value, copies = most_repeated(leader.log)
+        if copies > max(1, values.count(value)):  # confirmed copies are already counted
+            times = "twice" if copies == 2 else f"{copies} times"
+            kept += f", but {leader.title} stores record {value} {times}"
+    return as_far_as_fits(f"{kept}.", leads)
 
 
 @state_view(
