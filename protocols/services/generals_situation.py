@@ -79,7 +79,7 @@ def _decisions(view: NetworkView) -> str:
         if (some := [one for one in decided if one.decision == order])
     )
     loyal = {one.decision for one in decided if one.id not in view.faulty}
-    exempt = "A crashed general does not count." * (loyal != {one.decision for one in decided})
+    exempt = "A crashed general counts as faulty." * (loyal != {one.decision for one in decided})
     return as_far_as_fits(f"{', and '.join(said)}.", exempt)
 
 
@@ -99,7 +99,7 @@ def _violation(protocol: GeneralsProtocol, view: NetworkView) -> str:
 
 
 def _exempt(crashed: list[Any]) -> str:
-    return f"{nodes_with_verb(crashed, 'does', 'do')} not count after a crash."
+    return f"{nodes_with_verb(crashed, 'counts', 'count')} as faulty after a crash."
 
 
 def _broken(

@@ -47,4 +47,4 @@ def test_a_restarted_node_of_ben_or_is_said_to_stay_out():
 @pytest.mark.parametrize("slug", ["byzantine-generals", "signed-generals", "reliable-broadcast"])
 def test_a_node_that_crashes_after_its_decision_is_not_left_out(slug):
     player = Player(slug).wait(20).do("crash:3")
-    assert "does not count after a crash." in player.situation["text"]
+    assert "counts as faulty after a crash." in player.situation["text"]

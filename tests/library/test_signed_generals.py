@@ -438,5 +438,5 @@ def test_a_traitor_as_commander_is_not_named_in_the_remark_on_a_crashed_lieutena
     faults = "do=traitor:0:confide&do=crash:1@1~2.Signed&do=recover:1@5"
     one = protocols.Run(protocols.parse(f"signed-generals/?m=2&net=3&live=1&until=40&{faults}"))
     assert one.finish().situation_at(len(one.events) - 1)["text"] == (
-        "Lieutenants 2 and 3 attack, and Lieutenant 1 retreats. A crashed general does not count."
+        "Lieutenants 2 and 3 attack, and Lieutenant 1 retreats. A crashed general counts as faulty."
     )

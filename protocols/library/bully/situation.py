@@ -120,7 +120,7 @@ def _election_progress(protocol: Bully, view: NetworkView, running: list[Peer]) 
         return f"{hold} an election, because a leader check got no answer within the “Ok timeout”."
     if may_be_late and running[-1] in protocol.live_leaders(view):
         hold = f"{running[-1].title} leads, but {nodes_with_verb(electing, 'holds', 'hold')}"
-        return f"{hold} an election. A late answer to a leader check can start one."
+        return f"{hold} an election."
     return "An election is running: a node wins if no node with a higher id answers."
 
 

@@ -41,7 +41,7 @@ def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | N
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
         if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
-            exempt = f"{nodes_with_verb(forgetful, 'does', 'do')} not count after a crash."
+            exempt = f"{nodes_with_verb(forgetful, 'counts', 'count')} as faulty after a crash."
             return as_far_as_fits(result_of(protocol, view), exempt)
         return as_far_as_fits(result_of(protocol, view), joiners_in_words(protocol, view))
     if not view.idle:

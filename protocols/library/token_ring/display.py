@@ -201,6 +201,9 @@ def tokens(protocol: TokenRing, view: Scene) -> Intervals:
     rows = {one.id: _token_interval(view, one, sent[one.id]) for one in view.each(Station)}
     is_empty = {*rows.values()} <= {None, _WAITS}
     rows |= view.by_node(Resource, _latest_write)
+    if "resource" in view.down | view.traitors and (write := rows["resource"]):
+        number, cell = write  # the fault takes the place of the row's note
+        rows["resource"] = number, cell._replace(text=f"written by {cell.text}")
     caption = "“→2” means that the token is on its way to Node 2."
     if is_empty and any(_is_lost(view, *one) for one in sent.values() if one):
         caption = "No node holds a token, and no token is on its way."
