@@ -5,20 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from protocols.kernel import NetworkView, Problem
-from protocols.services.lagging_replicas import left_behind
 
 
-def missed_commit(
-    view: NetworkView, logs: Mapping[str, Sequence[str]], plural: str, done: str
-) -> Problem | None:
+def after_commit(
+    problem: Problem, view: NetworkView, logs: Mapping[str, Sequence[str]], plural: str, done: str
+) -> Problem:
     """“5 of 6 replicas have executed command c. Replica 0 cannot catch up.”
 
-    `logs` has what each replica has executed or decided. `done` may name the `{last}` entry of the
-    longest log, and its `{length}`. The count leaves out traitors.
+    `problem` is from `left_behind`. `logs` has what each replica has executed or decided. `done`
+    may name the `{last}` entry of the longest log, and its `{length}`. Traitors are not counted.
     """
-    problem = left_behind(view, {one: len(log) for one, log in logs.items()})
-    if problem is None:
-        return None
     most = max((log for one, log in logs.items() if one not in view.down | view.paused), key=len)
     count = sum(log[: len(most)] == most for one, log in logs.items() if one not in view.traitors)
     if not count:

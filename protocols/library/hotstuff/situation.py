@@ -7,12 +7,13 @@ from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 
 from .._shared import too_few_nodes
-from .._shared.missed_commits import missed_commit
+from .._shared.missed_commits import after_commit
 from .display import after_gap, result_of
 from .pacemaker import EndlessReplica
 from .rules import COMMANDS, RELAXED, SAME, Proposal, Replica
@@ -48,8 +49,8 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
     problem = _stopped_by_traitors(protocol, view, is_blocked=bool(blocked))
     if problem := problem or (blocked if waiting else None):
         return problem
-    if behind := missed_commit(view, executed, "replicas", "executed command {last}"):
-        return behind
+    if behind := left_behind(view, {one: len(log) for one, log in executed.items()}):
+        return after_commit(behind, view, executed, "replicas", "executed command {last}")
     if not waiting and any(len(one.commands) < len(ahead.commands) for one in replicas):
         last = ahead.commands[-1]
         return f"Command {last} is committed, but not all replicas have executed it yet."

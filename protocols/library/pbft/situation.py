@@ -13,11 +13,12 @@ from protocols.services.byzantine_replication import (
     Request,
     executed_in_words,
 )
+from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared import too_few_nodes
-from .._shared.missed_commits import missed_commit
+from .._shared.missed_commits import after_commit
 from .display import reporters
 from .rules import Replica
 
@@ -55,9 +56,8 @@ def _progress(protocol: PBFT, view: NetworkView) -> str | Problem:
         return blocked
     logs = {one.id: one.executed for one in replicas}
     executed = {one: len(log) for one, log in logs.items()}
-    behind = missed_commit(view, logs, "replicas", "executed operation {last}")
-    if protocol.endless and behind:
-        return behind
+    if protocol.endless and (behind := left_behind(view, executed)):
+        return after_commit(behind, view, logs, "replicas", "executed operation {last}")
     running = view.up(Replica) or replicas
     entered = max(one.entered for one in running)
     primary = view.get(running[0].primary(entered), Replica)

@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.services.lagging_replicas import left_behind
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import all_or_named, nodes_with_verb
 
 from .._shared import too_few_nodes
-from .._shared.missed_commits import missed_commit
+from .._shared.missed_commits import after_commit
 from .constants import OVER
 from .display import result_of
 from .rules import Validator
@@ -49,12 +50,12 @@ def _progress(protocol: Tendermint, view: NetworkView) -> str | Problem:
     problem = _stopped_by_traitors(protocol, view, undecided)
     if problem := problem or (blocked if voting or not running else None):
         return problem
-    done = "decided value {last}" + " at height {length}" * protocol.endless
-    behind = missed_commit(view, chains, "validators", done) or _unheard(protocol, view, voting)
-    if behind:
-        return behind
+    if behind := left_behind(view, decided):
+        done = "decided value {last}" + " at height {length}" * protocol.endless
+        return after_commit(behind, view, chains, "validators", done)
     if voting:
-        return _in_round(protocol, view, max(voting, key=lambda one: one.round))
+        ahead = max(voting, key=lambda one: one.round)
+        return _unheard(protocol, view, voting) or _in_round(protocol, view, ahead)
     if any(decided[one.id] < most for one in running):
         value = next(one for one in running if decided[one.id] == most).decisions()[-1]
         at = f" at height {most}" if protocol.endless else ""
