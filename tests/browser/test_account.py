@@ -90,6 +90,7 @@ def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: P
     expect(page.locator("#other-changes-title")).to_have_text("1 request")
     assert REQUEST not in stage.remove(REQUEST).changes()
     assert stage.remove(CRASH).changes() == [NEWEST, CUT]
+    stage.seek(0)  # a fault that lasts has its repair in place of ×
     assert stage.remove(CUT).remove(NEWEST).changes() == []
     expect(page.locator(".account-line, .fault-number")).to_have_count(0)
     expect(page.locator("#account-title")).to_be_empty()
@@ -133,7 +134,7 @@ def test_a_long_group_keeps_its_first_fault_in_sight(person):
 def test_a_phone_shows_the_newest_row_with_its_repair(person):
     page = person(**PHONE, has_touch=True)
     stage, newest = Stage(page).open(LINK), page.locator("#newest-fault")
-    expect(newest).to_contain_text("S4, the leader, is down since tick 35")
+    expect(newest).to_contain_text("S4 (then the leader) is down since tick 35")
     repair, now = newest.get_by_role("button", name="Restart"), tick(page)
     expect(repair).to_be_in_viewport(ratio=1)
     assert f"recover:s4@{now + 1}" in stage.after(repair.tap).changes()

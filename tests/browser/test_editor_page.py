@@ -161,7 +161,7 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
     write(page, code)
     expect(page.locator("h1")).to_contain_text("<b>Tally</b>")
     expect(page.locator("#about-title")).to_have_text("<b>Tally</b>")
-    expect(page.locator("#scenario-name")).to_have_text("No reply")
+    expect(page.locator("#scenario-title")).to_have_text("No reply")
     expect(page.locator("#output-text")).to_have_text("total 1 total 2")
 
     page.click("#parameters-open")
@@ -281,11 +281,8 @@ def test_only_shapes_and_texts_of_a_picture_are_kept(page, watch):
 def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
     for slug in protocols.catalogue():
         page = opened(python_page, f"/{slug}/edit/")
-        if page.locator('[data-key="suggested"]').count():
-            page.click('[data-key="suggested"]')
-            original = page.get_by_role("button", name="Original", exact=True)
-            original.click()
-            expect(original).to_have_attribute("aria-pressed", "true")
+        page.locator("#suggested-change:visible, #way-out:visible").first.click()
+        expect(page.locator("#scenario-back")).to_be_visible()
 
 
 def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):

@@ -48,9 +48,9 @@ def test_after_a_step_an_action_shows_only_its_effect_and_undo_keeps_the_time(pa
     assert changes(page) == [f"request:{first}:submit:command=a@{now + 1}"]
     assert end - 5 < tick(page) <= end
 
-    expect(page.locator("#ghosts")).to_have_attribute("aria-pressed", "false")
-    choose(page, "#ghosts")
-    expect(page.locator("#ghosts")).to_have_attribute("aria-pressed", "true")
+    expect(page.locator("#compare")).to_have_attribute("aria-pressed", "false")
+    choose(page, "#compare")
+    expect(page.locator("#compare")).to_have_attribute("aria-pressed", "true")
     for _ in range(2):
         page.keyboard.press("End")
         page.locator("#scenario-open").click()

@@ -219,7 +219,7 @@ def test_three_play_and_nobody_learns_who_lies_before_it_is_told(
     expect(host.rows().first).to_contain_text("Lieutenant 1 is a traitor")
     expect(screen.page.locator("#diagram")).to_be_visible()
     expect(screen.page.locator("#diagram")).to_contain_text("retreat")
-    expect(host.page.locator("#scenario-name")).to_be_hidden()
+    expect(host.page.locator("#scenario-card")).to_be_hidden()
     expect(game(host)).to_contain_text("Commander tried 1 move")
     expect(game(liar)).not_to_contain_text("tried")
     for stage in (host, screen):

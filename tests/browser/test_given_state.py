@@ -25,7 +25,7 @@ def test_logs_from_the_form_wait_for_the_first_timeout(person):
     stage.after(lambda: enter(page, "#p-logs", "111, 11222, 1123"))
     expect(page.locator("#p-n")).to_have_value("3")
     page.locator("#setup-close").click()
-    expect(page.locator("#bug")).to_contain_text("The given state may be unreachable.")
+    expect(page.locator("#given-state")).to_contain_text("The given state may be unreachable.")
     expect(page.locator("#narration")).to_contain_text("All servers are followers in term 3.")
     expect(page.locator("#place")).to_contain_text("Tick 0, paused")
 

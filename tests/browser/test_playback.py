@@ -185,7 +185,8 @@ def test_a_click_counts_though_the_run_goes_on_meanwhile(stage: Stage, by: str):
 def test_what_a_tap_does_is_drawn_at_once(person: Callable[..., Page]):
     """What acts on it then, as a focus does, finds what is new."""
     stage = Stage(person(has_touch=True)).open("/two-phase-commit/")
-    page = stage.after(stage.page.locator("#next-step button").tap).page
+    page = stage.after(stage.page.locator("#way-out").tap).page
+    page.keyboard.press("g")
     page.evaluate("""addEventListener("click", () => {
       window.drawn = document.querySelector('[data-key="Original"]').ariaPressed;
     })""")

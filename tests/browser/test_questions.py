@@ -159,7 +159,7 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     host.page.get_by_role("button", name="Show what happens").click()
     expect(host.rows()).to_have_count(1)
     host.page.keyboard.press("Escape")
-    expect(host.page.locator("#whatif")).to_be_visible()
+    expect(host.rows()).to_be_visible()
     end = int(host.scrubber.get_attribute("max") or 0)
     host.seek(end)
     phone.page.get_by_role("button", name="Explore").click()
@@ -170,7 +170,7 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     expect(phone.page.locator("#actions:visible, .drop-menu:visible")).to_have_count(0)
     vote(phone, "yes")
     host.page.locator("#tab-why").click()
-    expect(host.page.locator("#whatif")).to_be_hidden()
+    expect(host.page.locator("#account-lines > *")).to_be_hidden()
     host.page.locator("#tab-class").click()
 
     host.page.get_by_text("How they have voted").click()

@@ -13,9 +13,9 @@ from statistics import mean, median
 from typing import NamedTuple
 
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
-from protocols import catalogue
+from protocols import catalogue, describe
 from protocols.kernel.scenario.intervention import Request
 from tests.support.browser.stage import Stage
 from tests.support.library.player import Player
@@ -121,6 +121,26 @@ def test_random_runs_are_readable(person, window, runs):
     assert median(one.diagram_share for one in screens.values()) >= 0.5
     if runs == SOAK_RUNS:  # one crowded run would decide the mean of a sample
         assert mean(len(one.crossed) for one in screens.values()) <= CROSSED_PER_SCREEN_MAX
+
+
+@pytest.mark.parametrize("count", [2, *in_soak(25)])
+@pytest.mark.parametrize("window", WINDOWS)
+def test_scenarios_are_readable_as_opened_and_after_a_crash(person, window, count):
+    stage, rng, flawed = stage_in(person, window), Random(os.environ.get("LAYOUT_SEED", "1")), []
+    page, described = stage.page, map(describe, sorted(catalogue()))
+    presets = [one for about in described if "crash" in about["menu"] for one in about["presets"]]
+    for preset in rng.sample(presets, count):
+        opened = measured(stage, f"/{preset['query']}")
+        expect(page.locator("#scenario-title")).to_have_text(preset["title"])
+        expect(page.locator("#scenario-title")).to_be_in_viewport(ratio=0.99)
+        rng.choice(page.locator("#diagram .dg-node").all()).dispatch_event("click")
+        stage.after(lambda: page.keyboard.press("x"))
+        page.keyboard.press("Escape")
+        for screen in (opened, Screen(**page.evaluate(MEASURE))):
+            if flaws := screen.flaws(opened):
+                flawed.append(f"{stage.text()} {'as opened ' * (screen is opened)}{flaws}")
+        expect(page.locator("#scenario-title")).to_be_in_viewport(ratio=0.99)
+    assert len(flawed) <= (1 - CLEAN_SHARE_MIN) * 2 * count, "\n".join(flawed)
 
 
 @pytest.mark.parametrize("window", WINDOWS)

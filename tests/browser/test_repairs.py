@@ -129,7 +129,7 @@ def test_fixing_a_deliberate_bug_keeps_the_faults_and_the_length(stage: Stage):
     stage.page.keyboard.press("k")
     stage.until(lambda: stage.last()["until"] > 45 and stage.last()["done"])
     stage.page.keyboard.press("k")
-    stage.page.locator("#bug").get_by_role("button", name="Fix the bug").click()
+    stage.page.locator("#scenario-card").get_by_role("button", name="Fix the bug").click()
     stage.until(lambda: "mutation" not in stage.text())
     stage.settle().page.keyboard.press("End")
     still_applies(stage, "crash:s1@45")

@@ -44,11 +44,3 @@ def test_traitors_collude_and_clearing_takes_back_the_way_out(page: Page):
         assert "n=4" in stage.after(lambda: choose(page, "#clear-faults")).text()
         assert stage.changes() == []
         assert "n=7" in stage.after(page.locator("#undo").click).text()
-
-
-def test_compare_opens_from_the_menu_and_gives_the_focus_back(page: Page):
-    Stage(page).open("/raft/")
-    choose(page, "#compare-open")
-    expect(page.locator("#ghosts")).to_be_focused()
-    page.keyboard.press("Escape")
-    expect(page.locator("[data-menu=more-menu]")).to_be_focused()

@@ -96,12 +96,13 @@ def test_a_recording_opens_at_its_moment_and_every_control_works(reader, accessi
     page.keyboard.press("Escape")
     expect(page.locator("#toasts")).to_be_empty()
 
-    page.locator("[data-key=suggested]").click()
+    page.get_by_role("button", name="Fix the bug").click()
     (preset,) = (one for one in describe("raft")["presets"] if one["query"] == BUG)
     shows(page, preset["action"]["query"])
+    page.keyboard.press("g")
     expect(page.locator("#whatif-title")).to_have_text("Compared with the original run")
     pressed = press_every_control(page)
-    assert pressed >= {"play", "rows", "view-map", "present-open", "theme", "ghosts", "deselect"}
+    assert pressed >= {"play", "rows", "view-map", "present-open", "theme", "compare", "deselect"}
     assert any("tab-log" in kind for kind in pressed)
     assert page.url == address
 
@@ -153,12 +154,11 @@ def test_a_live_recording_is_compared_also_after_it_has_played_on(reader):
     link = f"raft/?{original.replace('30', '45')}&do=crash:s5@12"
     page = reader(page_of(f"{link}#e=20&vs={original.replace('&', '%26')}"))
     expect(page.locator("#place")).to_contain_text("paused")
-    page.keyboard.type("s")  # a live run hides its future, and with it the comparison
-    expect(page.locator("#whatif")).to_be_visible()
+    expect(page.locator("#differences")).to_be_visible()
     page.keyboard.type(">>>k")
     expect(page.locator("#place")).to_contain_text(re.compile(r"Tick \d{3}"), timeout=60_000)
     page.keyboard.type("kgg")
-    expect(page.locator("#whatif")).to_be_visible()
+    expect(page.locator("#differences")).to_be_visible()
     page.keyboard.type("b")
     expect(Stage(page).rows()).to_have_count(0)
     expect(page.locator("#toasts")).to_be_empty()

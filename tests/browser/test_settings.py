@@ -145,12 +145,12 @@ def test_from_the_catalogue_to_a_run_and_back(page: Page):
 
 
 def test_a_run_with_a_deliberate_bug_says_so_and_the_bug_can_be_fixed(page: Page):
-    scenario = preset("raft", "forgotten-vote")
+    scenario = preset("raft", "forgotten-vote").doing([])
     stage = Stage(page).open(f"/{scenario.text}")
     plate = page.locator("#mutation")
     expect(plate).to_contain_text("Deliberate bug: A server does not save its vote to disk.")
     expect(page.locator("#budget")).to_contain_text("deliberate bug")
-    stage.after(plate.get_by_role("button", name="Fix the bug").click)
+    stage.after(page.get_by_role("button", name="Fix the bug").click)
     assert stage.text() == scenario.mended().text
     expect(plate).to_be_hidden()
     expect(page.locator("#p-mutation")).to_have_value("none")

@@ -63,8 +63,8 @@ def test_nothing_moves_when_something_opens(person, size):
         page.keyboard.press("Escape")
         assert (page.evaluate(PLACES, parts), stage.at()) == (everything, at)
 
-    stage.after(page.locator("#next-step button").click)
-    expect(page.get_by_role("button", name="Stop comparing")).to_be_visible()
+    stage.after(page.locator("#suggested-change:visible, #way-out:visible").first.click)
+    expect(page.get_by_role("button", name="Back to the scenario")).to_be_visible()
     assert page.evaluate(PLACES, FRAME) == frame
 
 

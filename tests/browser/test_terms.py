@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from protocols import glossary
-from tests.support.browser.stage import Stage, open_about, unfold
+from tests.support.browser.stage import Stage, open_about
 
 DUEL = "/paxos/"
 DESK: dict[str, Any] = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
@@ -29,8 +29,6 @@ def desk(person: Callable[..., Page], path: str = DUEL) -> Stage:
 
 
 def term(page: Page, part: str, word: str = "ballot") -> Locator:
-    if part == "#scenario-text":
-        unfold(page, "#scenario-fold")
     return page.locator(f"{part} .term").get_by_text(word, exact=True).first
 
 

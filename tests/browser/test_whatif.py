@@ -33,19 +33,27 @@ def lose(stage: Stage, name: str = "0~1.Order") -> None:
     stage.after(lambda: stage.page.keyboard.press("d"))
 
 
+def compared(stage: Stage) -> Stage:
+    """A link that compares two runs with an end."""
+    stage.page.goto("about:blank")
+    return stage.open(f"/{LOST}#vs={LOYAL.partition('?')[2].replace('&', '%26')}")
+
+
 def ghosts(stage: Stage) -> list[str]:
     return sorted(one.get_attribute("data-ghost") or "" for one in stage.ghosts().all())
 
 
-def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
+def test_a_change_is_compared_only_on_request(stage: Stage):
     page, panel = stage.page, stage.page.locator("#differences")
-    expect(panel).to_be_hidden()
+    page.emulate_media(reduced_motion="reduce")
     lose(stage)
+    page.keyboard.press("End")
+    expect(page.locator("#differences:visible, .dg-ghost")).to_have_count(0)
+    choose(page, "#compare")
     unfold(page, "#differences")
     expect(panel).to_contain_text(SENTENCE)
     assert ghosts(stage) == ["0~1.Order", "1~2.Order", "1~3.Order"]
     expect(page.locator(".dg-split")).to_contain_text("First difference")
-    expect(page.locator("#whatif tr", has_text="delivered")).to_contain_text("98")
     assert page.locator(".dg-ghosts [tabindex]").count() == 0
 
     panel.get_by_role("button", name="Go to tick 3").click()
@@ -55,9 +63,10 @@ def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
     page.keyboard.press("ArrowRight")
     expect(page.locator("#narration")).to_contain_text(run.tell(stage.at() - 1))
 
+    page.keyboard.press("End")
     page.keyboard.press("g")
     expect(stage.ghosts()).to_have_count(0)
-    expect(page.locator("#ghosts")).to_have_attribute("aria-pressed", "false")
+    expect(page.locator("#compare")).to_have_attribute("aria-pressed", "false")
     page.keyboard.press("g")
     expect(stage.ghosts()).to_have_count(3)
 
@@ -68,8 +77,7 @@ def test_a_change_leaves_ghosts_and_says_what_it_did(stage: Stage):
 
 
 def test_who_sees_the_same(stage: Stage):
-    lose(stage)
-    unfold(stage.page, "#differences")
+    unfold(compared(stage).page, "#differences")
     views = stage.page.locator(".views")
     expect(views.locator("li", has_text="Commander")).to_contain_text("no difference")
     views.get_by_role("button", name="Lieutenant 2").click()
@@ -84,8 +92,7 @@ def test_what_changed_is_accessible(
     dress: str, person: Callable[..., Page], accessible: Callable[[Page], None]
 ):
     page = person(reduced_motion="reduce", **DRESSES[dress])
-    stage = Stage(page).open(f"/{LOYAL}")
-    lose(stage)
+    stage = compared(Stage(page))
     expect(stage.ghosts()).to_have_count(3)
     unfold(page, "#differences")
     accessible(page)
@@ -94,22 +101,17 @@ def test_what_changed_is_accessible(
     accessible(page)
 
 
-def names(page: Page) -> list[str]:
-    return page.locator(".branch .drop-item").all_text_contents()
-
-
 def shown(page: Page) -> str:
-    return page.locator(".branch [aria-current]").text_content()
+    return page.locator(".versions [aria-pressed=true]").text_content()
 
 
 def test_one_key_flips_between_two_runs(stage: Stage):
     page = stage.page
     page.keyboard.press("b")
     expect(page.locator("#toasts")).to_contain_text("There is only this run so far")
-    lose(stage)
-    lost = stage.digest()
+    lost = compared(stage).digest()
+    expect(stage.ghosts()).to_have_count(3)
     assert lost == promised(LOST).digest()
-    assert names(page) == ["Original", "drop Order 0→1"]
     stage.seek(14)
     drawn = page.locator(".dg-paper").inner_html()
     page.keyboard.press("b")
@@ -119,23 +121,13 @@ def test_one_key_flips_between_two_runs(stage: Stage):
     assert stage.digest() == promised(LOYAL).digest()
     assert stage.last()["events"] == []
     stage.after(lambda: page.keyboard.press("b"))
-    assert (shown(page), stage.at(), stage.digest()) == ("drop Order 0→1", 14, lost)
+    assert (shown(page), stage.at(), stage.digest()) == ("Changed", 14, lost)
     assert page.locator(".dg-paper").inner_html() == drawn
 
-    stage.after(page.go_back)  # Back still undoes the last change of the stage
-    assert stage.text() == LOYAL
     lose(stage, "1~2.Order")
-    assert names(page) == ["Original", "drop Order 0→1", "drop Order 1→2"]
-    stage.after(lambda: choose(page, ":text-is('drop Order 0→1')"))
-    assert stage.digest() == lost
-    choose(page, "#compare-open")
-    page.get_by_role("button", name="Remove from the list: drop Order 1→2").click()
-    assert names(page) == ["Original", "drop Order 0→1"]
-    expect(page.locator(".branch [aria-current]")).to_be_focused()
+    assert "live=1" not in stage.text()
+    assert shown(page) == "Changed"
     stage.until(lambda: "vs=" in stage.place()[1])  # the address is written a moment later
-    page.reload()
-    expect(page.locator("#scrubber")).to_have_attribute("max", "36")
-    expect(page.locator(".branch .drop-item")).to_have_text(["Original", "drop Order 0→1"])
 
 
 @pytest.mark.parametrize("dress", ["light", *in_soak("dark", "phone")])
@@ -145,8 +137,7 @@ def test_a_link_carries_two_runs(
     person: Callable[..., Page],
     accessible: Callable[[Page], None],
 ):
-    lose(stage)
-    stage.until(lambda: "vs=" in stage.place()[1])
+    compared(stage).until(lambda: "vs=" in stage.place()[1])
     other = person(reduced_motion="reduce", **DRESSES[dress])
     sockets: list[bool] = []
     other.on("websocket", lambda socket: socket.on("close", lambda _: sockets.append(True)))
@@ -155,8 +146,7 @@ def test_a_link_carries_two_runs(
         other.locator("#watch-card").wait_for()
         other.keyboard.press("Escape")
     expect(other.locator(".dg-ghost")).to_have_count(3)
-    assert sorted(names(other)) == ["Original", "drop Order 0→1"]
-    assert shown(other) == "drop Order 0→1"
+    assert shown(other) == "Changed"
     other.wait_for_timeout(100)
     assert sockets == [True], "the second socket closed after its run"
     unfold(other, "#differences")
@@ -186,8 +176,7 @@ def test_a_preset_opens_beside_its_sibling(page: Page):
     rows.get_by_role("button", name="General A").press("Enter")
     expect(page.locator("#situation")).to_have_text("General A sees exactly the same in both runs.")
     page.get_by_role("button", name="Back to the whole run").click()
-    assert names(page) == ["Original", "no drop Ack 2 a→b"]
     page.locator("#scenario-open").click()
     page.locator('#presets [data-preset="nothing-lost"]').click()
-    expect(page.locator(".branch")).to_have_count(0)
+    expect(page.locator(".versions")).to_have_count(0)
     expect(page.locator("#differences")).to_be_hidden()

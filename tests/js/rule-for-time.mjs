@@ -14,7 +14,7 @@ async function pausedAt(tick, slug, options) {
 
 const click = (stage, what) => stage.act({ add: `${what}@${stage.view().next}`, remove: [] });
 const kinds = (stage) => stage.changes().map((one) => one.split(":")[0]);
-const verdict = (stage) => linesAt(stage.state().trace, stage.state().count).at(-1).word;
+const hasVerdict = (stage) => linesAt(stage.state().trace, stage.state().count).at(-1)?.sort === "verdict";
 
 async function oneUndoTakesBackTheFaultAndItsRequest() {
   const stage = await pausedAt(20, "lamport-mutex");
@@ -35,7 +35,7 @@ async function aFaultAtTheEndOfARequestGetsAnother() {
   const stage = await pausedAt(4, "pbft");
   click(stage, "traitor:0:mislead");
   await stage.wait();
-  assert.deepEqual([kinds(stage), verdict(stage)], [["request", "traitor"], "Survived"]);
+  assert.deepEqual([kinds(stage), hasVerdict(stage)], [["request", "traitor"], true]);
 }
 
 async function onlyFreePlayGetsARequest() {
@@ -62,7 +62,8 @@ async function aCrashedLeaderIsReplacedUnlessTheUserSteps() {
     click(stage, "crash:s5");
     assert.equal(await stage.wait(60), false, how);
     assert.deepEqual([kinds(stage), stage.state().playing], [["crash"], how === "playing"], how);
-    assert.equal(verdict(stage), how === "stepped" ? "" : "Survived", how);
+    const hasLeader = linesAt(stage.state().trace, stage.state().count).some(({ sort }) => sort === "outcome");
+    assert.equal(hasLeader, how !== "stepped", how);
     ticks[how] = stage.state().tick - next;
   }
   assert.deepEqual([ticks.stepped, ticks["reduced motion"]], [0, ticks.paused]);

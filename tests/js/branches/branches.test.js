@@ -1,16 +1,13 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
 
-import {
-  included, MOST_BRANCHES, removed, startAt, validBranches, visit,
-} from "../../../static/js/branches/remembered-runs.js";
 import { presetToCompare } from "../../../static/js/branches/start.js";
 import { loadRun } from "../../../static/js/branches/load-run.js";
 import { createLongRun } from "../../../static/js/player/long-run.js";
 import { addressOf } from "../../../static/js/player/undo-history.js";
 import { readOther, sameMomentIn, writeFragment } from "../../../static/js/player/opening-position.js";
 import { acknowledged, flip, refused } from "../../../static/js/player/session.js";
-import { branchName, differences, shortIntervention } from "../../../static/js/text/run-names.js";
+import { differences, shortIntervention } from "../../../static/js/text/run-names.js";
 import { wire } from "../peer.js";
 import { load } from "../runs.js";
 
@@ -18,18 +15,9 @@ const ROOT = "x/?n=4&seed=1";
 const A = `${ROOT}&do=drop:1~3.Order`;
 const B = `${ROOT}&do=crash:2@5&do=drop:1~3.Order`;
 
-/** @param {string[]} texts */
-const walk = (...texts) => texts.reduce((all, text) => visit(all, text), startAt(ROOT));
-
 test("a run is named by what it has otherwise", () => {
-  assert.equal(branchName(ROOT, ROOT), "Original");
-  assert.equal(branchName(A, ROOT), "drop Order 1→3");
-  assert.equal(branchName(B, A), "crash 2 at tick 5");
-  assert.equal(branchName(ROOT, A), "no drop Order 1→3");
+  assert.deepEqual(differences(ROOT, A), ["no drop Order 1→3"]);
   assert.deepEqual(differences(B, ROOT), ["crash 2 at tick 5", "drop Order 1→3"]);
-  const many = `${B}&do=heal@9&do=recover:2@9`;
-  assert.equal(branchName(many, ROOT), "crash 2 at tick 5 + drop Order 1→3 + 2 changes");
-  assert.equal(branchName(many, ROOT, { presets: [{ title: "All at once", query: many }] }), "All at once");
 });
 
 test("every intervention of the grammar has a few words", () => {
@@ -60,46 +48,10 @@ test("a run's name has the titles of strategies, requests and timers", () => {
     strategies: [{ name: "flip", title: "Says the opposite" }],
     roles: [{ requests: [{ name: "want", label: "Request the lock" }], timer_titles: { answer: "answer timeout" } }],
   };
-  const nameOf = (change) => branchName(`${ROOT}&do=${change}`, ROOT, titles);
+  const nameOf = (change) => shortIntervention(change, titles);
   assert.equal(nameOf("traitor:2:flip@4"), "traitor 2 “Says the opposite” at tick 4");
   assert.equal(nameOf("request:2:want:key=a@3"), "ask 2 “Request the lock” at tick 3");
   assert.equal(nameOf("fire:2.answer.3@7"), "fire 2 “answer timeout” at tick 7");
-});
-
-test("the list knows what is shown and what was before it", () => {
-  const three = walk(A, B);
-  assert.deepEqual(three, { root: ROOT, texts: [ROOT, A, B], current: B, previous: A });
-  const back = visit(three, ROOT);
-  assert.deepEqual([back.texts, back.current, back.previous], [[ROOT, A, B], ROOT, B]);
-  assert.equal(visit(back, ROOT), back);
-});
-
-test("a run goes out of the list, never the one that is shown", () => {
-  const three = walk(A, B);
-  assert.equal(removed(three, B), three);
-  assert.deepEqual(removed(three, A), { root: ROOT, texts: [ROOT, B], current: B, previous: ROOT });
-  assert.equal(removed(three, ROOT), three);
-  assert.equal(removed(walk(A, ROOT), A).previous, null);
-});
-
-test("the oldest goes first; root, shown and before stay", () => {
-  const texts = Array.from({ length: MOST_BRANCHES }, (_, k) => `${ROOT}&do=heal@${k}`);
-  const branches = visit(walk(...texts.slice(0, -1)), texts.at(-1) ?? "");
-  assert.ok(!branches.texts.includes(texts[0]));
-  assert.equal(branches.texts.length, MOST_BRANCHES);
-  assert.equal(branches.texts[0], ROOT);
-  assert.equal(branches.previous, texts.at(-2));
-});
-
-test("the run to compare with is listed too", () => {
-  assert.deepEqual(included(startAt(ROOT), A),
-    { root: ROOT, texts: [ROOT, A], current: ROOT, previous: A });
-  assert.equal(included(walk(A, B), ROOT).previous, A);
-});
-
-test("a stored list is used only if it is valid", () => {
-  assert.deepEqual(validBranches(JSON.parse(JSON.stringify(walk(A)))), walk(A));
-  for (const wrong of [null, 3, [], { root: "a", texts: ["b"] }]) assert.equal(validBranches(wrong), null);
 });
 
 test("a link carries two runs", () => {
@@ -221,5 +173,5 @@ test("a flip that came too fast is asked again", () => {
 
 test("a traitor that is switched off stops lying", () => {
   const root = "a/?do=traitor:2:split@3";
-  assert.equal(branchName(`${root}&do=traitor:2:person@9`, root), "2 stops lying at tick 9");
+  assert.equal(differences(`${root}&do=traitor:2:person@9`, root).join(), "2 stops lying at tick 9");
 });

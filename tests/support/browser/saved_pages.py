@@ -11,7 +11,7 @@ from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
 
 PATIENCE_MS = 10_000
-IN_CLOSED_MENU = ("[data-opens=view-menu]", "#compare-open")
+IN_CLOSED_MENU = ("[data-opens=view-menu]",)
 OPENERS = ("", ".bar-more", *IN_CLOSED_MENU, "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
     const kindOf = (one) => one.id || [one.closest("[id]")?.id, one.localName, one.classList[0],

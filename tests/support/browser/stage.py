@@ -268,7 +268,7 @@ class Stage:
         return self.page.locator(".property.broken").filter(has_text=name)
 
     def rows(self) -> Locator:
-        """The rows of “Your faults” that hold interventions. A repair is in its fault's row."""
+        """The rows of “Faults” that hold interventions. A repair is in its fault's row."""
         return self.page.locator("#account [data-changes]")
 
     def listed(self) -> list[str]:

@@ -25,10 +25,10 @@ const LOST = past([...ASK, dropped("1~2.Ask", 2, "you"), delivered("1~3.Ask", 3)
 
 test("a run against itself has no ghosts and no divergence", () => {
   for (const name of NAMES) {
-    const { divergence, ghosts, changes, views } = compareRuns(of(name), of(name), null);
+    const { divergence, ghosts, properties, views } = compareRuns(of(name), of(name), null);
     assert.equal(divergence, null);
     assert.deepEqual(ghosts, []);
-    assert.deepEqual(changes, { nodes: [], properties: [], counts: [] });
+    assert.deepEqual(properties, []);
     assert.ok(views.every(({ whole }) => whole));
   }
 });
@@ -73,14 +73,7 @@ test("what changed at the end: nodes, properties, counts", () => {
   });
   const now = past([], 1, { report: report("3", "violated", 4) });
   const before = past([], 1, { report: report("2", "holds", 5) });
-  const roles = [{ name: now.trace.header.nodes[0].role, fields: [], chips: ["leader", "seen"] }];
-  assert.deepEqual(compareRuns(now, before, { roles, raw_fields: false }).changes.nodes, [], "no raw state");
-  assert.deepEqual(compareRuns(now, before, { roles, raw_fields: true }).changes, {
-    nodes: [{ id: "1", title: "One", status: null, fields: [{ field: "leader", value: "3", was: "2" },
-      { field: "seen", value: "b: 4", was: "b: 5" }] }],
-    properties: [{ title: "T", sentence: "P", value: "broken", was: "holds" }],
-    counts: [{ word: "messages sent", value: 4, was: 5 }],
-  });
+  assert.deepEqual(compareRuns(now, before).properties, [{ title: "T", value: "broken", was: "holds" }]);
 });
 
 test("ghosts stand at their old ticks between the new events", () => {

@@ -1,0 +1,91 @@
+"""A scenario explains itself on a card, and goes on as free play at the first action."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from protocols import describe
+from tests.support.browser.saved_pages import preset_link
+from tests.support.browser.stage import Stage, promised, situation_of
+
+FIGURE_8 = preset_link("raft", "figure-8")
+
+
+@pytest.fixture
+def stage(person):
+    return Stage(person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce"))
+
+
+def crash(stage, node):
+    return stage.after(stage.page.locator(f'.node-control[data-node="{node}"]').first.click)
+
+
+def test_figure_8_goes_on_to_the_next_leader_and_one_undo_returns(stage):
+    page = stage.open(f"/{FIGURE_8}").page
+    count = sum(one.at <= 57 for one in promised(FIGURE_8).events)
+    stage.seek(count)
+    assert "live=1" in crash(stage, "s5").text()
+    expect(page.locator("#situation")).to_contain_text("S2 leads term 6")
+    expect(page.locator("#scenario-text")).to_have_text("You changed this scenario at tick 58.")
+    expect(stage.ghosts()).to_have_count(0)
+    assert stage.after(page.locator("#undo").click).text() == FIGURE_8
+    assert stage.at() == count
+
+
+def test_the_account_stops_at_the_playhead_and_a_hidden_future_is_not_told(stage):
+    page = stage.open(f"/{FIGURE_8}").page
+    told, rows = "#next-fault:visible, #scenario-text:visible", "#account-lines [data-changes]"
+    expect(page.locator(rows)).to_have_count(3)
+    for count in (0, 2):
+        page.keyboard.press("s")
+        expect(page.locator(told)).to_have_count(count)
+    page.get_by_role("button", name="Next: S1 crashes at tick 46").click()
+    expect(page.locator(rows)).to_have_count(4)
+
+
+def test_the_own_fault_stays_highlighted_and_the_way_back_outlasts_a_reload(stage):
+    page = crash(stage.open(f"/{FIGURE_8}"), "s4").page
+    expect(page.locator('#account-lines [data-changes~="crash:s1@46"]')).to_be_attached()
+    expect(stage.row("crash:s4@45")).to_have_attribute("data-newest", "row")
+    page.reload()
+    page.get_by_role("button", name="Back to the scenario").click()
+    expect(page.locator("#place")).to_contain_text("Tick 44 of")
+
+
+def test_a_timer_that_the_user_has_moved_can_be_removed(stage):
+    stage.open(f"/{FIGURE_8}").seize("s2")
+    before = stage.changes()
+    stage.after(stage.menu.get_by_role("button", name="Trigger the").first.click)
+    stage.page.keyboard.press("Escape")
+    remove = stage.page.locator('[data-sort="timing"] > .button')
+    assert stage.after(lambda: remove.press("Enter")).changes() == before
+
+
+@pytest.mark.parametrize("slug", ["two-phase-commit", "coffee-shop"])
+def test_the_suggested_change_has_one_button_and_keeps_the_end(stage, slug):
+    preset, page = describe(slug)["presets"][0], stage.open(f"/{slug}/").page
+    button = page.locator("#suggested-change:visible, #way-out:visible")
+    expect(button).to_have_text([preset["action"]["label"]])
+    assert stage.after(button.click).text() == preset["action"]["query"]
+    original = situation_of(preset["query"])["text"]
+    expect(page.locator("#narrated")).to_have_text(f"Original: {original}")
+    expect(page.locator("#scenario-text")).to_contain_text(preset["hint"])
+    expect(stage.ghosts()).to_have_count(0)
+
+
+def test_the_parameter_that_allows_requests_is_offered(stage):
+    page = stage.open("/tendermint/").page
+    assert "endless=1" in stage.after(page.locator("#allow-requests").click).text()
+    expect(page.locator("#usual-request")).to_be_visible()
+    expect(page.locator("#scenario-back")).to_be_visible()
+
+
+def test_a_challenge_opens_at_its_start_and_plays_on_when_it_is_solved(stage):
+    challenges = describe("two-phase-commit")["challenges"]
+    link = next(one["link"] for one in challenges if one["title"].startswith("Block a participant"))
+    page = stage.open(f"/{link}").page
+    expect(page.locator("#challenge")).to_be_visible()
+    expect(page.locator("#place")).to_have_text(re.compile("^Tick 0 of"))
+    assert "live=1" not in crash(stage, "c").text()
+    expect(page.locator("#situation")).to_contain_text("Broken")
