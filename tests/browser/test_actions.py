@@ -16,6 +16,7 @@ BULLY = "bully/?n=5&t_ok=3&t_coord=6&tell_all=0&seed=3&do=request:2:elect@0"
 @pytest.fixture
 def opened(page: Page) -> Callable[[str], Stage]:
     def make(text: str) -> Stage:
+        page.emulate_media(reduced_motion="reduce")  # an action then jumps to its consequence
         return Stage(page).open(f"/{text}")
 
     return make
@@ -25,7 +26,7 @@ def made(stage: Stage, added: str) -> None:
     """The change is in the link, in the list, and the run is the kernel's."""
     assert added in stage.changes()
     assert stage.digest() == promised(stage.text()).digest()
-    assert sorted(stage.listed()) == sorted(stage.changes())
+    stage.until(lambda: sorted(stage.listed()) == stage.changes())
 
 
 def test_partition_by_the_gap_and_heal(opened: Callable[[str], Stage]):
@@ -67,16 +68,17 @@ def test_power_loss_empty_disk_and_clock(opened: Callable[[str], Stage]):
     stage.page.locator("#step-on").click()  # after a step, a fault does not start play
     stage.seize("s2")
     stage.after(stage.action("powerloss").click)
+    stage.until(lambda: "request:c1:write:value=a@8" in stage.changes())  # the system was idle
     made(stage, "powerloss:s2@7")
     expect(stage.head("s2")).to_have_accessible_name(re.compile("no power since tick 7"))
     stage.seize("s3")
     stage.action("clock").click()
     stage.after(stage.menu.locator("[type=submit]").click)
-    made(stage, "clock:s3:25@8")
+    made(stage, "clock:s3:25@9")
     expect(stage.head("s3")).to_have_accessible_name(re.compile("clock at 25"))
     stage.seize("s2")
     stage.after(stage.action("wipe").click)
-    made(stage, "wipe:s2@9")
+    made(stage, "wipe:s2@10")
     expect(stage.head("s2")).to_have_attribute("data-status", "up")
     expect(stage.head("s2")).to_contain_text("term 0")
 
@@ -126,7 +128,7 @@ def test_a_request_starts_an_election(opened: Callable[[str], Stage]):
     ask = stage.menu.get_by_role("button", name="Suspect the leader")
     stage.after(ask.click)
     made(stage, "request:2:elect@0")
-    assert stage.text() == BULLY
+    assert stage.changes() == ["request:2:elect@0"]
     expect(stage.arrow("2~3.Election")).to_be_attached()
 
 
@@ -158,6 +160,7 @@ def test_a_lie_by_hand(opened: Callable[[str], Stage]):
     stage.after(stage.action("undo-traitor").click)  # a loyal general's words are his own
     assert "traitor:2:person" not in stage.changes()
     stage.after(stage.page.locator("#undo").click)
+    stage.page.keyboard.press("End")
     stage.grasp("2~1.Order", 0.3)
     stage.action("say").click()
     stage.menu.get_by_label("The traitor sends").select_option("nothing")

@@ -136,9 +136,8 @@ def test_scenarios_are_readable_as_opened_and_after_a_crash(person, window, coun
         rng.choice(page.locator("#diagram .dg-node").all()).dispatch_event("click")
         stage.after(lambda: page.keyboard.press("x"))
         page.keyboard.press("Escape")
-        for screen in (opened, Screen(**page.evaluate(MEASURE))):
-            if flaws := screen.flaws(opened):
-                flawed.append(f"{stage.text()} {'as opened ' * (screen is opened)}{flaws}")
+        screens = {preset["query"]: opened, stage.text(): Screen(**page.evaluate(MEASURE))}
+        flawed += [f"{at} {one.flaws(opened)}" for at, one in screens.items() if one.flaws(opened)]
         expect(page.locator("#scenario-title")).to_be_in_viewport(ratio=0.99)
     assert len(flawed) <= (1 - CLEAN_SHARE_MIN) * 2 * count, "\n".join(flawed)
 

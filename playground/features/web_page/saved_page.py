@@ -20,7 +20,7 @@ from playground.features.web_page.recorded_runs import recording_key, recordings
 from playground.features.web_page.shell import shell
 from protocols import Refused, Scenario, pictures
 from protocols.frontends.cli.progress import follow
-from protocols.frontends.stage import Recording, title_of_link
+from protocols.frontends.stage import Recording
 from protocols.own_file.loading import Source, loaded_source
 from protocols.pictures.preparation import prepare, run_for_export
 from protocols.teaching.link_fragment import Notes, fragment_fields, read_notes
@@ -87,12 +87,10 @@ def saved_page(subject: Subject, link: str, *, changes: bool, embed: bool) -> st
 
 
 def title_of(subject: Subject, senders: str = "") -> str:
-    """The protocol's title, after the sender's or else that of the preset, or with its faults."""
+    """The protocol's title, after the sender's or else that of the preset."""
     about, text = subject.description, subject.scenario.text
     presets = [one["title"] for one in about["presets"] if one["query"] == text]
-    if name := senders or next(iter(presets), ""):
-        return f"{name} · {about['title']}"
-    return title_of_link(subject.scenario) or str(about["title"])
+    return " · ".join([*([senders] if senders else presets[:1]), about["title"]])
 
 
 def _fragment(notes: Notes, fields: Mapping[str, str]) -> str:

@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { latestNews, narratedEvent, sentencesAt, toneOf, withoutTag } from "../../../static/js/panels/narration.js";
 import { EVENTS } from "../stage.js";
 
+const UNCHANGED = { whatif: {}, branches: { root: "a", current: "a" }, description: { presets: [] } };
+
 test("a timer that is set or cancelled is not what is told, but the deed it belongs to", () => {
   const events = [["message-delivered", 4], ["message-sent", 4], ["timer-set", 4], ["timer-cancelled", 9]]
     .map(([kind, at]) => ({ kind, at }));
@@ -50,7 +52,7 @@ test("the situation is the large sentence, unless a question hides it", () => {
   const situation = { word: "Broken", text: "1 retreats." };
   const events = [EVENTS[7], { ...EVENTS[13], situation }];
   const texts = (count, hidesSituation) =>
-    sentencesAt({ trace: { events, accounts: [] }, count, hidesSituation, whatif: {} }).map(({ text }) => text);
+    sentencesAt({ trace: { events, accounts: [] }, count, hidesSituation, ...UNCHANGED }).map(({ text }) => text);
   assert.deepEqual(texts(2, false), ["1 retreats.", ""]);
   events[0] = { ...events[0], situation: { word: "Waiting", text: "Node 3 is down." } };
   assert.deepEqual(texts(1, true), ["Node 3 crashes.", ""]);
@@ -60,13 +62,13 @@ test("the situation is the large sentence, unless a question hides it", () => {
 
 test("a problem has its causes once they have come", () => {
   const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads.", asked: 0 } }];
-  const large = (...causes) => sentencesAt({ trace: { events, accounts: [{ tick: events[0].at, causes }] }, count: 1, whatif: {} })[0].causes;
+  const large = (...causes) => sentencesAt({ trace: { events, accounts: [{ tick: events[0].at, causes }] }, count: 1, ...UNCHANGED })[0].causes;
   assert.equal(large(), "");
   assert.equal(large({ asked: 0, text: "Cause: Node 3 is down." }), "Cause: Node 3 is down.");
 });
 
 test("only a step tells its event beside the situation", () => {
   const events = [{ ...EVENTS[7], situation: { word: "Waiting", text: "Nobody leads." } }];
-  const small = (stepping) => sentencesAt({ trace: { events, accounts: [] }, count: 1, stepping, whatif: {} })[1].text;
+  const small = (stepping) => sentencesAt({ trace: { events, accounts: [] }, count: 1, stepping, ...UNCHANGED })[1].text;
   assert.deepEqual([small(true), small(false)], ["Node 3 crashes.", ""]);
 });

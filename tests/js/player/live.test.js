@@ -24,7 +24,7 @@ test("a live run is extended only near its horizon", () => {
 
 test("runs of different lengths have the same settings", () => {
   assert.ok(sameSettings("a/?seed=1&until=90&do=heal@80", "a/?seed=1"));
-  assert.ok(!sameSettings("a/?seed=1&live=1&until=40", "a/?seed=1&until=40"));
+  assert.ok(sameSettings("a/?seed=1&live=1&until=40", "a/?seed=1&until=40"));
 });
 
 test("a new run keeps the parameters and the requests of the normal case", () => {

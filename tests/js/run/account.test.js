@@ -15,6 +15,7 @@ const line = (sort, seq, text = sort) => ({
   seq,
   tick: seq >> 1,
   text,
+  changes: [],
 });
 const change = (tick, keep, lines, causes = []) => ({ tick, title: `at ${tick}`, keep, lines, causes });
 const CHANGES = [
