@@ -1,5 +1,6 @@
 """A stranger turns a general, loses a message, sees agreement fall, and hands the break on."""
 
+import re
 from collections.abc import Callable
 
 import pytest
@@ -16,12 +17,12 @@ LOST = "drop:3~1.Order"
 BROKEN = f"{LOYAL}&do={LOST}&do={TURNED}"
 AGREEMENT, VALIDITY = (one.title for one in protocols.get("byzantine-generals").properties[:2])
 SENTENCE = situation_of(BROKEN)["text"]
-WIDE = {"viewport": {"width": 1440, "height": 900}}
+WIDE = {"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce"}
 
 
 def falls(stage: Stage) -> None:
     """Agreement has fallen, in red and in words."""
-    assert stage.text() == BROKEN
+    assert re.sub(r"&live=1&until=\d+", "", stage.text()) == BROKEN
     assert stage.digest() == promised(BROKEN).digest()
     card = stage.card(AGREEMENT)
     expect(stage.page.locator("#narration")).to_contain_text(SENTENCE)
@@ -68,6 +69,7 @@ def test_by_mouse(person: Page, profile: Profiles):
     assert stage.changes() == [TURNED]
     expect(stage.head("2")).to_have_attribute("data-status", "traitor")
     expect(stage.head("2")).to_contain_text("traitor")
+    person.keyboard.press("End")
     stage.grasp("3~1.Order")
     expect(person.locator("#selected")).to_contain_text("Lieutenant 3 → Lieutenant 1")
     stage.after(stage.action("drop").click)
@@ -133,11 +135,11 @@ def walk_to(stage: Stage, name: str) -> None:
 def test_the_broken_property_and_its_cells_are_in_sight(person: Page):
     """The properties are folded to one line, which leaves space for the violation."""
     stage = Stage(person).open(f"/{BROKEN}")
+    expect(person.locator("#account li[data-sort=violation]").first).to_be_in_viewport(ratio=0.99)
     kinds = [event.kind for event in promised(stage.text()).events]
     stage.seek(kinds.index("property-violated") + 1)
     for part in (
         "#situation .tone-bad",
-        "#account li[data-sort=violation]",
         "[aria-label*='breaks a property']",
     ):
         expect(person.locator(part).first).to_be_in_viewport(ratio=0.99)

@@ -16,6 +16,8 @@ def stage(page: Page) -> Stage:
 
 
 def drop(stage: Stage, name: str) -> None:
+    stage.page.emulate_media(reduced_motion="reduce")
+    stage.page.keyboard.press("End")  # free play hides later messages
     stage.grasp(name)
     stage.after(stage.action("drop").click)
 
@@ -42,8 +44,8 @@ def test_undo_and_redo_by_button_key_and_browser(stage: Stage):
     assert stage.changes() == [ONE, TWO]
     expect(redo).to_be_disabled()
 
-    stage.after(page.go_back)  # the browser's Back is undo
-    assert stage.changes() == [ONE]
+    stage.after(page.go_back)  # the browser's Back undoes all of free play
+    assert stage.text() == LOYAL
     assert stage.digest() == promised(stage.text()).digest()
     stage.after(page.go_forward)
     assert stage.changes() == [ONE, TWO]
@@ -82,7 +84,7 @@ def test_the_menu_takes_a_change_back_too(stage: Stage):
     stage.grasp("0~1.Order", 0.3)
     expect(stage.action("undo-drop")).to_have_text("Undo dropD")
     stage.after(stage.action("undo-drop").click)
-    assert stage.text() == LOYAL
+    assert stage.changes() == []
 
 
 def test_what_had_no_effect_says_so(stage: Stage):

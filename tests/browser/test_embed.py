@@ -125,7 +125,7 @@ def test_a_reader_adds_a_fault_and_clears_it(page: Page, host: Host):
     expect(link).to_have_attribute("href", re.compile("do=drop:"))
     frame.get_by_role("slider").fill("2")
     frame.get_by_role("button", name="Clear faults").click()
-    expect(link).to_have_attribute("href", re.compile("seed=77#e=2&"))
+    expect(link).to_have_attribute("href", re.compile(r"seed=77&live=1&until=\d+#e=2&"))
     assert page.evaluate("history.length") == entries
     assert link.evaluate("() => localStorage.length + sessionStorage.length") == 0
     assert page.context.cookies() == []

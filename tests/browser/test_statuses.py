@@ -125,6 +125,8 @@ def test_a_changed_decision_has_the_original_one_beside_it(stage: Stage):
     page = stage.open(f"/{preset('byzantine-generals', 'one-liar')}").page
     stage.arrow("2~1.Order").focus()
     stage.after(stage.action("drop").click)
+    page.keyboard.press("End")
+    page.keyboard.press("g")
     expect(page.locator("[data-original] .dg-chip")).to_have_text(["original: attack"])
 
 

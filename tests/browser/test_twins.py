@@ -8,7 +8,8 @@ SECOND = "S2\N{PRIME}"
 
 
 def test_a_selected_node_runs_as_two_copies_and_the_switch_takes_them_back(page: Page):
-    stage = Stage(page).open("/raft/?n=3&until=12#e=6")
+    # A compared run keeps its end, and a twin then begins at its start.
+    stage = Stage(page).open("/raft/?n=3&until=12#e=6&vs=n=3%26until=11")
     captions, copies = page.locator(".dg-twin-side"), page.locator(".dg-copy")
 
     switch = page.get_by_role("switch", name="Traitor: S2")
