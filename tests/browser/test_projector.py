@@ -70,6 +70,7 @@ def the_headline_tells_the_difference_and_the_violation(
         phone.grasp(message)
         phone.action("drop").click()
         expect(phone.rows()).to_have_count(changes)
+        phone.page.keyboard.press("End")  # the copy is now free play, which hides later messages
     phone.page.get_by_role("button", name="Show mine").click()
     lesson.host.page.keyboard.press("Home")
     lesson.desk().get_by_role("button", name="Put on the projector").click()

@@ -38,6 +38,8 @@ def test_a_cell_leads_to_its_message_and_shows_what_dropping_it_changes(person, 
 
     stage.after(stage.action("drop").click)
     page.keyboard.press("End")
+    choose(page, "#compare")
+    choose(page, "#future")
     changed = cell(page, "In the original run: .*attack").locator("..")
     expect(changed).to_have_attribute("data-group", "cell 2/1")
     choose(page, "#future")
