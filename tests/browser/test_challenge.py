@@ -67,7 +67,7 @@ def test_a_challenge_is_solved_by_hand(page: Page, accessible: Callable[..., Non
     stage.grasp("a~b.Attack")
     stage.after(stage.action("copy").click)
     expect(said).to_contain_text("Not allowed here: 1 extra copy, where none is allowed.")
-    expect(page).to_have_url(re.compile("#goal=agreement&with=drop.1&vs="))
+    expect(page).to_have_url(re.compile("#goal=agreement&with=drop.1&e="))
     stage.after(challenge.get_by_role("button", name="Start again").click)
     lose(stage, "a~b.Ack")
     expect(said).to_have_text("Solved with 1 fault: no solution needs fewer.")
