@@ -11,6 +11,13 @@
  *   & {properties: PropertyLine[], presets: Preset[]}} Description */
 
 /**
+ * @typedef {object} Branches texts without the `until` of a live run
+ * @property {string} root the original
+ * @property {string} current the run that is shown
+ * @property {import("./types.js").Past} [original] the events of `root`, if they are in memory
+ */
+
+/**
  * @typedef {object} State
  * @property {Description} description
  * @property {string} scenario the canonical text of the run that is wanted; that of a live run has no `until`
@@ -38,7 +45,7 @@
  * @property {boolean} fresh the person has not changed this run yet
  * @property {boolean} canUndo
  * @property {boolean} canRedo
- * @property {import("./branches/compare-with-original.js").Branches} branches the original, and the run that is shown
+ * @property {Branches} branches
  * @property {boolean} compared whether a comparison is on, also while it shows the original
  * @property {"ticks" | "events"} rows what has a line of its own in the diagram
  * @property {ReadonlySet<number>} unfolded stretches of the run that are not folded

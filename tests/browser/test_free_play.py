@@ -204,7 +204,7 @@ def test_an_action_at_the_end_makes_a_scenario_longer(person: Callable[..., Page
     stage = Stage(page).open("/raft/?n=3&until=30&do=crash:s1@1&do=crash:s2@1")
     page.keyboard.press("End")
     stage.after(lambda: stage.head("s1").press("x"))
-    assert "until=124" in stage.text()
+    assert "live=1" in stage.text()
     expect(stage.head("s1")).to_have_attribute("data-status", "up")
     assert leader(page)
 

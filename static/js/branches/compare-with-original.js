@@ -7,10 +7,6 @@
  * @typedef {import("../store.js").State} State
  * @typedef {import("../player/run-cache.js").RunCache} Memory
  * @typedef {import("./diff/diff.js").Comparison} Comparison
- * @typedef {object} Branches texts without the `until` of a live run
- * @property {string} root the original
- * @property {string} current the run that is shown
- * @property {Past} [original] its events, if they are in memory
  * @typedef {object} Parts
  * @property {Store} store
  * @property {Memory} memory
@@ -29,7 +25,7 @@ import { hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text
 
 /** @type {Comparison} */
 export const NO_COMPARISON = { other: null, past: null, result: null, ghosts: true };
-/** @type {Branches} */
+/** @type {State["branches"]} */
 export const NO_BRANCHES = { root: "", current: "" };
 
 /** @param {Parts} parts */
