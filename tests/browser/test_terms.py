@@ -134,7 +134,7 @@ def test_escape_closes_the_definition_before_the_dialog(
 def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Callable[..., None]):
     stage = Stage(person(**PHONE)).open(DUEL)
     page, shown = stage.page, stage.text()
-    page.locator("#sheet-open").tap()
+    page.locator("#situation").tap()  # the first touch loads the definitions
     for word in ("chosen", "ballot"):  # upwards: a definition covers the words below its term
         one = term(page, "#scenario-text", word)
         one.tap()
@@ -148,7 +148,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
     expect(note(page)).to_have_count(0)
     one.tap()
     expect(note(page)).to_be_visible()
-    page.locator("#sheet-handle").tap()
+    page.locator("#scenario-more").tap()
     expect(note(page)).to_have_count(0)
 
 
@@ -218,7 +218,7 @@ def test_the_glossary_is_accessible(person: Callable[..., Page], accessible: Cal
 def test_a_browser_without_popovers_shows_definitions(person: Callable[..., Page]):
     page = person(**PHONE)
     page.add_init_script("delete HTMLElement.prototype.showPopover")
-    Stage(page).open(DUEL).page.locator("#sheet-open").tap()
+    Stage(page).open(DUEL).page.locator("#situation").tap()
     word = term(page, "#scenario-text")
     word.tap()
     beside(page, word)
