@@ -146,11 +146,11 @@ def test_the_editor_keeps_an_early_click_and_compares_an_edit(folder_page, folde
     page.unroute("**/python/*")
     wait_for_run(page)
     expect(page).to_have_url(re.compile(f"^{folder.url}paxos/edit/.*live=1.*crash:a3"))
-    page.locator("#undo").click()  # only a run with an end is compared after each edit
-    expect(page.locator("#place")).to_contain_text(" of ")
 
     rules = (ROOT / "protocols/library/paxos/rules.py").read_text("utf-8")
     write(page, rules.replace("promise.ballot != self.ballot", "promise.ballot == self.ballot"))
+    expect(page).to_have_url(re.compile("src="))
+    page.locator("#compare-original").click()  # free play is compared only on request
     expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
     edited = stage.scrubber.get_attribute("max")
     page.reload()

@@ -96,6 +96,7 @@ def test_a_recording_opens_at_its_moment_and_every_control_works(reader, accessi
     page.keyboard.press("Escape")
     expect(page.locator("#toasts")).to_be_empty()
 
+    page.keyboard.press("Escape")  # a selection covers the card
     page.locator("#suggested-change").click()
     (preset,) = (one for one in describe("raft")["presets"] if one["query"] == BUG)
     shows(page, preset["action"]["query"])

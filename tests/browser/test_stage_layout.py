@@ -45,7 +45,10 @@ def test_nothing_moves_when_something_opens(person, size):
     stage = window(person, *size)
     page, at = stage.page, stage.at()
     parts = f"{FRAME}, #narration, .dg-arrow .dg-line"
-    frame, everything = page.evaluate(PLACES, FRAME), page.evaluate(PLACES, parts)
+    # On a phone, the bottom bar is as high as the scenario's text needs.
+    is_in_bar = page.locator("#transport #scenario-card").count()
+    steady = f":is({FRAME}):not(#diagram, #transport)" if is_in_bar else FRAME
+    frame, everything = page.evaluate(PLACES, steady), page.evaluate(PLACES, parts)
     buttons = page.locator(
         ":is([data-menu], [data-drawer=scenarios], [role=tab], #sheet-open):visible"
     )
@@ -64,8 +67,8 @@ def test_nothing_moves_when_something_opens(person, size):
         assert (page.evaluate(PLACES, parts), stage.at()) == (everything, at)
 
     stage.after(page.locator("#suggested-change:visible, #way-out:visible").first.click)
-    expect(page.get_by_role("button", name="Back to the scenario")).to_be_visible()
-    assert page.evaluate(PLACES, FRAME) == frame
+    expect(page.locator("#scenario-text")).to_contain_text("What you tried")
+    assert page.evaluate(PLACES, steady) == frame
 
 
 def test_the_rows_at_the_foot_of_the_panel_stay_under_the_pointer(person):
