@@ -41,7 +41,10 @@ def test_a_scenario_keeps_its_events_and_a_fault_at_its_opening_gets_a_row(slug)
 
         violations = (one.at for one in run.events if one.kind == "property-violated")
         tick = preset["at"] or next(violations, last)
-        fault = next(faults_at(run, tick))
+        fault = next(faults_at(run, tick), None)
+        if fault is None:  # two generals who send nothing can neither crash nor lose a message
+            assert (slug, run.report()["counts"]["sent"]) == ("two-generals", 0)
+            continue
         changed = Run(continued(run.scenario, tick + 1).add(fault)).finish()
         lines = account_after(changed, len(changed.events)).lines
         assert any(one.number and fault in one.changes for one in lines), (preset["name"], fault)
