@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser.stage import Stage
+from tests.support.browser.stage import Stage, promised
 
 S1_LEADS = "/raft/?n=3&until=400&do=fire:s1.election@2"
 
@@ -28,9 +28,13 @@ def test_a_server_keeps_its_log_term_and_vote_through_a_crash_and_a_restart(page
     stage = Stage(page).open(f"{S1_LEADS}&do=request:s1:submit:command=a@6")
     page.keyboard.press("End")
     stage.seize("s2")
-    for action, status in (("crash", "down"), ("recover", "up")):
+    for action, kind, status in (
+        ("crash", "node-crashed", "down"),
+        ("recover", "node-recovered", "up"),
+    ):
         stage.after(stage.action(action).click)
-        page.keyboard.press("End")
+        # Parley sends a command after the crash, and S2 gets it soon after its restart.
+        stage.seek([one.kind for one in promised(stage.text()).events].index(kind) + 1)
         stage.seize("s2")
         expect(stage.head("s2")).to_have_attribute("data-status", status)
         expect(page.locator('#node [data-field="log"] .entry')).to_have_text(["1a"])
