@@ -23,7 +23,8 @@
  * @property {(grip: import("../interventions/drag-actions.js").Grip, want: Want) => Aim|null} [onAim] what a drag would do
  * @property {(aim: Aim) => void} [onDrop]
  * @property {() => void} [onDrag] a drag begins
- * @property {() => void} [onTimes] the events of the same run have other heights
+ * @property {(trace: View["trace"]) => void} [onTimes] the events of this run have other heights. The store may
+ *   have the next run already
  * @property {boolean} [alwaysShowControls] even on a phone and in a low window
  * @property {number} [narrowest] distance of two lifelines
  * @property {() => boolean} [led] whether something else scrolls it to the playhead
@@ -152,7 +153,7 @@ export function createDiagram(root, callbacks = {}) {
   function measureAgain() {
     const { times } = marks.scale;
     measureUp();
-    if (times.length > 0 && marks.scale.times !== times) callbacks.onTimes?.();
+    if (times.length > 0 && marks.scale.times !== times) callbacks.onTimes?.(view.trace);
   }
 
   /** Another height can change how far a short run is spread. @param {boolean} hadPlayhead */
@@ -270,7 +271,7 @@ export function createDiagram(root, callbacks = {}) {
     due ??= { count: before };
     drawDue();
     if (turned && times.length > 0) eye.shift(shiftOf(times, marks.scale.times, Math.min(view.count, times.length), eye.sight()));
-    if (retimed) callbacks.onTimes?.();
+    if (retimed) callbacks.onTimes?.(view.trace);
     if (view.selection !== selection) uncoverSelection();
   }
 

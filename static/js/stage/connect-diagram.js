@@ -34,7 +34,7 @@ export function connectDiagram(store, receivers) {
     onAim: recorded ? undefined : (grip, want) => receivers().selection.aim(grip, want),
     onChange: recorded ? undefined : (change) => receivers().session.act(change),
     onDrop: (dragTarget) => receivers().selection.drop(dragTarget),
-    onTimes: () => playback.setTimes(diagram.times(), playbackOptions(store.get().trace)),
+    onTimes: (trace) => playback.setTimes(diagram.times(), playbackOptions(trace)),
     onDrag: () => playback.pause(),
   });
   diagram.update({ description: store.get().description, recorded });
