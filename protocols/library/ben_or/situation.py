@@ -63,7 +63,8 @@ def _missing_votes(protocol: BenOr, view: NetworkView, waiting: list[Peer]) -> s
         elif one.decision is not None and one.decided_in < me.phase:
             why = "{} decided and stopped"
         else:
-            why = "{} crashed" if one.id in view.faulty - view.traitors else "{} sent none"
+            has_crashed = one.id in view.faulty - view.traitors
+            why = "{} crashed" if has_crashed else "none has come from {}"
         silent.setdefault(why, []).append(one)
     reasons = " and ".join(why.format(named_or_counted(who)) for why, who in silent.items())
     needs = f"{me.title if waiting[1:] else 'It'} needs {quantity(protocol.enough, me.awaits)}"

@@ -495,7 +495,8 @@ def _different_commits(servers: list[Server]) -> str | None:
         if list(longest[: len(committed)]) != list(committed):
             at = common_prefix(longest, committed)
             said = f"At position {at + 1}, {one.title} committed {longest[at]}, but "
-            said += f"{other.title} committed {committed[at]}."
+            said += "later" if other.id == one.id else f"{other.title} committed"
+            said += f" {committed[at]}."
             cells = {
                 (server.id, at + 1): f"committed {own} in epoch {server.committed_in[at]}"
                 for server, own in ((one, longest[at]), (other, committed[at]))

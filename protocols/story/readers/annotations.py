@@ -541,14 +541,15 @@ def _marks(
         if cell.wrote is None or not cell.note or events[cell.wrote].node is None:
             continue
         writers = [at for at in (cell.final, cell.wrote) if at is not None]
-        parts = (
-            max(at, involved[events[at].node]) for at in writers if events[at].node in involved
-        )
-        seq = next(parts, None if cell.state == MISSING else cell.wrote)
-        if seq is None:
+        parts = (at for at in writers if events[at].node in involved)
+        written = next(parts, None if cell.state == MISSING else cell.wrote)
+        if written is None:
             continue
+        seq, tick = max(written, involved.get(events[written].node, 0)), events[written].at
+        # Without its tick, an old cell would seem to be written by the later event.
+        label = cell.note + f" (tick {tick})" * (tick < events[seq].at and cell.state != MISSING)
         look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
-        words = {"label": cell.note, "plural": in_plural(cell.note)}
+        words = {"label": label, "plural": in_plural(label)}
         yield {"seq": seq, **look, **words, "broken": cell.broken}
 
 

@@ -340,7 +340,8 @@ def _named_lies(protocol: Protocol, fault: RunFault, row: Row) -> list[tuple[int
     """Each with the tick at which it was first told. They follow the traitor's status."""
     turns = [one for one in fault.parts if isinstance(one, do.Traitor)]
     chosen = [(one.at, one.strategy) for one in turns if lie_clause(protocol, one.strategy)]
-    return chosen and ([(one.at, lie_named(one)) for one in row.lies] or chosen[:1])
+    told = [(one.at, lie_named(one)) for one in row.lies]
+    return chosen and (told or chosen[: fault.until is None])
 
 
 def _lying(protocol: Protocol, fault: RunFault, name: str) -> str:

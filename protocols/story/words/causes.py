@@ -56,7 +56,9 @@ def cause_line(protocol: Protocol, finding: Finding, word: str) -> Parts:
     options = [_main_causes(finding)]
     if finding.causes and not finding.sets[1:]:
         named = (f"{_numbers([n])} {_name(protocol, finding.faults[n])}" for n in finding.causes)
-        options.insert(0, f"{_heading(finding)}: {listed(named)}.")
+        kinds = counted_by_kind(protocol, (finding.faults[n] for n in finding.causes))
+        namings = listed(named), f"{_numbers(finding.causes)} ({kinds})"
+        options[:0] = [f"{_heading(finding)}: {one}." for one in namings]
     if obstacles := finding.in_the_way(word):
         options[:0] = [f"{one} Also in the way: {_numbers(obstacles)}." for one in options]
     elif finding.involved:  # the situation's sentence may name one of them

@@ -182,15 +182,16 @@ const ENDINGS = { quiescence: "no message is in flight", horizon: "this is the l
 /** Where none of these is, the protocol waits for somebody to want something. */
 const BUSY = new Set(["message-sent", "request-made", "timer-fired", "node-crashed"]);
 
-/** @param {Marks} marks @returns {Band[]} */
-function ending(marks) {
+/** @param {Marks} marks @param {Story} story @returns {Band[]} */
+function ending(marks, story) {
   const seq = marks.events.length - 1;
   const event = marks.events[seq];
   if (event?.kind !== "run-ended") return [];
   const reason = event.reason ?? "";
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
   const ends = `The run ends at tick ${event.at}`;
-  const why = ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
+  const isHeld = reason === "quiescence" && story.messages.some(({ end }) => end === null);
+  const why = isHeld ? "the last messages never arrive" : ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
   const failed = reason === "goal" && marks.events.some(({ kind }) => kind === "property-violated");
   const full = failed ? `${ends}. It has violated a property.` : `${ends}: ${why}.`;
   const mayAct = !marks.settings.recorded;
