@@ -27,7 +27,7 @@ def test_figure_8_goes_on_to_the_next_leader_and_one_undo_returns(stage):
     stage.seek(count)
     assert "live=1" in crash(stage, "s5").text()
     expect(page.locator("#situation")).to_contain_text("S2 leads term 6")
-    expect(page.locator("#scenario-text")).to_have_text("You changed this scenario at tick 58.")
+    expect(page.locator("#scenario-text")).to_contain_text("You changed this scenario at tick 58")
     expect(stage.ghosts()).to_have_count(0)
     assert stage.after(page.locator("#undo").click).text() == FIGURE_8
     assert stage.at() == count
@@ -89,3 +89,26 @@ def test_a_challenge_opens_at_its_start_and_plays_on_when_it_is_solved(stage):
     expect(page.locator("#place")).to_have_text(re.compile("^Tick 0 of"))
     assert "live=1" not in crash(stage, "c").text()
     expect(page.locator("#situation")).to_contain_text("Broken")
+
+
+def test_a_crash_with_the_playhead_in_a_fold_continues_the_scenario(stage):
+    stage.open(f"/{preset_link('paxos', 'duel')}").seek(134)
+    crash(stage, "p2")
+    expect(stage.head("p2")).to_have_attribute("data-status", "down")
+    expect(stage.page.locator("#undo")).to_be_enabled()
+
+
+@pytest.mark.parametrize("name", ["paxos:twin-acceptor", "streamlet:finalises-third"])
+def test_the_first_cause_is_in_sight_beside_many_faults(stage, name):
+    stage.open(f"/{preset_link(*name.split(':'))}")
+    first = stage.page.locator('#account-lines > [data-sort="fault"]').first
+    expect(first).to_have_attribute("data-needed", "")
+    expect(first).to_be_in_viewport(ratio=0.9)
+    expect(first).to_have_css("opacity", "1")
+
+
+def test_a_traitor_that_has_not_lied_says_so_in_a_crowded_account(stage):
+    link = preset_link("suzuki-kasami", "looks-not-back")
+    stage.open(f"/{link}").seek(sum(one.at <= 1 for one in promised(link).events))
+    stage.after(stage.switch("1").click)
+    expect(stage.page.locator("#account-lines").get_by_text("It has not lied.")).to_be_visible()

@@ -103,5 +103,5 @@ function textOf({ text, hint, action }, state) {
   const tick = Math.min(
     ...interventionsOf(state.branches.current).flatMap((one) => (prepared.has(one) ? [] : tickOf(one))),
   );
-  return `You changed this scenario${tick >= 0 && tick < Infinity ? ` at tick ${tick}` : ""}.`;
+  return `You changed this scenario${tick >= 0 && tick < Infinity ? ` at tick ${tick}` : ""}, so its title may no longer hold.`;
 }

@@ -4,6 +4,7 @@ import { isPastLimit } from "../interventions/intervention.js";
 import { viewOf } from "../player/session.js";
 import { withChanges } from "../player/undo-history.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
+import { openedPreset } from "../run/original.js";
 import { PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, icon, show } from "../ui/dom.js";
@@ -70,9 +71,13 @@ export function createTryThis(store, { act, replay, chosen }) {
     drawn = JSON.stringify(rows);
     fill(byId("try-this-list"), ...rows.map((row, number) => row && item(row, number)));
   });
-  // The account needs the room once there is a fault. The user may still open this again.
-  store.watch(["trace"], ({ trace: { accounts, done, explaining } }) => {
-    const hasRow = accounts.at(-1)?.lines.some(({ changes }) => changes.length > 0) ?? false;
+  // The account needs the room once there is a fault, also one that is a scenario's setting.
+  // The user may still open this again.
+  store.watch(["trace"], (state) => {
+    const { accounts, done, explaining } = state.trace;
+    const hasRow =
+      accounts.at(-1)?.lines.some(({ changes, number }) => changes.length > 0 || (number && openedPreset(state))) ??
+      false;
     if (hasFault === hasRow || (hasFault && (explaining || !done))) return;
     hasFault = !hasFault;
     const root = byId("try-this");

@@ -76,7 +76,8 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
   const current = watchEnd !== null && reached.sort((a, b) => a.seq - b.seq).at(-1);
   const parts = boxParts(lines);
   const newest = hands.afterNewest && newestOf(lines);
-  const blamed = lines.findLast((line) => line.parts && !line.is_over)?.parts ?? [];
+  const verdict = lines.findLast((line) => line.parts && !line.is_over) ?? newest?.group.findLast((line) => line.parts);
+  const blamed = verdict?.parts ?? [];
   /** @type {(Line | null)[]} */
   const items = lines.flatMap((line) => (line === newest?.group.at(-1) ? [line, null] : [line]));
   set(list, { "data-tint": tintOf(newest?.result) });

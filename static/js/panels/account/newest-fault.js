@@ -32,5 +32,5 @@ function resultOf({ row, group, result }) {
   const said = wordAndText(result.word ? { ...result, text: "" } : result);
   if (result.parts) return [...said, " ", ...withFaultNumbers(result.parts)];
   const others = group.filter((line) => isFault(line) && line !== row);
-  return others.length > 0 ? ["With ", ...others.map(faultNumber), ": ", ...said] : said;
+  return others.length > 0 ? ["Since fault ", faultNumber(others[0]), ": ", ...said] : said;
 }

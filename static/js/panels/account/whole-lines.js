@@ -1,15 +1,19 @@
 // Fits the account into the side panel. If it is too long, it leaves out the details of older faults, then the detail
-// and the first reactions of the newest one, and scrolls by whole lines. “More” gives it the room of the state view.
+// and the first reactions of the newest one, and scrolls by whole lines. To keep a cause in sight, it also takes the
+// room that the state view does not use, and leaves out later faults. “More” gives it all room of the state view.
 import { frameAfter } from "../../player/playback.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 
 /** Boxes are measured in whole pixels. */
 const ROUNDING_PX = 1;
-/** What is left out first. The last reaction stays if nothing follows it. */
+/** The causes, and all faults of a scenario that has no problem yet. */
+const NEEDED = '[data-needed], [data-as-opened] > [data-tint="none"] > [data-sort="fault"]';
+/** What is left out first. The last reaction stays if nothing follows it. A traitor's detail says whether it has lied. */
 const DISPENSABLE = [
-  '[data-newest="row"] .account-detail',
+  '[data-newest="row"]:not([data-changes^="traitor:"]) .account-detail',
   '[data-sort="outcome"]:has(~ .account-line)',
   "[data-over]:has(~ .account-line)",
+  '[data-needed] ~ [data-sort="fault"]:not([data-needed], [data-newest="row"])',
 ];
 
 /** @param {HTMLElement} list @returns {() => void} brings the newest fault into view */
@@ -50,6 +54,7 @@ export function scrollByWholeLines(list) {
 
   function showNewest() {
     for (const part of list.querySelectorAll("[data-left-out]")) set(part, { "data-left-out": false });
+    set(list, { "data-crowded": false });
     const count = list.children.length;
     if (count === 0) {
       overflow = { count: Infinity, height: 0 };
@@ -63,12 +68,16 @@ export function scrollByWholeLines(list) {
     show(more, isTooLong || isExpanded);
     const all = lines();
     const last = all.at(-1);
-    const group = all.find((line) => line.matches("[data-newest], [data-needed]"));
-    if (!isExpanded && last && group) leaveOut(bottomOf(last) - group.offsetTop - list.clientHeight, group);
+    const group = all.find((line) => line.matches(`[data-newest], ${NEEDED}`));
+    if (!isExpanded && last && group) {
+      const excess = () => bottomOf(last) - group.offsetTop - list.clientHeight;
+      set(list, { "data-crowded": excess() > 0 && list.querySelector(NEEDED) !== null });
+      leaveOut(excess(), group);
+    }
     // The list begins with a fault, so that no effect stands there without its cause.
     const first =
       last &&
-      all.find(
+      lines().find(
         (line) =>
           line.dataset.newest === "row" ||
           (line.dataset.sort === "fault" && bottomOf(last) - line.offsetTop <= list.clientHeight),
