@@ -219,21 +219,22 @@ class Run:
         usable = [one for one in usable if one[1].earliest_end < 0]
         if not usable or effect == 0:
             return Run(other), 0
-        made, count = self._resumed(other, usable), usable[-1][0]
+        made, count = self._resumed(self, other, usable), usable[-1][0]
         made._adopt(self, count)
         return made, count
 
-    def _resumed(self, other: Scenario, snapshots: list[Snapshot]) -> Self:
+    @classmethod
+    def _resumed(cls, source: Run, other: Scenario, snapshots: list[Snapshot]) -> Self:
         """At the last of the snapshots. The caller then lets it adopt the common events."""
         count, world = snapshots[-1]
-        made = object.__new__(type(self))
+        made = object.__new__(cls)
         made.scenario = other
-        simulation = Simulation(other, self.machine, world, self.events[:count])
+        simulation = Simulation(other, source.machine, world, source.events[:count])
         made._begin(simulation, snapshots)
-        made._spacing = self._spacing
-        made._snapshot_due = count + self._spacing
-        made._narrator = self._narrator
-        made._account.adopt(self._account, world.now)
+        made._spacing = source._spacing
+        made._snapshot_due = count + source._spacing
+        made._narrator = source._narrator
+        made._account.adopt(source._account, world.now)
         return made
 
     def _adopt(self, other: Run, count: int) -> None:

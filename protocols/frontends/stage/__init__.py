@@ -6,6 +6,7 @@ Python inside a browser. Reading what strangers send is not done here.
 
 from protocols.frontends.stage.diff import Claim, Held, RunDiff
 from protocols.frontends.stage.digests import PrefixDigests
+from protocols.frontends.stage.kept_run import KeptRun, run_without_layouts
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
 from protocols.frontends.stage.stream import (
@@ -26,6 +27,7 @@ __all__ = [
     "Claim",
     "Frame",
     "Held",
+    "KeptRun",
     "PrefixDigests",
     "Recording",
     "Revisions",
@@ -39,5 +41,6 @@ __all__ = [
     "is_tick_whole",
     "parse_changed",
     "record",
+    "run_without_layouts",
     "title_of_link",
 ]

@@ -11,7 +11,7 @@ from functools import lru_cache
 from hashlib import sha256
 from itertools import islice, pairwise, takewhile
 from operator import eq
-from typing import Any, Final
+from typing import Any, Final, Self
 
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
@@ -91,17 +91,7 @@ class RollingRun(Run):
         if (stop := next(old, 0)) <= start:
             return
         self._account.landmarks.read(self.events[stop - 1].at)
-        kept = self._snapshots[:1]
-        # The account replays the run from just before each fault.
-        begun = self.world.effective
-        faults = [at for text, at in begun.items() if not text.startswith("request:")]
-        onsets = faults[-FORKS_KEPT:] + [*begun.values()][-UNDOS_KEPT:]
-        counts = list(self._hashes)
-        forks = {counts[bisect_right(counts, one.event) - 1] for one in onsets}
-        for count, world in self._snapshots[1:]:
-            if count >= min(stop, kept[-1][0] + FORGOTTEN_SPACING) or count in forks:
-                kept.append((count, world))
-        self._snapshots[:], self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
+        self._thin_snapshots(stop, FORGOTTEN_SPACING)
         for first, last in pairwise(self._hashes):
             if start < last <= stop:
                 stays = last - first >= FORGOTTEN_SPACING
@@ -110,29 +100,47 @@ class RollingRun(Run):
         self._annotations.forget(start, stop, self._hashes)
         self.forgotten = stop
 
+    def _thin_snapshots(self, stop: int, spacing: int) -> None:
+        """Before the event `stop`, leaves one in `spacing` events, and those before late faults."""
+        kept = self._snapshots[:1]
+        # The account replays the run from just before each fault.
+        begun = self.world.effective
+        faults = [at for text, at in begun.items() if not text.startswith("request:")]
+        onsets = faults[-FORKS_KEPT:] + [*begun.values()][-UNDOS_KEPT:]
+        counts = list(self._hashes)
+        forks = {counts[bisect_right(counts, one.event) - 1] for one in onsets}
+        for count, world in self._snapshots[1:]:
+            if count >= min(stop, kept[-1][0] + spacing) or count in forks:
+                kept.append((count, world))
+        self._snapshots[:], self._hashes = kept, {count: self._hashes[count] for count, _ in kept}
+
     def branch(self, other: Scenario) -> tuple[Run, int]:
         """As in Run, but the snapshots themselves show which of them a change leaves valid.
 
         The branch is simulated to the end of the first tick that differs.
         """
-        mine = self.scenario
-        if mine._replace(do=(), until=1) != other._replace(do=(), until=1):
-            return (RollingRun(other) if other.live else Run(other)), 0
-        changed = changed_interventions(mine, other)
-        stop = len(self.events)
-        for count, world in reversed(self._snapshots):
+        if self.scenario._replace(do=(), until=1) != other._replace(do=(), until=1):
+            return (type(self)(other) if other.live else Run(other)), 0
+        return self.branch_of(self, other)
+
+    @classmethod
+    def branch_of(cls, source: RollingRun, other: Scenario) -> tuple[Self, int]:
+        """As `source.branch`, but of this class. Only interventions and `until` may differ."""
+        changed = changed_interventions(source.scenario, other)
+        stop = len(source.events)
+        for count, world in reversed(source._snapshots):
             if world.now <= other.until and all(is_ahead(one, world) for one in changed):
                 break
             stop = count
-        made = self._resumed_at(other, count)
+        made = cls._resumed_at(source, other, count)
         is_unseen = any(isinstance(one, Delay | Deliver | Copy) for one in changed)
-        old = islice(self._events_from(count, world), stop - count)
-        if self.forgotten <= count and not is_unseen:
+        old = islice(source._events_from(count, world), stop - count)
+        if source.forgotten <= count and not is_unseen:
             # A request comes last in its tick, so the state views of that tick need no new layout.
             common = made._while_equal(made._simulation.advance, old, stop)
-            made._adopt(self, common)
+            made._adopt(source, common)
         else:
-            made._adopt(self, count)
+            made._adopt(source, count)
             common = made._while_equal(lambda: made.extend(1), old, stop)
         made._changed_at, made._snapshot_due = made.world.now, 0
         return made, common
@@ -143,15 +151,17 @@ class RollingRun(Run):
 
     def rewound(self, number: int) -> RollingRun:
         """The same run at its last snapshot before that event. It omits all layouts."""
-        made = self._resumed_at(self.scenario, self.snapshot_before(number))
+        made = RollingRun._resumed_at(self, self.scenario, self.snapshot_before(number))
         made._adopt(self, len(made.events))
         omit_layouts(made, LIVE_EVENTS_MAX)
         return made
 
-    def _resumed_at(self, scenario: Scenario, count: int) -> RollingRun:
-        made = self._resumed(scenario, [one for one in self._snapshots if one[0] <= count])
-        made._hashes = {at: self._hashes[at] for at, _ in made._snapshots}
-        made.forgotten = min(self.forgotten, count)
+    @classmethod
+    def _resumed_at(cls, source: RollingRun, scenario: Scenario, count: int) -> Self:
+        snapshots = [one for one in source._snapshots if one[0] <= count]
+        made = cls._resumed(source, scenario, snapshots)
+        made._hashes = {at: source._hashes[at] for at, _ in snapshots}
+        made.forgotten = min(source.forgotten, count)
         return made
 
     def _events_from(self, start: int, world: World) -> Iterator[Event]:

@@ -17,10 +17,14 @@ from playground.features.rooms.live.run_frames import FrameWriter, Progress, Run
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.masked_run import masked_run
 from playground.features.rooms.model.live_text import continues, live_until
-from playground.infrastructure.simulator.shared_runs import report_broken, start_run
+from playground.infrastructure.simulator.shared_runs import (
+    report_broken,
+    start_class_run,
+    start_run,
+)
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, parse
-from protocols.frontends.stage import Held, PrefixDigests, branch_or_start, is_tick_whole
+from protocols.frontends.stage import Held, PrefixDigests, is_tick_whole
 
 DIGESTS_MAX: Final = 1_000
 """digests kept of one run"""
@@ -180,8 +184,11 @@ class SharedRun:
         run = masked_run(text)
         if run is None:
             scenario = parse(text)
-            start = branch_or_start if scenario.live else start_run  # nobody else may see it grow
-            run = start(scenario, near._run if near else None).run
+            before = near._run if near else None
+            if scenario.live:
+                run = start_class_run(scenario, before)
+            else:
+                run = start_run(scenario, before).run
         self._run, self._digests = run, PrefixDigests(run)
         return run
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from playground.infrastructure.simulator.simulation_thread import perform, simulate
-from protocols import Run, parse
+from playground.infrastructure.simulator.shared_runs import start_unseen_run
+from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
+from protocols import Run, Scenario, parse
 
 TURN_EVENTS: Final = 500
 """events simulated in one turn"""
@@ -16,6 +17,18 @@ async def finished_run(scenario: str) -> Run:
     run = Run(parse(scenario))
     while (await perform(simulate, run, TURN_EVENTS))[0]:
         pass
+    return run
+
+
+async def branch_of_class(scenario: Scenario) -> Run:
+    """The whole run, for questions about it. What a class's run already has is not simulated
+    again, and no state view is laid out. The caller may branch from it, but not send it to a page.
+    """
+    run, _ = await perform(start_unseen_run, scenario)
+    pace = Pace()
+    while not run.done:
+        _, seconds = await perform(simulate, run, pace.count)
+        pace.took(seconds)
     return run
 
 
