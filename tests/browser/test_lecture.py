@@ -147,6 +147,21 @@ def test_without_a_projector_the_phones_say_that_the_run_waits(profile: Profile)
     expect(words(phone)).to_contain_text("You follow the teacher")
 
 
+def test_after_a_switch_all_screens_begin_where_a_new_class_does(profile: Profile):
+    started = int(begin(profile, "PBFT").host.settle().scrubber.input_value())
+    assert started > 0
+    lesson = begin(profile, "Raft")
+    followers = lesson.screen(**STILL), lesson.phone(**STILL)
+    for _from_raft_and_then_from_itself in range(2):
+        choose_protocol(lesson, "pbft")
+        all_show(describe("pbft")["free_play"], lesson, *followers)
+        for one in (lesson.host, *followers):
+            at(one, started)
+        lesson.host.page.locator("#step-on").click()
+        for one in followers:
+            at(one, started + 1)
+
+
 def test_another_protocol_ends_a_question_a_game_or_a_lesson_if_the_host_agrees(profile: Profile):
     lesson = begin(profile, "Raft")
     page, phone = lesson.host.page, lesson.phone(**STILL)

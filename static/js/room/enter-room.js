@@ -128,7 +128,7 @@ export function enterRoom(stage, inRoom) {
     ? createLeader(stage.store, socket.command,
       () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching() && !hold?.isAwaited(),
       () => stage.playback.fraction) : null;
-  const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, follower.follow) : null;
+  const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, switched) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
     ? createHostPanel({ place, socket, keys, stage, showAsFound }) : null;
@@ -207,6 +207,7 @@ export function enterRoom(stage, inRoom) {
     else if (first && hasPressedPlay(state)) leadFrom(state);
     else if (skipsChanges || !leader) changed(state, null);
     else keepUp(state);
+    if (leader && first) skipStart(); // the run may have come before the room's answer
     runSwitch?.seated();
   }
 
@@ -217,6 +218,11 @@ export function enterRoom(stage, inRoom) {
     if (/[#&]game\b/.test(fragment)) socket.command({ rules: true });
     stage.store.set({ spoilers: false });
     leadFrom(state);
+  }
+
+  /** The host has chosen a run of the protocol that the page shows. @param {RoomState} state */
+  function switched(state) {
+    follower.follow(state);
     skipStart();
   }
 
