@@ -45,6 +45,7 @@ from playground.infrastructure.transport.guarded_socket import GuardedSocket
 from playground.infrastructure.transport.http_connection import HttpConnection
 from playground.infrastructure.transport.listener import Listener
 from playground.infrastructure.transport.listening import FIRST, listen_at
+from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.close_codes import CloseCode
 from protocols.operating_system.processes import STOP_SIGNALS
 
@@ -66,7 +67,7 @@ class ParleyServer(Server):
             "endpoints": [f"fd:fileno={descriptor}"],
             "signal_handlers": False,
             "server_name": "",
-            "websocket_max_frame_size": 65_536,
+            "websocket_max_frame_size": socket_limits.received_max_bytes,
             # A request waits for its picture even if the visitor has left. By default Daphne would
             # kill it after 10 seconds, and log a warning with the whole link.
             "application_close_timeout": render_limits.answer_seconds + FINISH_S,

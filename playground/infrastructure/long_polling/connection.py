@@ -126,6 +126,8 @@ class Connection:
         elif self._unread_bytes > self._unread_max:
             self._abort(CloseCode.STALLED)
         else:
+            if self.kind == "room":
+                self._rate.give(len(event["text"]) / socket_limits.room_seen_chars)
             self._unread.append(event["text"])
             self._unread_bytes += len(event["text"])
             self._changed.set()

@@ -27,9 +27,9 @@ class TokenBucket:
         self._fill(now)
         self.tokens -= amount
 
-    def give(self) -> None:
-        """Put one token back, up to the burst."""
-        self.tokens = min(self.burst, self.tokens + 1)
+    def give(self, amount: float = 1.0) -> None:
+        """Put `amount` back, up to the burst."""
+        self.tokens = min(self.burst, self.tokens + amount)
 
     def _fill(self, now: float) -> None:
         self.tokens = min(self.burst, self.tokens + (now - self.updated) * self.rate)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import logging
 import socket
+from functools import partial
 from time import monotonic, time
 from typing import Any, Final
 
@@ -16,7 +17,13 @@ from daphne.ws_protocol import WebSocketProtocol
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.transport.websocket_writer import framed, send_now
+from playground.infrastructure.transport.socket_compression import (
+    BoundedInflater,
+    Compression,
+    accept_extension,
+    asks_for_payloads,
+)
+from playground.infrastructure.transport.websocket_writer import FrameSender, send_now
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.close_codes import CloseCode
 
@@ -45,10 +52,13 @@ class GuardedSocket(WebSocketProtocol):
     """Daphne's WebSocket with our limits. Names such as `onMessage` are Autobahn's."""
 
     last_ping: float
+    _perMessageCompress: Any  # noqa: N815
 
     def onConnect(self, request: Any) -> Any:  # noqa: N802 - autobahn's name
         """The handshake has been read: choose the limits for this address."""
         self.shut = False
+        self.perMessageCompressionAccept = partial(accept_extension, request)
+        self.sender: FrameSender | None = None
         self.stuck_since: float | None = None
         self.guarded = request.path.startswith("/ws/room/")
         burst = ROOM_BURST if self.guarded else FRAMES_BURST
@@ -61,6 +71,15 @@ class GuardedSocket(WebSocketProtocol):
         if Readiness.stopping:
             self.cut()  # without an answer, nginx passes the handshake to the other worker
         return super().onConnect(request)
+
+    def onOpen(self) -> None:  # noqa: N802
+        """The handshake has been answered, and has settled the compression."""
+        compression = Compression.PAYLOAD if asks_for_payloads(self.request) else Compression.NONE
+        if self._perMessageCompress:
+            self._perMessageCompress = BoundedInflater(self.cut)
+            compression = Compression.EXTENSION
+        self.sender = FrameSender(self.write_frame, compression, in_room=self.guarded)
+        super().onOpen()
 
     def dataReceived(self, data: bytes) -> None:  # noqa: N802
         """As Autobahn's, without its log of every call."""
@@ -77,6 +96,8 @@ class GuardedSocket(WebSocketProtocol):
 
     def serverClose(self, code: int | None = None) -> None:  # noqa: N802
         """Close the socket and ignore what still comes."""
+        if self.sender:
+            self.sender.flush()
         super().serverClose(code)
         self.shut = True
 
@@ -88,12 +109,20 @@ class GuardedSocket(WebSocketProtocol):
         self.transport.pauseProducing()
 
     def serverSend(self, content: Any, binary: bool = False) -> None:  # noqa: N802
-        """Send a frame. Daphne would keep any number of unread frames in memory."""
-        if binary or self.state != self.STATE_OPEN or self.send_queue:
-            super().serverSend(content, binary)
+        """Send a frame. Parley's consumers send only texts."""
+        assert not binary
+        if self.guarded:
+            self.rate.give(len(content) / socket_limits.room_seen_chars)
+        if self.sender and self.state == self.STATE_OPEN:
+            self.sender.send(content)
         else:
-            # Only in a room do others get the same text, so only there is it worth keeping.
-            send_now(self.transport, (framed if self.guarded else framed.__wrapped__)(content))
+            super().serverSend(content, binary)  # raises Autobahn's error
+
+    def write_frame(self, frame: bytes) -> None:
+        """Daphne would keep any number of unread frames in memory."""
+        if self.state != self.STATE_OPEN:
+            return
+        send_now(self.transport, frame)
         if self.guarded and self.unread > socket_limits.room_unread_bytes_max:
             self.cut()
 

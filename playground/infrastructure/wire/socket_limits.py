@@ -9,6 +9,8 @@ from typing import Final
 
 frame_max_bytes: Final = 16_384
 """bytes of one command, checked before parsing. A scenario's text is half of it at most"""
+received_max_bytes: Final = 65_536
+"""bytes of a WebSocket frame from a client, and of a compressed message once it is inflated"""
 id_max_chars: Final = 64
 """characters of a command's id"""
 commands_per_second: Final = 20.0
@@ -44,9 +46,19 @@ room_host_burst: Final = 120.0
 """frames at once from a room's host or co-host"""
 room_strikes_burst: Final = 30.0
 """refusals for too many frames before a room's socket is closed"""
+room_seen_chars: Final = 65_536
+"""characters of the run after which a page acknowledges at once (static/js/room/socket.js). For so
+many that it is sent, a room's client may send one frame beyond its rate"""
 room_unread_bytes_max: Final = 786_432
 """bytes that may wait in a room's socket before it is aborted: more than can be unacknowledged by a
 client that acknowledges only what it has read"""
+room_deflated_kept_bytes: Final = 32_000_000
+"""bytes of the rooms' frames whose compressed form is kept. Students who join one after another
+are at different places of the same sequence of frames"""
+stage_deflated_kept_bytes: Final = 4_000_000
+"""the same for the stage, where the visitors of one link get some frames in common"""
+polling_deflated_kept_bytes: Final = 16_000_000
+"""the same for long polling"""
 polling_connections_max: Final = 2_000
 """long-polling connections in this process, including closed ones whose clients do not know yet.
 Each open one also counts as a socket of its kind"""
@@ -55,7 +67,7 @@ polling_idle_seconds: Final = 75.0
 timers only once a minute"""
 polling_wait_max_seconds: Final = 25
 """seconds that a request may wait for frames"""
-polling_body_max_bytes: Final = 65_536
+polling_body_max_bytes: Final = received_max_bytes
 """bytes of one request's body: as much as the server reads of one WebSocket frame"""
 polling_answer_bytes: Final = 262_144
 """bytes of frames after which no further frame is added to an answer"""

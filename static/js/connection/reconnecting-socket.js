@@ -18,7 +18,7 @@ import { CLOSE_CODES } from "../wire.js";
  *   at once over a new connection, and what is kept; the first of it opens the door
  * @property {boolean} [idle] no connection is made until the first `retry`
  * @property {boolean} [door] the rest waits until the first was answered: see `enter`
- * @property {(frame: any) => void} onFrame
+ * @property {(frame: any, chars: number) => void} onFrame with the length of its text
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
  *   onLink how it stands; a loss with how long until the next try, in ms, and the code of the close
  * @property {(silent: boolean) => void} [onSilence] an answer is overdue; false: it has come on the same connection.
@@ -278,7 +278,7 @@ function hear(client, data) {
   stopExpecting(client);
   if (silent) options.onSilence?.(false);
   // A room refuses a ping that comes before the join. That is an answer too, and no error to show.
-  if (!(frame.refusal && answered?.startsWith(PING_PREFIX))) options.onFrame(frame);
+  if (!(frame.refusal && answered?.startsWith(PING_PREFIX))) options.onFrame(frame, data.length);
   if (answered && answered === client.wakePing) {
     client.wakePing = "";
     options.onChecking?.(false);

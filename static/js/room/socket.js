@@ -51,14 +51,16 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} told the last revision that the server knows we have
  * @property {number} seenEvery after how many changes the server wants to be told; from its welcome
  * @property {number} frames of the run that have come over this connection
- * @property {number} unsaid events in them that the server does not know to be here
+ * @property {number} unsaid characters in them that the server does not know to be here
  * @property {ReturnType<typeof setTimeout> | undefined} soon
  * @property {Refusal | null} refused at the door
  */
 
 const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results", "page", "verdict"]);
 const SEEN_MS = 1_000;
-const SEEN_EVENTS = 500;
+/** A quarter of the server's window (`run_window_bytes`), so that it never waits for the timer. Its rate limits
+ * allow for these acknowledgements: see `room_seen_chars`. */
+const SEEN_CHARS = 65_536;
 const BUSY_MS = 1_000;
 /** Removed or locked out; gone. @type {Set<number>} */
 const FINAL = new Set([CLOSE_CODES.forbidden, CLOSE_CODES.gone]);
@@ -76,7 +78,7 @@ export function createRoomSocket(options) {
       return [number(line.client, { join: joining(room) }),
         ...pending.filter((one) => !("join" in one))];
     },
-    onFrame: (frame) => hear(room, frame),
+    onFrame: (frame, chars) => hear(room, frame, chars),
     onLink: (link, loss) => {
       options.onLink(link === "open" ? "connecting" : link, loss);
       if (loss && FINAL.has(loss.code)) options.onOut(loss.code, room.refused);
@@ -104,15 +106,15 @@ export function createRoomSocket(options) {
 const joining = ({ options, epoch, state }) =>
   ({ ...options.hello(), epoch, revision: state?.revision ?? 0 });
 
-/** @param {Room} room @param {any} frame */
-function hear(room, frame) {
+/** @param {Room} room @param {any} frame @param {number} chars */
+function hear(room, frame, chars) {
   const { options, line } = room;
   if (frame.welcome) welcomed(room, frame.welcome);
   if (frame.changes) changed(room, frame.changes.changes);
   if (frame.resync) resynced(room, frame.resync);
   noteUpToDate(room);
   if (frame.pong) room.clock = frame.pong.now - Date.now();
-  if (frame.trace) traced(room, frame.trace);
+  if (frame.trace) traced(room, frame.trace, chars);
   if (frame.error) options.onFault(frame.error);
   if (frame.role) options.onRole(frame.role.role);
   if ("game" in frame) takeGame(room, frame.game);
@@ -183,10 +185,10 @@ function resynced(room, { epoch, state, now }) {
   room.options.onState(state, null);
 }
 
-/** @param {Room} room @param {import("../types.js").FrameTrace} frame */
-function traced(room, frame) {
+/** @param {Room} room @param {import("../types.js").FrameTrace} frame @param {number} chars */
+function traced(room, frame, chars) {
   room.frames += 1;
-  room.unsaid += frame.events.length;
+  room.unsaid += chars;
   if (!room.options.onTrace(frame)) return room.line.again();
   seen(room);
 }
@@ -194,7 +196,7 @@ function traced(room, frame) {
 /** Tells how far we are: at once where much has come, else soon; what comes meanwhile must not put
  * that off, or a steady trickle looks like somebody who does not read. @param {Room} room */
 function seen(room) {
-  const much = room.unsaid >= SEEN_EVENTS
+  const much = room.unsaid >= SEEN_CHARS
     || (room.state?.revision ?? 0) - room.told >= room.seenEvery;
   if (much) tell(room);
   else room.soon ??= setTimeout(() => tell(room), SEEN_MS);

@@ -1,0 +1,61 @@
+"""Compresses texts for all clients at once, and large ones off the event loop.
+
+Each text is compressed by itself, so its bytes do not depend on what a client was sent before.
+"""
+
+from __future__ import annotations
+
+import sys
+import zlib
+from collections import OrderedDict
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import Final
+
+WORTHWHILE_CHARS: Final = 200
+"""characters from which a text is compressed; a shorter one would hardly shrink"""
+INLINE_CHARS: Final = 65_536
+"""characters that the event loop compresses itself, in about a millisecond"""
+ENTRY_BYTES: Final = 200
+"""bytes that Python needs to keep a text, besides the text"""
+LAST_BLOCK: Final = b"\x03\x00"
+"""an empty block that ends a stream (RFC 1951)"""
+THREAD: Final = ThreadPoolExecutor(max_workers=1, thread_name_prefix="deflate")
+"""zlib releases Python's interpreter lock while it works"""
+
+Deflation = bytes | Future[bytes]
+"""the result of `deflate`, which for a large text comes later"""
+
+
+def deflate(data: bytes) -> bytes:
+    """Raw deflate blocks that end with an empty stored block, so that any others may follow."""
+    compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS)
+    return compressor.compress(data) + compressor.flush(zlib.Z_SYNC_FLUSH)
+
+
+class DeflationCache:
+    """Keeps the compressed form of the texts used last. Only for the event loop's thread.
+
+    The texts take at most `bytes_max`. Their compressed forms add about a tenth.
+    """
+
+    def __init__(self, bytes_max: int, encode: Callable[[str], bytes] = str.encode) -> None:
+        self._bytes_max = bytes_max
+        self._encode = encode
+        self._kept: OrderedDict[str, tuple[Deflation, int]] = OrderedDict()
+        self._kept_bytes = 0
+
+    def get(self, text: str) -> Deflation:
+        """Others may wait for the same future, so it must not be cancelled."""
+        if kept := self._kept.get(text):
+            self._kept.move_to_end(text)
+            return kept[0]
+        data = self._encode(text)
+        deflation = deflate(data) if len(text) <= INLINE_CHARS else THREAD.submit(deflate, data)
+        size = sys.getsizeof(text) + ENTRY_BYTES
+        self._kept[text] = deflation, size
+        self._kept_bytes += size
+        while self._kept_bytes > self._bytes_max:
+            _, (_, freed) = self._kept.popitem(last=False)
+            self._kept_bytes -= freed
+        return deflation
