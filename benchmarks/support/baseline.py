@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -14,18 +14,27 @@ from benchmarks.support.browsing import Row
 from tests.support.serving import ROOT, Site, static_root
 
 
+def checkouts() -> list[Path]:
+    """BASELINE, if that is set, and this checkout."""
+    return [Path(os.environ["BASELINE"]).resolve(), ROOT] if os.environ.get("BASELINE") else [ROOT]
+
+
 @contextmanager
-def both_checkouts() -> Iterator[list[Site]]:
-    """The servers of BASELINE and of this checkout."""
-    if "BASELINE" not in os.environ:
-        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
+def servers_of(roots: list[Path]) -> Iterator[list[Site]]:
     with ExitStack() as stack:
         sites = []
-        for root in (Path(os.environ["BASELINE"]).resolve(), ROOT):
+        for root in roots:
             folder = Path(stack.enter_context(TemporaryDirectory()))
             sites.append(Site(static_root(folder / "static", root), folder / "log", root))
             stack.callback(sites[-1].stop)
         yield sites
+
+
+def both_checkouts() -> AbstractContextManager[list[Site]]:
+    """The servers of BASELINE and of this checkout."""
+    if len(checkouts()) < 2:
+        sys.exit("Set BASELINE to the folder of the checkout to compare with.")
+    return servers_of(checkouts())
 
 
 def compared(name: str, measure: Callable[[Site], float], sites: list[Site], turns: int) -> Row:
