@@ -2,7 +2,7 @@
 
 /poll/, /poll/room/ and /poll/lab/ carry the frames of the three WebSockets, with the same origin
 check and limits. The query argument `c` is the connection's random id. Each answer is
-`{"frames": […], "closed": CODE or null}`.
+`{"frames": […], "closed": CODE or null}`, as gzip if it is long and the client accepts that.
 
 - `action=open` opens the connection, and `action=close` or a long silence closes it.
 - `action=send&count=N`: the body has one frame on each line; N frames were sent before.
@@ -20,7 +20,13 @@ from typing import Annotated, Any, Final, Literal
 from urllib.parse import parse_qsl
 
 import msgspec
+from django.middleware.gzip import re_accepts_gzip
 
+from playground.infrastructure.long_polling.answer_body import (
+    gzipped_body,
+    is_worth_compressing,
+    plain_body,
+)
 from playground.infrastructure.long_polling.connection import (
     ABNORMAL_CLOSURE,
     NORMAL_CLOSURE,
@@ -64,8 +70,13 @@ class LongPolling:
             await self._pages(scope, receive, send)
             return
         status, answer = await self._respond(_as_websocket(scope), receive)
-        body = msgspec.json.encode(answer._asdict())
-        headers = [*HEADERS, (b"content-length", b"%d" % len(body))]
+        headers: list[tuple[bytes, bytes]] = [*HEADERS]
+        if is_worth_compressing(answer) and _accepts_gzip(scope):
+            body = await gzipped_body(answer)
+            headers.append((b"content-encoding", b"gzip"))
+        else:
+            body = plain_body(answer)
+        headers.append((b"content-length", b"%d" % len(body)))
         await send({"type": "http.response.start", "status": int(status), "headers": headers})
         await send({"type": "http.response.body", "body": body})
 
@@ -133,6 +144,11 @@ class LongPolling:
     def _remove(self, connection_id: str, code: int) -> None:
         self._expiries.pop(connection_id).cancel()
         self._connections.pop(connection_id).close(code)
+
+
+def _accepts_gzip(scope: Scope) -> bool:
+    accepted = b",".join(value for name, value in scope["headers"] if name == b"accept-encoding")
+    return bool(re_accepts_gzip.search(accepted.decode("latin-1")))
 
 
 def _as_websocket(scope: Scope) -> Scope:

@@ -4,6 +4,7 @@ import { pollingNoteShown, showPollingNote } from "../ui/polling-note.js";
 import { CLOSE_CODES } from "../wire.js";
 import { localSource } from "./local-source.js";
 import { openPolling } from "./long-polling.js";
+import { createUnpacker, packingQuery } from "./packed-frames.js";
 
 const UPGRADE_MS = 3_000;
 const PROBE_MS = 30_000;
@@ -16,7 +17,7 @@ const PROBE_MS = 30_000;
 export function openConnection(origin, path, busy) {
   const local = path !== "room/" && localSource()?.connect(path);
   if (local) return local;
-  const url = `${origin.replace(/^http/, "ws")}/ws/${path}`;
+  const url = `${origin.replace(/^http/, "ws")}/ws/${path}${packingQuery()}`;
   let socket = new WebSocket(url);
   /** @type {ReturnType<typeof openPolling> | undefined} */
   let polling;
@@ -93,7 +94,11 @@ export function openConnection(origin, path, busy) {
     showPollingNote(false);
     opened();
   };
-  socket.onmessage = ({ data }) => emit("message", { data });
-  socket.onclose = ({ code }) => (upgraded ? close(code) : startPolling());
+  const unpacker = createUnpacker((data) => {
+    if (wire.readyState !== WebSocket.CLOSED) emit("message", { data });
+  }, close);
+  socket.binaryType = "arraybuffer";
+  socket.onmessage = ({ data }) => unpacker.take(data);
+  socket.onclose = ({ code }) => (upgraded ? unpacker.afterFrames(() => close(code)) : startPolling());
   return wire;
 }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { afterEach, beforeEach, mock, test } from "node:test";
+import { deflateRawSync } from "node:zlib";
 
 import { openConnection } from "../../../static/js/connection/transport.js";
 import { CLOSE_CODES } from "../../../static/js/wire.js";
@@ -18,7 +19,7 @@ function connect(path = "", busy = undefined) {
       static CONNECTING = 0;
       static OPEN = 1;
       static CLOSED = 3;
-      constructor() { sockets.push(this); }
+      constructor(url = "") { sockets.push(Object.assign(this, { url })); }
       close() {}
     },
     fetch: (/** @type {string} */ url, /** @type {RequestInit} */ { body }) =>
@@ -98,4 +99,23 @@ test("the return to WebSockets waits for the end of a search", async () => {
     assert.deepEqual(events, expected);
     searching = false;
   }
+});
+
+test("WebKit asks for packed frames, which keep their order with texts and the close", async (context) => {
+  context.mock.getter(globalThis, "navigator", () => ({ vendor: "Apple Computer, Inc." }));
+  const closed = (/** @type {EventTarget} */ wire) => new Promise((done) => wire.addEventListener("close", done));
+  const { wire, sockets, events } = connect("room/");
+  assert.equal(sockets[0].url, "ws://localhost/ws/room/?packed=deflate-raw");
+  sockets[0].onopen();
+  for (const data of [deflateRawSync("é"), "b", deflateRawSync("c")]) sockets[0].onmessage({ data });
+  sockets[0].onclose({ code: CLOSE_CODES.gone });
+  await closed(wire);
+  assert.deepEqual(events, ["open", "é", "b", "c", CLOSE_CODES.gone]);
+
+  const damaged = connect();
+  damaged.sockets[0].onopen();
+  for (const data of [new Uint8Array([255]), "b"]) damaged.sockets[0].onmessage({ data });
+  await closed(damaged.wire);
+  assert.deepEqual(damaged.events, ["open", "close"]);
+  assert.equal(connect().sockets[0].url, "ws://localhost/ws/", "the next connection does without");
 });

@@ -1,6 +1,7 @@
 """Long polling keeps the order, the limits and the close codes of a WebSocket."""
 
 import asyncio
+import gzip
 import json
 from http.client import HTTPConnection
 from typing import Any
@@ -8,6 +9,7 @@ from typing import Any
 import pytest
 from channels.testing import HttpCommunicator
 
+from playground.infrastructure.long_polling.connection import Connection
 from playground.infrastructure.long_polling.endpoint import LongPolling
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.wire import socket_limits
@@ -140,3 +142,29 @@ def test_a_stopping_worker_answers_a_waiting_request(own_site: Site):
     own_site.stop()
     assert json.load(web.getresponse())["closed"] == CloseCode.RESTART
     web.close()
+
+
+async def test_long_frames_come_as_gzip_to_a_client_that_accepts_it(echo: Echo):
+    frames = ["a", '"é"' * 5_000, "b" * 300]
+    await echo.post("send&count=0", "\n".join([*frames, "bye"]).encode())
+    headers = [(b"host", b"localhost"), (b"origin", b"http://localhost")]
+    headers.append((b"accept-encoding", b"br, gzip"))
+    path = f"/poll/room/?c={ID}&action=receive"
+    response = await HttpCommunicator(echo.endpoint, "POST", path, b"", headers).get_response(10)
+    assert (b"content-encoding", b"gzip") in response["headers"]
+    assert len(response["body"]) < 1_000
+    expected = {"frames": frames, "closed": CloseCode.GONE}
+    assert json.loads(gzip.decompress(response["body"])) == expected
+    assert await echo.post("receive") == tuple(expected.values())
+
+
+async def test_acknowledgements_of_a_long_run_are_no_flood():
+    async def send_for_each(scope: dict[str, Any], receive: Any, send: Any) -> None:
+        while (await receive())["type"] != "websocket.disconnect":
+            await send({"type": "websocket.send", "text": "x" * socket_limits.room_seen_chars})
+
+    connection = Connection(send_for_each, {"path": "/ws/room/"})
+    for count in range(1_000):
+        assert (await connection.frames_after(count, 20)).closed is None
+        connection.deliver(count, ["seen"])
+    connection.close(1000)

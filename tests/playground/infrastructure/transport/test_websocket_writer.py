@@ -1,14 +1,20 @@
 """A WebSocket client can read the frames that are written, in order."""
 
+import asyncio
 import socket
+import threading
+import zlib
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from websockets.extensions.permessage_deflate import PerMessageDeflate
 from websockets.frames import Opcode
 from websockets.protocol import OPEN, Protocol, Side
 
-from playground.infrastructure.transport.websocket_writer import framed, send_now
+from playground.infrastructure.transport.deflation import THREAD
+from playground.infrastructure.transport.socket_compression import Compression
+from playground.infrastructure.transport.websocket_writer import FrameSender, framed, send_now
 
 
 @pytest.mark.parametrize("size", [1, 125, 126, 65_535, 65_536, 200_000])
@@ -46,3 +52,39 @@ def test_what_the_system_does_not_take_waits_in_order():
     gone = Transport(ours)
     send_now(gone, b"abc")
     assert gone.left == b"abc"
+
+
+def read(written: list[bytes], compression: Compression) -> list[str]:
+    client = Protocol(Side.CLIENT, state=OPEN, max_size=None)
+    if compression is Compression.EXTENSION:
+        client.extensions = [PerMessageDeflate(False, False, 15, 15)]
+    client.receive_data(b"".join(written))
+    return [
+        (zlib.decompress(one.data, -15) if one.opcode is Opcode.BINARY else one.data).decode()
+        for one in client.events_received()
+    ]
+
+
+@pytest.mark.parametrize("compression", [Compression.EXTENSION, Compression.PAYLOAD])
+async def test_compressed_frames_keep_their_order_behind_a_large_one(compression: Compression):
+    texts = ["short", f"{compression} é" * 50_000, "behind it", "é" * 1_000, "y" * 100_000]
+    written: asyncio.Queue[bytes] = asyncio.Queue()
+    sender = FrameSender(written.put_nowait, compression, in_room=True)
+    for text in texts:
+        sender.send(text)
+    frames = [await asyncio.wait_for(written.get(), 20) for _ in texts]
+    assert read(frames, compression) == texts
+    assert sum(map(len, frames)) < 10_000
+
+
+async def test_frames_that_wait_are_written_before_a_close():
+    texts, written, may_go_on = ["z" * 100_000, "last"], [], threading.Event()
+    THREAD.submit(may_go_on.wait, 20)
+    sender = FrameSender(written.append, Compression.EXTENSION, in_room=False)
+    for text in texts:
+        sender.send(text)
+    before = len(written)
+    sender.flush()
+    may_go_on.set()
+    await asyncio.wrap_future(THREAD.submit(int))
+    assert (before, read(written, Compression.EXTENSION)) == (0, texts)
