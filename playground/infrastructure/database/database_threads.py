@@ -21,6 +21,7 @@ from django.db import DatabaseError, IntegrityError, InterfaceError, connections
 from django.db import connection as default
 
 from playground.infrastructure.database import database_limits
+from playground.infrastructure.database.outage_log import OutageLog, Writes
 from playground.infrastructure.database.refusals import busy
 from playground.infrastructure.monitoring import metrics
 
@@ -72,6 +73,7 @@ class Database:
         self.waiting = 0
         self.failed = 0
         self.silent_until = 0.0
+        self.outages = OutageLog()
         metrics.DATABASE_WAITING.set_function(lambda: self.waiting)
 
     @property
@@ -86,13 +88,14 @@ class Database:
         if self.down or self.waiting >= database_limits.database_queue_max:
             raise busy()
         self.waiting += 1
-        connection = JobConnection()
-        submitted = self.threads.submit(lambda: _guarded(partial(job, *args, **named), connection))
+        connection, writes = JobConnection(), Writes()
+        submitted = self.threads.submit(_guarded, partial(job, *args, **named), connection, writes)
         future = asyncio.wrap_future(submitted)
         future.add_done_callback(self._done)
         try:
-            return await _in_time(future)
-        except (TimeoutError, DatabaseError, InterfaceError):
+            result = await _in_time(future)
+        except (TimeoutError, DatabaseError, InterfaceError) as error:
+            self.outages.failed(error, writes)
             self.failed += 1
             metrics.DATABASE_FAILED.inc()
             self.silent_until = monotonic() + MOMENT_S
@@ -100,6 +103,8 @@ class Database:
         finally:
             if not submitted.done():
                 future.get_loop().call_later(ABANDONED_S, connection.disconnect)
+        self.outages.succeeded(writes)
+        return result
 
     def _done(self, future: asyncio.Future[Any]) -> None:
         self.waiting -= 1
@@ -120,10 +125,10 @@ async def _in_time(future: asyncio.Future[R]) -> R:
     return future.result()
 
 
-def _guarded(job: Callable[[], R], connection: JobConnection) -> R:
+def _guarded(job: Callable[[], R], connection: JobConnection, writes: Writes) -> R:
     """Close the connections after an error, so that the next job opens new ones."""
     try:
-        with connection.in_use():
+        with connection.in_use(), default.execute_wrapper(writes):
             return job()
     except IntegrityError:
         raise

@@ -93,6 +93,8 @@ export function createReconnectingSocket(options) {
   return {
     client,
     command: (/** @type {What} */ what) => command(client, what),
+    /** As `command`, but it is sent only by `say` or over a new connection. */
+    keep: (/** @type {What} */ what) => keep(client, what).id,
     say: (/** @type {What} */ what) => transmit(client, /** @type {Command} */ (what)),
     settle: (/** @type {string} */ id) => settle(client, id),
     enter: () => {
@@ -122,10 +124,16 @@ function numbered(client, what) {
   return { id: `${client.options.name ?? "c"}${client.sent}`, ...what };
 }
 
-/** Sends it, now and until it is answered; its id. @param {Client} client @param {What} what */
-function command(client, what) {
+/** @param {Client} client @param {What} what */
+function keep(client, what) {
   const next = numbered(client, what);
   client.pending = withCommand(client.pending, next);
+  return next;
+}
+
+/** Sends it, now and until it is answered; its id. @param {Client} client @param {What} what */
+function command(client, what) {
+  const next = keep(client, what);
   const waits = client.options.door && "join" in (client.pending[0] ?? {});
   if (!waits) transmit(client, next);
   return next.id;

@@ -2,7 +2,9 @@
 // the same seat again.
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
 import { openConnection } from "../connection/transport.js";
+import { showUnsavedNotice } from "../ui/unsaved-notice.js";
 import { foldRoom, isPlayed } from "./state.js";
+import { createUnsavedCommands } from "./unsaved-commands.js";
 import { CLOSE_CODES } from "../wire.js";
 
 /** @typedef {import("../connection/reconnecting-socket.js").Command} Command */
@@ -36,12 +38,14 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(link: "connecting" | "open" | "lost", loss?: {wait: number, code: number}) => void}
  *   onLink "open" only once the changes that were missed have arrived
  * @property {(checking: boolean) => void} [onChecking] the page has woken; false: the same connection still works
+ * @property {typeof showUnsavedNotice} [showUnsaved]
  * @property {() => number} [random]
  */
 /**
  * @typedef {object} Room
  * @property {RoomOptions} options
  * @property {import("../connection/reconnecting-socket.js").Line} line
+ * @property {ReturnType<typeof createUnsavedCommands>} unsaved
  * @property {RoomState | null} state
  * @property {number} epoch
  * @property {number | null} awaited the revision that brings this page up to date; Infinity before the welcome, and
@@ -61,7 +65,6 @@ const SEEN_MS = 1_000;
 /** A quarter of the server's window (`run_window_bytes`), so that it never waits for the timer. Its rate limits
  * allow for these acknowledgements: see `room_seen_chars`. */
 const SEEN_CHARS = 65_536;
-const BUSY_MS = 1_000;
 /** Removed or locked out; gone. @type {Set<number>} */
 const FINAL = new Set([CLOSE_CODES.forbidden, CLOSE_CODES.gone]);
 
@@ -74,6 +77,7 @@ export function createRoomSocket(options) {
     name: `${random().toString(36).slice(2, 10)}-`,
     door: true, random,
     greet: (pending, number) => {
+      room.unsaved.clear();
       Object.assign(room, { frames: 0, unsaid: 0, awaited: Infinity });
       return [number(line.client, { join: joining(room) }),
         ...pending.filter((one) => !("join" in one))];
@@ -81,6 +85,7 @@ export function createRoomSocket(options) {
     onFrame: (frame, chars) => hear(room, frame, chars),
     onLink: (link, loss) => {
       options.onLink(link === "open" ? "connecting" : link, loss);
+      if (loss) room.unsaved.clear();
       if (loss && FINAL.has(loss.code)) options.onOut(loss.code, room.refused);
     },
     onSilence: (silent) => room.awaited === null && options.onLink(silent ? "lost" : "open"),
@@ -91,12 +96,14 @@ export function createRoomSocket(options) {
   const room = {
     options, line, state: null, epoch: 0, clock: 0, told: 0, frames: 0, unsaid: 0, soon: undefined,
     refused: null, seenEvery: Infinity, awaited: Infinity, game: "none",
+    unsaved: createUnsavedCommands(line, options.showUnsaved ?? showUnsavedNotice),
   };
   return {
-    command: (/** @type {What} */ what) => line.command(what),
+    command: room.unsaved.command,
     now: () => Date.now() + room.clock,
     close: () => {
       clearTimeout(room.soon);
+      room.unsaved.clear();
       line.close();
     },
   };
@@ -135,6 +142,7 @@ function hear(room, frame, chars) {
   }
   if (frame.later) setTimeout(() => again(room, frame.later.id), frame.later.retry_ms);
   if (frame.refusal) refused(room, frame.refusal);
+  room.unsaved.proceed();
 }
 
 /** @param {Room} room */
@@ -160,6 +168,7 @@ function welcomed(room, { id, epoch, revision, state, now, seat, name, role, tok
   room.awaited = revision;
   Object.assign(room, { epoch, clock: now - Date.now(), state: state ?? room.state, seenEvery: limits.seen_every });
   room.line.settle(id);
+  room.unsaved.clear();
   noteUpToDate(room);
   if (projector) room.options.onSecret("projector", projector);
   if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
@@ -220,11 +229,12 @@ function again({ line }, id) {
 /** Busy is no answer: the same is asked again, under the same name.
  * @param {Room} room @param {Refusal & {id: string}} refusal */
 function refused(room, refusal) {
-  if (refusal.code === "Busy") return void setTimeout(() => again(room, refusal.id), BUSY_MS);
+  if (refusal.code === "Busy") return room.unsaved.refused(refusal);
   const command = room.line.settle(refusal.id);
   const atDoor = command && "join" in command;
   if (!atDoor) return room.options.onRefusal(refusal, command);
   room.refused = refusal;
+  room.unsaved.clear();
   room.line.close();
   room.options.onOut(0, refusal);
 }

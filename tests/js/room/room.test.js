@@ -163,7 +163,7 @@ function stand() {
     onTrace: (frame) => (note("trace")(frame.keep), frame.keep < 9), onFault: note("fault"),
     onCrowd: note("crowd"), onPeople: note("people"), onSecret: note("secret"),
     onRefusal: note("refusal"), onOut: (code, refusal) => note("out")(code, refusal?.code),
-    onLink: () => undefined,
+    onLink: () => undefined, showUnsaved: note("unsaved"),
   });
   const welcome = (/** @type {number} */ n, /** @type {any} */ more = {}) => peers[n]?.say({
     welcome: { id: peers[n]?.heard[0].id, epoch: 5, now: 0, seat: 2, name: "Owl", role: "viewer", limits: { seen_every: 16 },
@@ -245,6 +245,28 @@ test("a busy server is asked again, under the same name", () => {
   assert.equal(peers[0]?.heard.filter((one) => one.id === id).length, 2);
   peers[0]?.say({ refusal: { id, code: "NotAllowed", sentence: "", hint: "" } });
   assert.equal(told.at(-1)[0], "refusal");
+  socket.close();
+});
+
+test("while the server cannot save, a notice stands and commands keep their order", () => {
+  const { socket, peers: [peer], told, welcome } = stand();
+  const notices = () => told.filter(([name]) => name === "unsaved").map(([, sentence]) => sentence);
+  const busy = (id = "") => peer?.say({ refusal: { id, code: "Busy", sentence: "Cannot save.", hint: "" } });
+  peer?.open();
+  welcome(0, { state: STATE });
+  const [first, second] = [socket.command({ vote: 0 }), socket.command({ vote: 1 })];
+  busy(first);
+  busy(second);
+  const third = socket.command({ vote: 2 });
+  mock.timers.tick(1_000);
+  busy(first);
+  assert.deepEqual(notices(), []);
+  mock.timers.tick(1_600);
+  assert.deepEqual(notices(), ["Cannot save."]);
+  for (const id of [first, second, third]) peer?.say({ ack: { id } });
+  assert.deepEqual(notices(), ["Cannot save.", null]);
+  socket.command({ vote: 3 });
+  assert.deepEqual(peer?.heard.filter((one) => "vote" in one).map((one) => one.vote), [0, 1, 0, 0, 1, 2, 3]);
   socket.close();
 });
 

@@ -12,7 +12,7 @@ from playground.features.rooms.model import room_limits
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.rooms.lesson import all_equal, class_of, lesson
 from tests.support.rooms.room_client import PATIENCE_S, ask, gathered, new_room, people
-from tests.support.serving import Site, migrate
+from tests.support.serving import COMPLAINT, Site, migrate
 
 Workers = Callable[[int], list[Site]]
 
@@ -70,7 +70,8 @@ def worker(
     site = Site(statics, tmp_path / "log", DATABASE_URL=own_postgres[1], REDIS_URL=redis.url)
     yield site
     site.stop()
-    assert not site.complaints(), site.complaints()
+    logged = [line for line in site.complaints().splitlines() if COMPLAINT.search(line)]
+    assert all("parley.database" in line for line in logged), logged
 
 
 @pytest.mark.parametrize("frozen", [False, True], ids=["stopped", "frozen"])
@@ -93,6 +94,8 @@ async def test_without_the_database_sockets_stay_and_commands_are_busy(
         assert not any(one.closes for one in [host, *viewers])
         assert all(one.state and one.state.locked for one in viewers)
         all_equal([host, *viewers])
+    if not frozen:  # a short freeze only delays the answers
+        assert worker.complaints().count("The database fails") == 1
 
 
 async def test_the_clients_of_a_stopping_worker_reconnect_to_another(two_workers: list[Site]):
