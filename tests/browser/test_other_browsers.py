@@ -1,18 +1,27 @@
 """Journeys in Firefox and in WebKitGTK. `./dev soak` installs them, and Selenium."""
 
+import asyncio
 import re
 import subprocess
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from shutil import which
 
 import pytest
 from playwright.sync_api import expect
 
+import protocols
 from tests.browser.test_questions import asked, open_desk, press
 from tests.support.browser.lesson import PHONE, Profile, begin
 from tests.support.browser.misbehaving_protocols import ATTEMPTS
+from tests.support.library.hour_of_play import MINUTE_TICKS
 from tests.support.published import FileServer
+from tests.support.relay import LOOPBACK, relay_to
+from tests.support.rooms.lecture_run import AHEAD_TICKS, START_TICKS, LectureRun
+from tests.support.rooms.light_page import LightPage
+from tests.support.rooms.room_client import new_room
 from tests.support.saved_pages import exported
 from tests.support.serving import Site
 
@@ -25,6 +34,8 @@ pytestmark = [
 PATIENCE_SECONDS = 30
 PYTHON_START_SECONDS = 180
 LIVE_RAFT = "raft/?n=3&live=1"
+LECTURE_MAX_BYTES = {"join": 150_000, "watch": 825_000 // 6, "reveal": 30_000}
+"""on TCP, in the tenth minute of Raft. Uncompressed, watching that minute takes 825 KB"""
 # Firefox must talk only to the test's server, whose address needs no DNS.
 FIREFOX_PREFERENCES = {
     "network.dns.disabled": True,
@@ -158,6 +169,51 @@ def test_a_phone_joins_follows_and_votes(visitor: Visitor, site: Site, profile: 
     expect(asked(lesson.host)).to_contain_text("1 of 1")
     press(lesson, "Reveal")
     find("#question", "You were right")
+
+
+async def lecture_bytes(visitor: Visitor, site: Site) -> dict[str, int]:
+    """What the phone is sent in each step of LECTURE_MAX_BYTES, with a warm cache."""
+    run = LectureRun(protocols.parse(protocols.describe("raft")["free_play"]), minutes=10)
+    room = await new_room(site.url, run.opening)
+    teacher = LightPage(site.port, code=room["code"], secret=room["host"], screen=True)
+
+    async def cost_of(show: dict, address: str = "") -> int:
+        if address:
+            await asyncio.to_thread(visitor.driver.get, "about:blank")
+        before, count = relay.bytes_to_clients, str(show["playhead"]["count"])
+        await teacher.until(partial(teacher.has_all, (await teacher.do(show=show))["revision"]))
+        if address:
+            await asyncio.to_thread(visitor.driver.get, address)
+        await asyncio.to_thread(
+            visitor.until, lambda: visitor.find("#scrubber").get_property("value") == count
+        )
+        return relay.bytes_to_clients - before
+
+    async with relay_to(site.port) as relay, teacher.opened():
+        address = f"http://{LOOPBACK}:{relay.port}/j/{room['code']}"
+        await teacher.do(future=False)
+        await cost_of(run.up_to(START_TICKS), address)
+        start, end = run.scenario.until - MINUTE_TICKS, run.scenario.until
+        join = await cost_of(run.up_to(start), address)
+        ends = range(start + AHEAD_TICKS, end + 1, AHEAD_TICKS)
+        watch = sum([await cost_of(run.up_to(until)) for until in ends])
+        await cost_of(run.with_held_fault())
+        reveal = await cost_of(run.with_fault() | {"playhead": playhead_after(run)})
+        assert not await asyncio.to_thread(lambda: visitor.find("#polling-note").is_displayed())
+        return {"join": join, "watch": watch, "reveal": reveal}
+
+
+def playhead_after(run: LectureRun) -> dict:
+    """Beyond the hold, so the phone gets there only with the revealed events."""
+    return {"count": run.count + 10, "playing": False, "speed": 1}
+
+
+def test_a_phone_follows_a_long_lecture_with_few_bytes(visitor: Visitor, site: Site):
+    """WebKit inflates in the page, and Firefox has the extension."""
+    visitor.driver.set_window_size(**PHONE)
+    with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may be running in this one
+        costs = thread.submit(asyncio.run, lecture_bytes(visitor, site)).result()
+    assert all(costs[step] <= most for step, most in LECTURE_MAX_BYTES.items()), costs
 
 
 def test_a_shared_link_opens_and_plays_on_a_phone(visitor: Visitor, site: Site):
