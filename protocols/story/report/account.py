@@ -80,6 +80,12 @@ class RunAccount:
         """The records at the end of that tick."""
         return self._ready(tick, inf).account(tick)
 
+    def facts_within(self, tick: int, max_events: int) -> Account | None:
+        """The same, or None after replaying about `max_events` events. The next call goes on."""
+        with suppress(TurnOver):
+            return self._ready(tick, max_events, is_new_question=False).account(tick)
+        return None
+
     def at(self, tick: int) -> Told:
         """The title and the lines at the end of that tick."""
         return self._words(self.facts(tick))._replace(tick=tick)

@@ -17,6 +17,7 @@ from protocols.kernel.simulation.event import Event
 from protocols.story.facts.guesses import in_plural, kind_of_label
 from protocols.teaching.classroom import general_questions as general
 from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
+from protocols.teaching.classroom.known_words import known_label
 from protocols.teaching.classroom.outlook import BLANK, Outlook, Step
 from protocols.teaching.classroom.reasons import from_account, kind_of, what_was_missed, why_then
 
@@ -36,7 +37,7 @@ HARMED: Final = "Nodes disagree or data is lost"
 OUTCOMES: Final = {"Waiting": BLOCKED, "Stuck": BLOCKED, "Lost": HARMED, "Inconsistent": HARMED}
 TIMINGS: Final[dict[type, tuple[str, str]]] = {
     do.Drop: ("without delay", "but it takes longer"),
-    do.Delay: ("before the late message arrives", "but not before it arrives"),
+    do.Delay: ("before the late message arrives", "but not before the late message arrives"),
     do.Pause: ("during the pause", "but it takes until after the pause"),
 }
 
@@ -158,7 +159,7 @@ def _other_ending(ahead: Outlook) -> Drafts:
     if len(verbs) == 2 and all(map(str.isalpha, verbs)):
         said = f"What do {ahead.named(*nodes)} do?"
         reason = from_account(ahead, steps[-1:])
-        yield Draft("ending", said, [*verbs, "Neither"], in_plural(steps[0].label), reason)
+        yield Draft("ending", said, [*verbs, "keep waiting"], in_plural(steps[0].label), reason)
 
 
 def _nearest(ahead: Outlook, steps: list[Step]) -> list[Step]:
@@ -214,7 +215,7 @@ def _how_often(ahead: Outlook) -> Drafts:
     if not (ahead.requests and is_passing and ahead.is_settled):
         return
     goal = _repeatable_by_message(ahead, ahead.hit) if ahead.hit else _repeatable_by_outage(ahead)
-    if goal is None or ahead.is_anyones(goal):
+    if goal is None or ahead.is_anyones(goal) or not (label := known_label(ahead, goal)):
         return
     able = ahead.peers(goal.node) if ahead.is_unshared(goal) else [goal.node]
     who = "any node" if len(able) > 1 else ahead.named(goal.node)
@@ -237,7 +238,7 @@ def _how_often(ahead: Outlook) -> Drafts:
         why = ahead.group.saved or _why_not_again(ahead, taken[0])
         reason = from_account(ahead, fact=f"{once} {why}", is_success=True)
         reason = reason._replace(seq=max(reason.seq, taken[0].seq))
-    said = f"For this request, how often {asked(who, goal.label)}?"
+    said = f"For this request, how often {asked(who, label)}?"
     yield Draft("often", said, (ONCE, REPEATEDLY), right, reason)
 
 
@@ -269,7 +270,7 @@ def _survival(ahead: Outlook, goal: Step) -> Drafts:
     if all(one in seen for one in others) or not (is_lost or keepers == others):
         return
     kept = "Yes, the other nodes keep it"
-    lost = "No, they end up without it"
+    lost = "No, the other nodes end up without it"
     right, where = (lost, "missing at") if is_lost else (kept, "at")
     fact = f"In the end, {goal.value} is {where} {ahead.named(*others)}."
     since = max(holders.get(one, 0) for one in others)
@@ -287,6 +288,7 @@ def _survival(ahead: Outlook, goal: Step) -> Drafts:
 def _fate(ahead: Outlook) -> Drafts:
     """Whether the latest request gets to its last usual step, where the faults may change that."""
     goals = [one for one in ahead.open_goals if one.node in ahead.working or ahead.is_anyones(one)]
+    goals = [one for one in goals if known_label(ahead, one)]
     spared = [one for one in goals if one.node not in ahead.victims]
     changed = [one for one in goals if not ahead.is_on_time(one)]
     own = [one for one in goals if one.node == ahead.client]
@@ -311,15 +313,15 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
     variants = {kind_of_label(one.label) for one in taken if one.label != goal.label}
     if kind_of_label(goal.label) in variants:  # at another index, say: neither answer would fit
         return None
+    label = known_label(ahead, goal)
     if len(nodes) > 1:
-        verb = in_plural(goal.label) or f"get to “{goal.label}”"
+        verb = in_plural(label) or f"get to “{label}”"
         said = f"Which of {ahead.named(*nodes)} {verb}?"
         yes = ALL
         noes = [SOME, NONE]
     else:
         who = "any node" if ahead.is_anyones(goal) else ahead.named(goal.node)
-        deed = goal.label.partition(": ")[0]  # the rest says how, which hints at the answer
-        said = f"{capitalised(asked(who, deed))}?"
+        said = f"{capitalised(asked(who, label))}?"
         yes = YES
         noes = [NO]
     earlier = (one for one in ahead.steps_since(ahead.now) if ahead.at(one) < ahead.first_tick)
@@ -361,7 +363,8 @@ def _held_back(ahead: Outlook, goal: Step) -> Draft | None:
     steps = [one for one in ahead.coming if one.node == goal.node and ahead.at(one) < end]
     if ahead.usual.at(goal) >= end or not steps or any(one.is_final for one in steps):
         return None
-    said = f"{asked(ahead.named(goal.node), goal.label)} before the late message arrives?"
+    label = known_label(ahead, goal)
+    said = f"{asked(ahead.named(goal.node), label)} before the late message arrives?"
     return Draft("wait", capitalised(said), (YES, NO), NO, from_account(ahead, steps[:1]))
 
 

@@ -13,6 +13,7 @@ from protocols.kernel.common.wording import capitalised
 from protocols.run import why_unjudged
 from protocols.story.facts.guesses import in_plural
 from protocols.teaching.classroom.draft import NO, YES, Draft, Drafts, Reason, asked
+from protocols.teaching.classroom.known_words import known_label
 from protocols.teaching.classroom.outlook import BLANK, REQUEST_TICKS, Outlook, Step
 from protocols.teaching.classroom.reasons import why_never, why_step
 
@@ -116,8 +117,8 @@ def _last_step(ahead: Outlook) -> Drafts:
     for step, goal in pairs:
         is_task = has_task and times[goal.deed] == 1
         is_repeated = ahead.at(step) > ahead.at(goal) and step.value == goal.value
-        if goal not in seen and (is_task or is_repeated):
-            said = f"{capitalised(asked(ahead.named(step.node), goal.label))}?"
+        if goal not in seen and (is_task or is_repeated) and (label := known_label(ahead, goal)):
+            said = f"{capitalised(asked(ahead.named(step.node), label))}?"
             reason = Reason(why_step(ahead, step.seq), step.seq)
             yield Draft("whether", said, (YES, NO), YES, reason)
             return

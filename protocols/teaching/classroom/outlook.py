@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterator
 from functools import cached_property
 from itertools import chain
@@ -11,17 +11,19 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.node_status import Lasting, Status
 from protocols.kernel.authoring.state_view import FINAL, HELD
 from protocols.kernel.common.limits import ticks_max
+from protocols.kernel.common.values import text
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event
-from protocols.run import ENDS, Run, account_of, count_after_tick
-from protocols.story.facts.account import Group
+from protocols.run import ENDS, Run, count_after_tick
+from protocols.story.facts.account import Account, Group
 from protocols.story.facts.fault_moments import OF_MESSAGES
 from protocols.story.facts.faults import RunFault, incidents, settings, started
 from protocols.story.facts.guesses import in_plural, is_office, kind_of_label
-from protocols.story.replay.history import WATCHED_TICKS
+from protocols.story.replay.history import CALM_TICKS, WATCHED_TICKS
 from protocols.story.words.events import request_label
 from protocols.story.words.faults import nodes_named
+from protocols.teaching.classroom.turns import Work, annotating, explaining, simulating
 
 AHEAD_TICKS: Final = 100
 """after the playhead of a live run that questions are about"""
@@ -57,6 +59,12 @@ class Step(NamedTuple):
 
 class Outlook:
     """The first `count` events of the run are the past. The future ends before the event `end`."""
+
+    # These two take further runs and replays, so only `looking_ahead` gives them.
+    usual: Outlook
+    """the run without the latest faults"""
+    account: Account
+    """of the continued run, if it has faults"""
 
     def __init__(self, run: Run, count: int) -> None:
         """The run is simulated to its end. `faults` last, have just ended, or are still to come."""
@@ -100,7 +108,15 @@ class Outlook:
 
     def events(self, *kinds: str) -> list[tuple[int, Event]]:
         """Those of these kinds up to the end, with their numbers."""
-        return [one for one in enumerate(self.run.events[: self.end]) if one[1].kind in kinds]
+        seqs = sorted(seq for kind in kinds for seq in self._seqs_by_kind.get(kind, ()))
+        return [(seq, self.run.events[seq]) for seq in seqs]
+
+    @cached_property
+    def _seqs_by_kind(self) -> dict[str, list[int]]:
+        found = defaultdict[str, list[int]](list)
+        for seq, event in enumerate(self.run.events[: self.end]):
+            found[event.kind].append(seq)
+        return found
 
     @cached_property
     def deliveries(self) -> list[tuple[int, Event]]:
@@ -134,14 +150,18 @@ class Outlook:
     @cached_property
     def hit(self) -> Event | None:
         """The sending of the message that the latest fault drops, delays or duplicates."""
-        name = str(self.last_fault[0]) if isinstance(self.last_fault, OF_MESSAGES) else ""
+        if not isinstance(self.last_fault, OF_MESSAGES):
+            return None
+        name = str(self.last_fault[0])
         sent = (one for _, one in self.events("message-sent"))
         return next((one for one in sent if one.message == name.partition("*")[0]), None)
 
     @cached_property
     def arrivals(self) -> list[Event]:
         """Of that message and its copies."""
-        name = self.hit.message if self.hit else None
+        if not self.hit:
+            return []
+        name = self.hit.message
         return [one for _, one in self.deliveries if str(one.message).partition("*")[0] == name]
 
     @cached_property
@@ -164,7 +184,50 @@ class Outlook:
     @cached_property
     def group(self) -> Group:
         """What the account of the continued run says about its latest faults."""
-        return account_of(self.run, self.end).facts(self.last_tick).groups[-1]
+        return self.account.groups[-1]
+
+    @cached_property
+    def relevant(self) -> list[RunFault]:
+        """The faults and timings that still matter. One that is over does so if it is the latest,
+        has just hit the work that is under way, or has a part in a problem that is not over.
+        """
+        recent: list[RunFault] = [*self.faults, *self.timings]
+        if not self.faults:
+            return recent
+        changes = {one: max(one.onset.tick, self.end_of(one)) for one in recent}
+        since = min(self.now, max(changes.values()))
+        if self.open_goals:
+            since = min(since, max(self.first_tick, self.now - CALM_TICKS))
+        episodes = [one for one in self.group.episodes if one.end is None or one.end > self.now]
+        blamed = [self.account.faults[one] for one in self.group._replace(episodes=episodes).blamed]
+        blamed += [timing for one in episodes for timing in one.latest.timings]
+        causes = {one.parts[:1] for one in blamed} | {self.faults[-1].parts[:1]}
+        return [
+            one
+            for one in recent
+            if one.until is None or changes[one] >= since or one.parts[:1] in causes
+        ]
+
+    @cached_property
+    def seen_words(self) -> tuple[str, str]:
+        """What the class has lately seen or reads in the premise, and the lies that it has seen.
+
+        Each has one text in a line.
+        """
+        true = [one.seat.title for one in self.protocol.places.values()]
+        true += [one.label for one in self.requests]
+        true += [text(value) for _, one in self.events("node-started") for _, value in one.state]
+        false: list[str] = []
+        for seq in range(count_after_tick(self.run, self.now - RECENT_TICKS), self.count):
+            news = self.run.beside(seq)
+            true += [words for one in _steps_at(self.run, seq) for words in (one.label, one.value)]
+            true.append(news.get("instance", ""))
+            if arrow := news.get("arrow"):
+                (false if self.run.events[seq].honest else true).append(arrow["label"])
+        views = self.run.views_at(self.count - 1).values() if self.count else ()
+        rows = (row for view in views for row in view.rows.values())
+        true += [cell.text for row in rows for cell in row.cells.values()]
+        return "\n".join(true), "\n".join(false)
 
     @cached_property
     def requests(self) -> list[Step]:
@@ -212,24 +275,6 @@ class Outlook:
     def coming(self) -> list[Step]:
         """Those of the steps that follow the playhead."""
         return [one for one in self.steps if one.seq >= self.count]
-
-    @cached_property
-    def usual(self) -> Outlook:
-        """The run without the faults since the latest request, or with as few more left out as
-        it takes to end well. An earlier fault may have chosen the node that got the request.
-        """
-        if not self.faults:
-            return self
-        scenario = self.run.scenario
-        earlier = sum(one.onset.tick < self.first_tick for one in self.faults[:-1])
-        for kept in range(earlier, -1, -1)[:REPLAYS_MAX]:
-            removed = {str(part) for one in self.faults[kept:] for part in one.parts}
-            other = scenario.doing(one for one in scenario.do if str(one) not in removed)
-            run = self.run.branch(other)[0].finish()
-            found = Outlook(run, count_after_tick(run, self.now))
-            if not found.problem:
-                break
-        return found
 
     @cached_property
     def expected(self) -> list[Step]:
@@ -377,6 +422,34 @@ class Outlook:
     def problem(self) -> str:
         """The situation at the end, if it is a problem."""
         return self.situation if self.word else ""
+
+
+def looking_ahead(run: Run, count: int) -> Work[Outlook]:
+    """The outlook with its usual run and its account."""
+    yield from simulating(run)
+    ahead = Outlook(run, count)
+    yield from annotating(run, ahead.end)
+    ahead.usual = (yield from _usual(ahead)) if ahead.faults else ahead
+    if ahead.faults:
+        ahead.account = yield from explaining(run, ahead.end, ahead.last_tick)
+    return ahead
+
+
+def _usual(ahead: Outlook) -> Work[Outlook]:
+    """The run without the faults since the latest request, or with as few more left out as
+    it takes to end well. An earlier fault may have chosen the node that got the request.
+    """
+    scenario = ahead.run.scenario
+    earlier = sum(one.onset.tick < ahead.first_tick for one in ahead.faults[:-1])
+    for kept in range(earlier, -1, -1)[:REPLAYS_MAX]:
+        removed = {str(part) for one in ahead.faults[kept:] for part in one.parts}
+        run, _ = ahead.run.branch(scenario.doing(o for o in scenario.do if str(o) not in removed))
+        yield from simulating(run)
+        found = Outlook(run, count_after_tick(run, ahead.now))
+        yield from annotating(run, found.end)
+        if not found.problem:
+            break
+    return found
 
 
 def _request(run: Run, seq: int) -> Step:

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
+from protocols.kernel.authoring.fault import AnyFault, counted_nodes
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.validation import MENU
 from protocols.kernel.simulation.event import Event
 from protocols.run import count_after_tick
+from protocols.story.facts.faults import RunFault
 from protocols.story.replay.history import CALM_TICKS
 from protocols.story.words.account import step_clause
+from protocols.story.words.tolerance import fault_warning
 from protocols.teaching.classroom.draft import Reason
 from protocols.teaching.classroom.outlook import Outlook, Step
 
@@ -85,6 +90,42 @@ def why_then(ahead: Outlook, goal: Step, step: Step) -> Reason:
     else:
         fact = f"Without the fault, that would be at tick {due}."
     return from_account(ahead, [step], fact, is_success=True)
+
+
+def excess_of_faults(ahead: Outlook, seq: int) -> str:
+    """A sentence if the faults up to this event go beyond what the protocol tolerates."""
+    last = ahead.tick_of(seq)
+    faults = [one for one in ahead.relevant if one.parts and one.onset.tick <= last]
+    if not (faults and ahead.faults):
+        return ""
+    budget, places = ahead.protocol.tolerates()._replace(nothing=""), ahead.protocol.places
+    counted = [one for one in faults if _menu_kind(one) in budget.counting]
+    # The most nodes are faulty at once when a fault begins.
+    at_once = (counted_nodes(budget, _hits(counted, one.onset.tick)) for one in reversed(counted))
+    faulty = max(at_once, key=len, default=set[str]())
+    ids = [one for one in places if one in faulty]
+    titles = [places[one].seat.title for one in ids]
+    if broken := budget.broken(dict.fromkeys(budget.counting, 1), titles, ids):
+        return f"The fault budget is exceeded: {broken[0]}"
+    named = {one.parts[0] for one in faults if one not in counted}
+    warnings = (
+        fault_warning(ahead.protocol, ahead.account.faults[: at + 1], ahead.group.blamed)
+        for at, one in enumerate(ahead.account.faults)
+        if one.parts and one.parts[0] in named
+    )
+    return next(filter(None, warnings), "")
+
+
+def _menu_kind(fault: RunFault) -> AnyFault | None:
+    return MENU.get(do.kind_of(fault.parts[0]))
+
+
+def _hits(faults: Sequence[RunFault], tick: int) -> Iterator[tuple[str, AnyFault]]:
+    """The nodes that are faulty at this tick, with the kinds of their faults."""
+    for one in faults:
+        is_present = one.onset.tick <= tick and (one.until is None or tick < one.until)
+        if is_present and (node := getattr(one.parts[0], "node", "")) and (kind := _menu_kind(one)):
+            yield node, kind
 
 
 def what_was_missed(ahead: Outlook, nodes: set[str]) -> str:

@@ -104,7 +104,7 @@ def test_searches_and_measurements_use_the_run_that_ends() -> None:
 
 def test_no_question_is_about_the_end_of_a_run_that_goes_on() -> None:
     asked = questions(toys.run(f"{RAFT}&live=1&until=40"), 6)[0]
-    assert asked.options[-1] == "Nobody"
+    assert "Nobody" in asked.options
 
 
 def test_python_in_the_browser_extends_a_run_also_after_a_restart() -> None:

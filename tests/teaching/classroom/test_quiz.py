@@ -1,6 +1,7 @@
 """The questions that a teacher is offered, and their answers and reasons."""
 
 from functools import cache
+from itertools import pairwise
 from random import Random
 
 import pytest
@@ -16,8 +17,10 @@ from protocols.teaching.classroom.quiz import (
     OPTIONS_MAX,
     QUESTIONS_MAX,
     TEXT_MAX,
-    offers,
+    Offer,
+    offering,
 )
+from protocols.teaching.classroom.turns import completed
 from tests.library.test_recovery import random_fault
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
@@ -29,6 +32,10 @@ NO_VALUES = ("No decision", "Not all of them decide", "Different values")
 NO_VALUES += ("The same value", "Some value")
 RUNS = 3
 MOMENTS = 2
+
+
+def offers(run: Run, count: int) -> list[Offer]:
+    return completed(offering(run, count))
 
 
 @cache
@@ -51,11 +58,12 @@ def test_a_class_is_asked_what_a_loyal_lieutenant_decides():
     run = Run(parse("byzantine-generals/?n=4&m=1&order=attack&do=traitor:3:mislead")).finish()
     asked = questions(run, count_after_tick(run, 0))[0]
     assert asked.text == (
-        "Lieutenant 3 becomes a traitor. Lieutenant 3 sends “retreat” to Lieutenants 1 and 2. "
+        "Lieutenant 3 becomes a traitor and sends “retreat” to Lieutenants 1 and 2. "
         "What do Lieutenants 1 and 2 decide?"
     )
-    assert asked.options == ("attack", "retreat", "Different values", "Not all of them decide")
-    assert asked.answer == 0
+    # Every process gives this order.
+    assert asked.options == ("Not all of them decide", "retreat", "Different values", "attack")
+    assert right(asked) == "attack"
     assert asked.because == (
         "Tick 12: Lieutenant 2 decides to attack: "
         "his values are attack, attack and retreat, and the majority is attack."
@@ -67,7 +75,7 @@ def test_a_class_is_asked_what_a_loyal_lieutenant_decides():
     ("slug", "number", "ending", "answer", "reason"),
     [
         ("raft", 0, "S5 crashes. Does another node become the leader?", "Yes", "3 of 5 votes"),
-        ("raft-kv", 0, "Does any node commit write a of term 1?", "Yes", "write in its log"),
+        ("raft-kv", 0, "Does any node commit write a?", "Yes", "write in its log"),
         ("ring-election", 0, "Does any node get its number back and win?", "Yes", "skips Node 5"),
         ("paxos", 0, "What does P2 decide?", "No decision", "2 of 3 acceptors are needed"),
         ("payments", 0, "does any node charge the card?", "More than once", "idempotency"),
@@ -117,7 +125,7 @@ def at_last_fault(link: str) -> Question:
         (
             "crash:s1@20 crash:s2@20",
             "crash:s1@20 crash:s2@20 crash:s3@20",
-            "S5 gets command b at tick 21. Does any node commit 1b at index 2?",
+            "S5 gets command b at tick 21. Does any node commit command b?",
             "3 of 5 servers are needed",
         ),
     ],
@@ -126,7 +134,8 @@ def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, questio
     yes, no = (at_last_fault("&do=".join([RAFT, *one.split()])) for one in (harmless, harmful))
     assert yes.text.endswith(question)
     assert no.text.endswith(question)
-    assert (yes.options, yes.answer, no.answer) == (no.options, 0, 1)
+    assert sorted(yes.options) == sorted(no.options)
+    assert (right(yes)[:3], right(no)[:2]) == ("Yes", "No")
     assert reason in no.because
 
 
@@ -140,7 +149,7 @@ def test_the_question_is_the_same_whatever_the_answer(harmless, harmful, questio
         ("tendermint", "copy:1~0.Proposal", "Does the copy make it send another?", "No"),
         ("sentinel", "cut:c1,r2,r3,s1,s2/r1,s3@84", "become the master?", "Yes"),
         ("peterson-ring", "cut:1,2,4/3@76", "the highest number is elected”?", "No"),
-        ("raft", "pause:s4@49-62", "commit 1b at index 2?", "Yes, during the pause"),
+        ("raft", "pause:s4@49-62", "commit command b?", "Yes, during the pause"),
         ("paxos", "copy:p2~a3.Accept", "Does the copy make it send another?", "Yes"),
         ("causal-broadcast", "delay:2~1.Post:20", "before the late message arrives?", "No"),
         ("mysticeti", "crash:a@49", "in the long run?", "Yes"),
@@ -159,7 +168,7 @@ def test_the_first_question_has_a_clear_answer_that_is_not_obvious(slug, fault, 
 
 def test_the_class_of_the_tutorial_chooses_between_commit_and_abort():
     asked = at_last_fault("two-phase-commit/?live=1&until=100&do=crash:p3@1")
-    assert (asked.options, right(asked)) == (("abort", "commit", "Neither"), "abort")
+    assert ({*asked.options}, right(asked)) == ({"abort", "commit", "keep waiting"}, "abort")
 
 
 def test_the_reason_for_a_node_that_stays_behind_names_the_lost_message():
@@ -172,16 +181,101 @@ def test_an_idle_traitor_gets_a_request_to_lie_about():
     fault = "traitor:0:mislead@38"
     run = Run(Player("pbft").scenario.extended(138).add(fault)).finish()
     offered = offers(run, run.world.effective[fault].event + 1)
-    assert offered[0].question.text.endswith("Does the Client accept result 2?")
+    assert offered[0].question.text.endswith("accept the correct result for this operation?")
     assert any("stops lying" in one.premise for one in offered)
     assert all("Sends conflicting numbers" in one.premise for one in offered)
+
+
+PBFT = "pbft/?endless=1&f=1&requests=1&patience=8&seed=1&live=1&until=130&do=traitor:0:mislead@1"
+
+
+def test_a_question_names_no_result_that_only_a_lie_has_shown():
+    asked = at_last_fault(f"{PBFT}&do=crash:2@22")
+    assert asked.text == (
+        "Replica 0 becomes a traitor with the strategy “Sends conflicting numbers and wrong "
+        "results”. Replica 2 crashes. The Client is told to request an operation at tick 23. "
+        "Does the Client accept the correct result for this operation?"
+    )
+    assert right(asked) == "Yes"
+    assert at_last_fault(PBFT).text.endswith("accept the correct result for operation a?")
+
+
+@pytest.mark.parametrize(
+    ("slug", "fault", "question"),
+    [
+        ("raft", "crash:s1", "Does any node commit command b?"),
+        ("multi-paxos", "crash:r3", "Is c chosen?"),
+        ("tendermint", "crash:3", "decide this transaction?"),
+        ("three-phase-commit", "crash:p3", "commit this transaction?"),
+        ("crdt", "crash:c", "merge and show the correct value?"),
+    ],
+)
+def test_a_question_names_no_value_that_a_coming_request_has_yet_to_get(slug, fault, question):
+    player = Player(slug).wait(20)
+    player.request()
+    tick = player.wait(30).now
+    asked = at_last_fault(player.scenario.extended(tick + AHEAD_TICKS).add(f"{fault}@{tick}").text)
+    assert asked.text.endswith(question)
+
+
+def test_a_value_that_two_requests_have_does_not_name_either():
+    asked = at_last_fault(f"{RAFT}&do=crash:s1@30&do=request:s5:submit:command=a@31")
+    assert asked.text.endswith("Does any node commit this command?")
+
+
+def test_a_request_that_a_question_adds_to_a_run_at_rest_is_in_its_premise():
+    player = Player("causal-broadcast").wait(20)
+    player.request()
+    tick = player.do("cut:0/1,2").now
+    run = player.wait(AHEAD_TICKS).run
+    offered = offers(run, count_after_tick(run, tick))
+    assert any("well" in one.question.text for one in offered)
+    assert all("well" in one.premise for one in offered if "well" in one.question.text)
+
+
+def test_a_reason_says_that_the_faults_exceed_the_budget():
+    assert at_last_fault(f"{PBFT}&do=crash:2@22").because.endswith(
+        "The fault budget is exceeded: 2 nodes are faulty (Replica 0, Replica 2); "
+        "the protocol tolerates 1."
+    )
+    assert "budget" not in at_last_fault(PBFT).because
+    in_turn = PBFT.replace("traitor:0:mislead@1", "crash:1@8&do=recover:1@12&do=crash:2@12")
+    assert "budget" not in at_last_fault(in_turn).because
+    asked = at_last_fault("reliable-broadcast/?live=1&until=102&do=cut:0,2/1,3@2")
+    assert asked.because.endswith("Some guarantees assume that no link fails.")
+
+
+def test_a_premise_leaves_out_a_fault_that_is_over():
+    asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=recover:s5@40&do=cut:s1,s2/s3,s4,s5@60")
+    assert asked.text == "A partition isolates S1 and S2. Does another node become the leader?"
+
+
+def test_a_premise_keeps_a_fault_that_is_over_if_its_harm_lasts():
+    player = Player("token-ring").wait(20)
+    tick = player.try_this(0).wait(30).now
+    asked = at_last_fault(player.scenario.extended(tick + AHEAD_TICKS).add(f"crash:2@{tick}").text)
+    assert "is dropped. Node 2 crashes." in asked.text
+
+
+def test_the_right_option_has_no_favourite_place_and_numbers_stay_sorted():
+    link = "flooding-consensus/?live=1&do=crash:2@2&until="
+    asked = [at_last_fault(f"{link}{until}") for until in range(100, 112)]
+    assert {right(one) for one in asked} == {"5"}
+    assert {one.answer for one in asked} == {0, 1, 2}
+    assert all("5 7 8 9" in " ".join(one.options) for one in asked)
+
+
+def test_no_piece_of_the_work_simulates_the_run_at_once():
+    run = Run(parse(f"{RAFT}&do=crash:s1@20"))
+    sizes = [len(run.events) for _ in offering(run, 150)]
+    assert max(after - before for before, after in pairwise([0, *sizes])) < len(run.events) / 4
 
 
 def test_a_second_fault_is_not_about_a_command_that_all_logs_show():
     asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=crash:s1@24&do=crash:s2@24")
     assert (asked.name, right(asked)) == ("succession", "No")
     asked = at_last_fault(f"{RAFT}&do=crash:s5@11&do=crash:s2@24&do=crash:s3@24")
-    assert asked.text.endswith("Does any node commit 2b at index 2?")
+    assert asked.text.endswith("Does any node commit command b?")
     assert right(asked) == "No"
 
 

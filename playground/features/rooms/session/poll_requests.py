@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from itertools import takewhile
+from time import thread_time
 from typing import Final
 
 from playground.features.rooms.live.hub import Hub
@@ -21,14 +22,16 @@ from playground.features.rooms.model.poll_shapes import (
 )
 from playground.features.rooms.model.polls import check_vote, vote_closed
 from playground.features.rooms.model.refusals import REMOVED, no_room
-from playground.features.rooms.session.finished_run import finished_run
+from playground.features.rooms.session.finished_run import branch_of_class
 from playground.features.rooms.storage import votes
 from playground.features.rooms.storage.results import all_results
 from playground.features.rooms.storage.votes_csv import csv_file_name, csv_table
 from playground.infrastructure.simulator.simulation_thread import perform
+from playground.infrastructure.wire import socket_limits
 from protocols import Run, errors, limits, parse
 from protocols.teaching.classroom.outlook import AHEAD_TICKS
-from protocols.teaching.classroom.quiz import Offer, offers
+from protocols.teaching.classroom.quiz import Offer, offering
+from protocols.teaching.classroom.turns import Work
 
 COMMANDS: Final = frozenset({"questions", "vote", "ballot", "tally", "results"})
 
@@ -56,10 +59,25 @@ async def _ideas(room: LiveRoom, command_id: str, count: int) -> RoomIdeas:
     scenario = parse(text)
     if scenario.live:
         scenario = scenario.extended(min(scenario.until + AHEAD_TICKS, limits.ticks_max))
-    run = await finished_run(scenario.text)
+    run = await branch_of_class(scenario)
     count = _after_start(run, min(count, len(run.events)))
-    found, _ = await perform(offers, run, count)
+    work, found = offering(run, count), None
+    while found is None:
+        found, _ = await perform(_take_turn, work)
     return RoomIdeas(command_id, text, count, [_idea(run, one) for one in found])
+
+
+def _take_turn(work: Work[list[Offer]]) -> list[Offer] | None:
+    """None if there is more to do."""
+    until = thread_time() + socket_limits.turn_seconds
+    try:
+        next(work)
+        while thread_time() < until:
+            next(work)
+    except StopIteration as end:
+        found: list[Offer] = end.value
+        return found
+    return None
 
 
 def _after_start(run: Run, count: int) -> int:
