@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from functools import lru_cache
 from time import monotonic
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import msgspec
 from websockets.asyncio.client import ClientConnection, connect
@@ -45,11 +45,18 @@ SOCKET_OPTIONS: Final[Json] = {
 _names = itertools.count()
 
 
+class Frame(NamedTuple):
+    kind: str
+    body: Any
+    chars: int
+    added_events: int
+
+
 @lru_cache(maxsize=FRAMES_KEPT)
-def _parsed(text: str | bytes) -> tuple[str, Any]:
+def _parsed(text: str | bytes) -> Frame:
     """A class gets the same frames, so each is parsed once. Nobody may change the result."""
     ((kind, body),) = msgspec.json.decode(text).items()
-    return kind, body
+    return Frame(kind, body, len(text), sum(map(_length, body["events"])) if kind == "trace" else 0)
 
 
 def _length(entry: Json | list[int]) -> int:
@@ -74,7 +81,7 @@ class LightPage:
         self.count = 0
         self._traces: list[Json] = []
         self._header: Json = {}
-        self._told_revision = self._untold_bytes = 0
+        self._told_revision = self._untold_chars = 0
         self._untold, self._much_untold = asyncio.Event(), asyncio.Event()
 
     @asynccontextmanager
@@ -169,20 +176,21 @@ class LightPage:
         try:
             await self._send(self._pending["join"])
             async for text in wire:
-                await self._hear(*_parsed(text), len(text))
+                await self._hear(_parsed(text))
                 self._news.set()
         finally:
             for timer in self._timers:
                 timer.cancel()
 
-    async def _hear(self, kind: str, body: Any, size: int) -> None:
-        match kind:
+    async def _hear(self, frame: Frame) -> None:
+        body = frame.body
+        match frame.kind:
             case "welcome":
                 await self._enter(body)
             case "changes" | "resync":
                 self._change(body)
             case "trace":
-                self._follow(body, size)
+                self._follow(frame)
             case "later":
                 self._repeat(body["id"], body["retry_ms"] / 1_000)
             case "refusal" if body["code"] == "Busy":
@@ -207,13 +215,14 @@ class LightPage:
         self.state = state
         self._note_untold(is_much=state.revision - self._told_revision >= SEEN_EVERY)
 
-    def _follow(self, trace: Json, size: int) -> None:
+    def _follow(self, frame: Frame) -> None:
+        trace = frame.body
         assert trace["keep"] <= self.count, "a gap"
-        self.count = trace["keep"] + sum(map(_length, trace["events"]))
+        self.count = trace["keep"] + frame.added_events
         self._header = trace.get("header", self._header)
         self._traces.append(trace)
-        self._untold_bytes += size
-        self._note_untold(is_much=self._untold_bytes >= SEEN_BYTES)
+        self._untold_chars += frame.chars
+        self._note_untold(is_much=self._untold_chars >= SEEN_BYTES)
 
     def _note_untold(self, *, is_much: bool) -> None:
         self._untold.set()
@@ -229,7 +238,7 @@ class LightPage:
             self._untold.clear()
             self._much_untold.clear()
             assert self.state
-            self._told_revision, self._untold_bytes = self.state.revision, 0
+            self._told_revision, self._untold_chars = self.state.revision, 0
             await self._send({"seen": self._told_revision, "frames": len(self._traces)})
             await asyncio.sleep(SEEN_GAP_S)
 
