@@ -5,10 +5,10 @@ import { byId } from "./dom.js";
 const BELOW_PX = 40;
 
 /** @param {{store: import("../store.js").Store, diagram: {times: () => ArrayLike<number>}}} parts
- * @param {number} [count] an earlier place to show instead */
-export function scrollToPlayhead({ store, diagram }, count = store.get().count) {
+ * @param {number} [count] an earlier place to show instead @param {number} [below] px */
+export function scrollToPlayhead({ store, diagram }, count = store.get().count, below = BELOW_PX) {
   const [scroller] = byId("diagram").getElementsByClassName("dg-scroll");
   const [heads] = scroller.getElementsByClassName("dg-heads");
   const height = scroller.clientHeight - heads.clientHeight;
-  scroller.scrollTop = (diagram.times()[count - 1] ?? 0) + BELOW_PX - height;
+  scroller.scrollTop = (diagram.times()[count - 1] ?? 0) + below - height;
 }

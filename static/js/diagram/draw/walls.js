@@ -1,6 +1,6 @@
 /**
  * Draws what a partition has besides its band while it lasts at the playhead: the cut links below the heads,
- * and whether the button of a gap heals it.
+ * whether the button of a gap heals it, and its continuation below the playhead.
  *
  * @typedef {import("./layers.js").Frame} Frame
  * @typedef {import("../layout/layout-types.js").Marks} Marks
@@ -11,14 +11,18 @@
  */
 
 import { restPath } from "./arrows.js";
+import { makeBand, shapeBand } from "./rounds-and-faults.js";
 import { isDrawn } from "../../ui/skip-unchanged.js";
 import { gapAfter, partitionLines } from "../layout/lifelines.js";
-import { linkEnds } from "../layout/walls.js";
+import { linkEnds, sidesOf, wallsOf } from "../layout/walls.js";
 import { partitionsAt } from "../../run/cut-links.js";
 import { realNodes } from "../../run/twins.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
-/** @type {WeakMap<Frame, {heads: Element, receivers: Element}>} */
+/** More than any screen has below the playhead. */
+const AHEAD_PX = 2_000;
+
+/** @type {WeakMap<Frame, {heads: Element, receivers: Element, ahead: Element}>} */
 const known = new WeakMap();
 
 /** @param {Frame} frame */
@@ -26,6 +30,7 @@ function layersOf(frame) {
   const layers = known.get(frame) ?? {
     heads: frame.heads.appendChild(html("div", { class: "dg-head-walls", "aria-hidden": true })),
     receivers: frame.layers.preview.insertAdjacentElement("beforebegin", svg("g", { "aria-hidden": true })) ?? svg("g"),
+    ahead: frame.veil.appendChild(svg("svg", { class: "dg-walls-ahead" })),
   };
   known.set(frame, layers);
   return layers;
@@ -42,6 +47,10 @@ export function drawWalls(frame, marks, view, arrows, eyes) {
   if (!isDrawn(frame.gaps, marks.lanes, JSON.stringify(open))) {
     drawGaps(frame.gaps, marks, open);
     layers.heads.replaceChildren(...open.flatMap((one) => linkEnds(marks.lanes, one)).map(makeLink));
+  }
+  const continued = typeof view.curtain === "number" && !view.spoilers ? open : [];
+  if (!isDrawn(layers.ahead, marks.lanes, JSON.stringify(continued))) {
+    layers.ahead.replaceChildren(...continued.flatMap((one) => makeContinuation(marks, one)));
   }
   drawReceivers(layers.receivers, arrows, eyes);
 }
@@ -69,6 +78,21 @@ function drawGaps(layer, marks, open) {
       /** @type {HTMLElement} */ (button).style.left = `${x}px`;
     },
   );
+}
+
+/** A partition that has just begun has no height yet, so a class that predicts sees it go on over the hidden future.
+ * @param {Marks} marks @param {Partition} partition */
+function makeContinuation({ lanes }, partition) {
+  const band = { key: "", text: "", seq: partition.fromSeq, xs: [], y0: 0, y1: AHEAD_PX };
+  const parts = [
+    { ...band, kind: "cut", sides: sidesOf(lanes, partition) },
+    { ...band, kind: "walls", walls: wallsOf(lanes, partition) },
+  ];
+  return parts.flatMap((part) => {
+    const group = makeBand(part);
+    shapeBand(group, part, { left: lanes.axis, right: lanes.width });
+    return [...group.children];
+  });
 }
 
 /** @param {number[]} ends */
