@@ -1581,6 +1581,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `seats`: the viewers' seats, so that a host can remove somebody. `lost`: how many have pressed
  * "I'm lost". A projector is sent neither `lost` nor `branches`, which may solve an open task.
+ * `away`: the seats of the viewers who have joined and are not connected, such as locked phones.
  *
  * @typedef {object} RoomCrowd
  * @property {number} here
@@ -1588,6 +1589,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomBranch[]} branches
  * @property {number[]} seats
  * @property {number} lost
+ * @property {number[]} away
  */
 
 /**
@@ -1681,7 +1683,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
  * the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
  * since the reveal, the host has shown something else than the result. `scored`: the rules that
- * the players were shown say who wins.
+ * the players were shown say who wins. `computer_traitors`: the titles of the traitors that the
+ * computer plays, if the game is `open`.
  *
  * @typedef {object} RoomGame
  * @property {number} number
@@ -1699,6 +1702,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number[]} votes
  * @property {boolean} moved_on
  * @property {boolean} scored
+ * @property {string[]} computer_traitors
  */
 
 /**

@@ -10,7 +10,14 @@ import { sameRun, splitUntil } from "../text/live-text.js";
 import { differences } from "../text/run-names.js";
 
 /** @type {RoomCrowd} */
-export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [], lost: 0 };
+export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [], lost: 0, away: [] };
+
+/** The students who have joined and are not connected. A worker of the last release does not name them.
+ * @param {RoomCrowd} crowd */
+export const awaySeats = ({ away = [] }) => away;
+
+/** Connected or not. @param {RoomCrowd} crowd */
+export const joinedCount = (crowd) => crowd.here + awaySeats(crowd).length;
 
 /** Who explores for themselves alone says so by a run that the host has shown.
  * @param {RoomCrowd} crowd @param {string} shown what the host shows
@@ -26,22 +33,33 @@ function wordsFor(text, shown) {
   return differences(text, shown).join(" + ") || "other settings";
 }
 
-/** @param {Person[]} people @param {RoomCrowd} crowd */
-export const peoplePresent = (people, { seats }) =>
-  people.filter(({ seat, role }) => role === "viewer" && seats.includes(seat));
+/** The students who have joined, the connected ones first. @param {Person[]} people @param {RoomCrowd} crowd */
+export const peopleJoined = (people, crowd) => [crowd.seats, awaySeats(crowd)].flatMap((seats) =>
+  people.filter(({ seat, role }) => role === "viewer" && seats.includes(seat)));
 
-/** How many do what, in a few words. @param {RoomCrowd} crowd */
-export function crowdWords({ here, exploring }) {
-  if (here === 0) return "nobody has joined yet";
-  if (exploring === 0) return `${students(here)} here`;
-  return `${students(here)} here, ${exploring} exploring`;
+/** How many do what, in a few words. “Here” says that all who have joined are connected.
+ * @param {RoomCrowd} crowd */
+export function crowdWords(crowd) {
+  const { here, exploring } = crowd;
+  const joined = joinedCount(crowd);
+  if (joined === 0) return "nobody has joined yet";
+  const count = joined === here ? `${students(here)} here` : `${students(joined)} joined, ${here || "none"} connected`;
+  return exploring === 0 ? count : `${count}, ${exploring} exploring`;
 }
 
 /** @param {number} count */
 const students = (count) => `${count} ${count === 1 ? "student" : "students"}`;
 
 /** @param {RoomCrowd} crowd */
-export const joinedWords = ({ here }) => `${here || "Nobody"} ${here > 1 ? "have" : "has"} joined`;
+export function joinedWords(crowd) {
+  const joined = joinedCount(crowd);
+  const words = `${joined || "Nobody"} ${joined > 1 ? "have" : "has"} joined`;
+  return joined === crowd.here ? words : `${words}, ${crowd.here || "none"} connected`;
+}
+
+/** The seats of a new game. A worker of the last release would refuse `away`. @param {RoomCrowd} crowd */
+export const playingSeats = (crowd) =>
+  ({ seats: crowd.seats, ...(awaySeats(crowd).length > 0 && { away: awaySeats(crowd) }) });
 
 /** Empty if nobody is lost. @param {RoomCrowd} crowd */
 export const lostWords = ({ lost }) => (lost ? `${students(lost)} ${lost === 1 ? "is" : "are"} lost` : "");

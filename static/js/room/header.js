@@ -1,7 +1,7 @@
 // The strip above the stage in a room: the code of the room, the person's part in it, and what that
 // person can do.
 import { sameRun } from "../text/live-text.js";
-import { crowdWords, exploredRuns, lostWords, NOBODY, offersWords } from "./audience-texts.js";
+import { crowdWords, exploredRuns, joinedCount, lostWords, NOBODY, offersWords } from "./audience-texts.js";
 import { isOpen, isPlayed } from "./state.js";
 import { button, byId, el, focused, icon, set, setText } from "../ui/dom.js";
 import { fillChanged } from "../ui/refill.js";
@@ -67,7 +67,7 @@ export function createRoomHeader(hands) {
     // The pressed button may be gone: the focus stays here, so the key does not press another one.
     if (reached && !buttons.contains(focused())) words.focus();
     if (place.mode !== "host") return;
-    setText(byId("room-count"), crowdWords(place.crowd));
+    setText(byId("room-count"), place.crowd === NOBODY ? "" : crowdWords(place.crowd));
     setText(byId("room-lost-count"), place.over ? "" : lostWords(place.crowd));
   }
   return { draw };
@@ -85,8 +85,7 @@ function wordsOf({ over, me, link, mode, exploring, crowd, state, stalled }) {
   if (!me) return "Joining…";
   if (link !== "open") return "The connection is lost. Coming back…";
   if (mode === "host") {
-    // A game with another protocol loads every page again, so for a moment nobody is here.
-    if (isPlayed(state)) return crowd.here ? `The game is on: ${crowdWords(crowd)}` : "The game is on";
+    if (isPlayed(state)) return joinedCount(crowd) ? `The game is on: ${crowdWords(crowd)}` : "The game is on";
     if (crowd === NOBODY) return "Joining…"; // the server has not sent its count yet
     return me.role === "cohost" ? `You are co-teacher: ${crowdWords(crowd)}` : crowdWords(crowd);
   }

@@ -5,6 +5,7 @@ import { sameSettings } from "../player/live.js";
 import { withChanges } from "../player/undo-history.js";
 import { joinUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
+import { joinedCount, NOBODY } from "./audience-texts.js";
 import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
@@ -12,8 +13,10 @@ import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 
 const REPAIR = /^(recover:|wipe:|heal@|clock:[^:]+:100@|traitor:[^:]+:person@)/;
 
-/** A lesson has its own questions. @param {Pick<import("./types.js").Place, "state" | "crowd">} place */
-export const wantsHold = ({ state, crowd }) => Boolean(state?.holds && !state.lesson && crowd.here > 0);
+/** Students whose phones sleep still see the projector. Until the server has counted them, there may be some.
+ * A lesson has its own questions. @param {Pick<import("./types.js").Place, "state" | "crowd">} place */
+export const wantsHold = ({ state, crowd }) =>
+  Boolean(state?.holds && !state.lesson && (crowd === NOBODY || joinedCount(crowd) > 0));
 
 /** @param {Pick<import("./types.js").Stage, "store" | "session" | "playback">} stage
  * @param {() => boolean} isWanted whether a fault begins a hold now @returns {Hold} */

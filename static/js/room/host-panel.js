@@ -1,5 +1,5 @@
-// The host's panel: how to join, who is here, what they would like to show, and closing the room.
-import { crowdWords, exploredRuns, peoplePresent, peopleText } from "./audience-texts.js";
+// The host's panel: how to join, who has joined, what they would like to show, and closing the room.
+import { awaySeats, crowdWords, exploredRuns, joinedCount, peopleJoined, peopleText } from "./audience-texts.js";
 import { countAtDifference } from "./class-positions.js";
 import { createSaveResults } from "./polls/save-results.js";
 import { sameRun } from "../text/live-text.js";
@@ -75,7 +75,7 @@ export function createHostPanel(parts) {
   // The tab “Class” has this sentence while there is no question, game or lesson.
   byId("class-panel").querySelector(".class-empty")?.replaceChildren(
     "Your questions, the traitor game and tours appear here. Start them in the bar at the top.");
-  byId("room-delete").addEventListener("click", () => confirmThen(deleting(place.crowd), () => {
+  byId("room-delete").addEventListener("click", () => confirmThen(deleting(joinedCount(place.crowd)), () => {
     socket.command({ delete: true });
     dialog.close();
   }));
@@ -105,7 +105,7 @@ export function createHostPanel(parts) {
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));
     setText(byId("room-crowd"), crowdWords(crowd));
     drawOffers(now);
-    fill(byId("room-people"), ...peoplePresent(people, crowd).map((one) => line(one, host)));
+    fill(byId("room-people"), ...peopleJoined(people, crowd).map((one) => line(one, host)));
   }
 
   /** @param {Place} now */
@@ -138,9 +138,10 @@ export function createHostPanel(parts) {
   /** @param {Person} person @param {boolean} host */
   function line(person, host) {
     const { seat, name } = person;
+    const isAway = awaySeats(place.crowd).includes(seat);
     return el("li", {},
-      el("span", {}, name),
-      host && button({ class: SMALL, "data-key": `host ${seat}`, "aria-haspopup": "dialog",
+      el("span", {}, name, isAway && el("span", { class: "muted small" }, " not connected")),
+      host && !isAway && button({ class: SMALL, "data-key": `host ${seat}`, "aria-haspopup": "dialog",
         "aria-label": `Make teacher: ${name}` }, () => promote(person), "Make teacher…"),
       button({ class: SMALL, "data-key": `out ${seat}`, "aria-haspopup": "dialog",
         "aria-label": `Remove ${name}` }, () => remove(person), "Remove"));
@@ -152,6 +153,8 @@ export function createHostPanel(parts) {
     open: () => {
       show(byId("room-link-row"), false);
       setText(byId("room-copied"), "");
+      // The page learns names when students connect.
+      if (awaySeats(place.crowd).length > 0) socket.command({ people: true });
       dialog.showModal();
       draw(place);
     },
@@ -164,10 +167,10 @@ export function createHostPanel(parts) {
   };
 }
 
-/** @param {Place["crowd"]} crowd @returns {import("../ui/confirm-dialog.js").Asking} */
-const deleting = ({ here }) => ({
+/** @param {number} joined @returns {import("../ui/confirm-dialog.js").Asking} */
+const deleting = (joined) => ({
   title: "Delete this class?",
-  text: `${here === 1 ? "1 person is" : `${here} people are`} sent out. The run, the questions`
+  text: `${joined === 1 ? "1 person is" : `${joined} people are`} sent out. The run, the questions`
     + " and their results are deleted for everybody and cannot be restored.",
   act: "Delete the class", stay: "Keep the class",
 });

@@ -1,6 +1,6 @@
 // The lobby, on the host's page and the projector: the code, the QR code and who has joined. If the
 // class was opened for the traitor game, it also has the rules, and its button starts the game.
-import { joinedWords, peoplePresent } from "./audience-texts.js";
+import { joinedCount, joinedWords, peopleJoined, playingSeats } from "./audience-texts.js";
 import { gameRules } from "./game/rules.js";
 import { keptTraitorCount } from "./hosted-room.js";
 import { byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
@@ -22,9 +22,9 @@ export function createLobby({ place, socket }, projectorLink) {
   }
 
   function startGame() {
-    const { seats } = place.crowd;
     const timeout = inputById("lobby-untimed").checked ? 0 : MOVE_SECONDS;
-    if (seats.length > 0) socket.command({ play: { seats, timeout, traitors: keptTraitorCount() } });
+    const play = { ...playingSeats(place.crowd), timeout, traitors: keptTraitorCount() };
+    if (joinedCount(place.crowd) > 0) socket.command({ play });
   }
 
   if (host) {
@@ -41,7 +41,7 @@ export function createLobby({ place, socket }, projectorLink) {
 
   /** @param {boolean} game */
   function drawButtons(game) {
-    const waits = game && place.crowd.seats.length === 0;
+    const waits = game && joinedCount(place.crowd) === 0;
     setText(byId("lobby-begin"), waits ? "Waiting for players…" : game ? "Start the game" : "Begin");
     set(byId("lobby-begin"), { "aria-disabled": String(waits) });
     set(byId("lobby-screen"), { href: projectorLink() });
@@ -59,7 +59,7 @@ export function createLobby({ place, socket }, projectorLink) {
     show(byId("lobby-game"), state.rules);
     const joined = me?.role === "viewer" ? "" : joinedWords(crowd);
     setText(byId("lobby-count"), link === "open" ? joined : "Reconnecting…");
-    const latest = peoplePresent(people, crowd).sort((a, b) => b.seat - a.seat).slice(0, NAMES_SHOWN);
+    const latest = peopleJoined(people, crowd).sort((a, b) => b.seat - a.seat).slice(0, NAMES_SHOWN);
     return fill(byId("lobby-names"), ...latest.map(({ name }) => el("li", {}, name)));
   }
   return { draw };

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, mock, test } from "node:test";
 
 import { memoryHistory } from "../../../static/js/player/undo-history.js";
 import { PACE } from "../../../static/js/player/playback.js";
-import { crowdWords, exploredRuns, peoplePresent } from "../../../static/js/room/audience-texts.js";
+import { crowdWords, exploredRuns, joinedWords, peopleJoined } from "../../../static/js/room/audience-texts.js";
 import { updateFor } from "../../../static/js/room/lead-and-follow.js";
 import { changedByOthers } from "../../../static/js/room/enter-room.js";
 import { createRoomSocket } from "../../../static/js/room/socket.js";
@@ -120,9 +120,13 @@ test("equal runs are one line, and a run that everybody knows is nobody's", () =
     [{ text: "x/?n=3&do=drop:1~2.Vote", count: 2, words: "drop Vote 1→2" }]);
   assert.equal(crowdWords(crowd), "5 students here, 4 exploring");
   assert.equal(crowdWords({ ...crowd, here: 0 }), "nobody has joined yet");
+  assert.equal(crowdWords({ ...crowd, away: [8] }), "6 students joined, 5 connected, 4 exploring");
+  assert.equal(crowdWords({ ...crowd, here: 0, exploring: 0, away: [8] }), "1 student joined, none connected");
+  assert.equal(joinedWords({ ...crowd, away: [] }), "5 have joined");
+  assert.equal(joinedWords({ ...crowd, here: 1, away: [8] }), "2 have joined, 1 connected");
   const people = [1, 2, 3].map((seat) =>
     ({ seat, name: "", role: /** @type {"host" | "viewer"} */ (seat === 1 ? "host" : "viewer") }));
-  assert.deepEqual(peoplePresent(people, crowd).map(({ seat }) => seat), [2]);
+  assert.deepEqual(peopleJoined(people, crowd).map(({ seat }) => seat), [2]);
 });
 
 test("secrets come from behind the #, and only so many rooms are remembered", () => {

@@ -1,7 +1,7 @@
 """Counts the viewers of a room over all processes, their votes and solutions, for its hosts.
 
 Each process writes the number of its own viewers to the database. Processes with a host add them
-up. The numbers may be a second old; nothing depends on them.
+up, and read from the stored seats who else has joined. The numbers may be a second old.
 """
 
 from __future__ import annotations
@@ -17,7 +17,8 @@ from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.poll_shapes import ROUNDS, RoomPoll
-from playground.features.rooms.model.presence import NOBODY, RoomCrowd, add_up
+from playground.features.rooms.model.presence import NOBODY, RoomCrowd, add_up, with_away
+from playground.features.rooms.model.state import Seated
 from playground.features.rooms.storage import lessons, store, votes
 from playground.infrastructure.database.refusals import Busy
 
@@ -31,6 +32,7 @@ class PresenceCounter:
         self.hub = hub
         self.worker = secrets.token_hex(8)
         self.written: dict[int, tuple[RoomCrowd, float]] = {}
+        self.seats: dict[store.RoomRow, list[Seated]] = {}  # of the rooms with a host here
 
     async def keep(self) -> None:
         """Count every second, for as long as the process lives."""
@@ -69,13 +71,23 @@ class PresenceCounter:
         self.written = fresh
 
     async def _read(self, rooms: list[LiveRoom]) -> None:
+        self.seats = {room.row: self.seats.get(room.row, []) for room in rooms}
         if not rooms:
             return
+        await self._read_new_seats()
         oldest = int(time() - room_limits.census_stale_seconds)
         found = await self.hub.database.run(store.crowds, [room.row.id for room in rooms], oldest)
         for room in rooms:
             bodies = found.get(room.row.id, [])
-            room.counted(add_up(msgspec.json.decode(body, type=RoomCrowd) for body in bodies))
+            crowd = add_up(msgspec.json.decode(body, type=RoomCrowd) for body in bodies)
+            room.counted(with_away(crowd, self.seats[room.row], room.state))
+
+    async def _read_new_seats(self) -> None:
+        """Seats are stored in the order of their numbers and never change, so each is read once."""
+        known = {row.id: seats[-1].number if seats else 0 for row, seats in self.seats.items()}
+        found = await self.hub.database.run(store.seats_after, known)
+        for row, seats in self.seats.items():
+            seats.extend(found[row.id])
 
     async def _count_votes(self, rooms: list[LiveRoom]) -> None:
         """Once a second at most, however many people vote in it."""

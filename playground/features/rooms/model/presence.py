@@ -10,8 +10,10 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from playground.features.rooms.model import room_limits
+from playground.features.rooms.model.state import RoomState, Seated
 
 
 class RoomBranch(Struct, frozen=True):
@@ -27,6 +29,7 @@ class RoomCrowd(Struct, frozen=True):
 
     `seats`: the viewers' seats, so that a host can remove somebody. `lost`: how many have pressed
     "I'm lost". A projector is sent neither `lost` nor `branches`, which may solve an open task.
+    `away`: the seats of the viewers who have joined and are not connected, such as locked phones.
     """
 
     here: int = 0
@@ -34,6 +37,7 @@ class RoomCrowd(Struct, frozen=True):
     branches: list[RoomBranch] = []
     seats: list[int] = []
     lost: int = 0
+    away: list[int] = []
 
 
 NOBODY: Final = RoomCrowd()
@@ -57,6 +61,12 @@ def add_up(crowds: Iterable[RoomCrowd]) -> RoomCrowd:
     exploring = min(len(seats), sum(one.exploring for one in some))
     lost = min(len(seats), sum(one.lost for one in some))
     return RoomCrowd(len(seats), exploring, _branches(groups), seats, lost)
+
+
+def with_away(crowd: RoomCrowd, seats: Iterable[Seated], state: RoomState) -> RoomCrowd:
+    """The crowd with those of the room's seats that are viewers by now and not connected."""
+    joined = {seat.number for seat in seats if state.kind_of(seat) == "viewer"}
+    return replace(crowd, away=sorted(joined.difference(crowd.seats, state.removed)))
 
 
 def _branches(groups: Counter[str]) -> list[RoomBranch]:

@@ -220,6 +220,16 @@ def seat(room: int, number: int) -> StoredSeat | None:
     return StoredSeat(seated, found.name, found.token_hash)
 
 
+def seats_after(numbers: Mapping[int, int]) -> dict[int, list[Seated]]:
+    """For each room id the seats after this number, in order. `creator` is not looked up."""
+    found: dict[int, list[Seated]] = {room: [] for room in numbers}
+    wanted = reduce(or_, (Q(room_id=r, number__gt=n) for r, n in numbers.items()))
+    rows = Seat.objects.filter(wanted).order_by("room_id", "number")
+    for room, number, kind, taken in rows.values_list("room_id", "number", "kind", "since"):
+        found[room].append(Seated(number, cast(Kind, kind), taken))
+    return found
+
+
 def creators(room: int) -> tuple[int, ...]:
     """The seats of the person who created the room: those taken with the host's link while nobody
     else was host.

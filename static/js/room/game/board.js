@@ -4,8 +4,9 @@ import { endingOf } from "./ending.js";
 import { lieList } from "./slide.js";
 import { headlineText, nodesForLatecomers, outcomeText, phaseOf, slipsWords, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
-import { accusationText } from "./vote-text.js";
+import { accusationProgress, accusationText } from "./vote-text.js";
 import { isEverybody } from "../polls/status-texts.js";
+import { realNodes } from "../../run/twins.js";
 import { confirmThen } from "../../ui/confirm-dialog.js";
 import { button, el, fill, set } from "../../ui/dom.js";
 import { fillChanged } from "../../ui/refill.js";
@@ -21,7 +22,8 @@ import { fillChanged } from "../../ui/refill.js";
  * @property {() => void} replay
  * @property {() => void} end
  * @property {(places: {seat: number, node: string}[]) => void} cast
- * @property {() => number[]} here the seats of those who are there
+ * @property {() => number[]} here the seats of the connected students
+ * @property {() => number[]} away the seats of the other students
  */
 
 const SMALL = "button button-small";
@@ -49,7 +51,7 @@ export function createBoard(lead) {
       (Boolean(lead) || game.players.length <= 8) && cast(game),
       lead && game.open && game.lies && peekButton(game, () => draw(game, trace, progress)),
     ]));
-    fill(foot, ...(lead ? hands(game, lead) : []));
+    fill(foot, ...(lead ? hands(game, lead, trace) : []));
     set(root, { "data-unmasked": game.unmasked });
   }
 
@@ -63,10 +65,12 @@ export function createBoard(lead) {
           el("span", { class: "muted" }, accusationText(suspect, game.suspects))),
         told && one.traitor && el("span", { class: "game-traitor" }, "traitor"),
         told && one.slips > 0 && el("span", { class: "muted small" }, `${one.slips} wrong`),
-        one.thinking && el("span", { class: "muted small" }, "thinks…"),
+        one.thinking && el("span", { class: "muted small" }, lead?.away().includes(one.seats[0]) ? "not connected" : "thinks…"),
         lead && one.thinking && button({ class: SMALL, "data-key": `nudge ${one.node}`,
           "aria-label": `Play for them: ${one.title}` },
-        () => confirmThen(nudging([one]), () => lead.nudge(one.node)), "Play for them"))));
+        () => confirmThen(nudging([one]), () => lead.nudge(one.node)), "Play for them"))),
+      ...(told ? game.computer_traitors ?? [] : []).map((title) => el("li", {},
+        el("strong", {}, title), " the computer", el("span", { class: "game-traitor" }, "traitor"))));
   }
 
   /** Apart from the buttons that the class notices. @param {Game} game @param {() => void} redraw */
@@ -81,8 +85,8 @@ export function createBoard(lead) {
       " Only on this screen.");
   }
 
-  /** @param {Game} game @param {Lead} hand */
-  function hands(game, hand) {
+  /** @param {Game} game @param {Lead} hand @param {import("../../types.js").Trace} trace */
+  function hands(game, hand, { header }) {
     const phase = phaseOf(game);
     if (phase === "result") {
       return [button({ class: MAIN, "data-key": "end" }, hand.end, "Back to my run"),
@@ -90,9 +94,10 @@ export function createBoard(lead) {
     }
     const revealIsNext = game.over && phase !== "accuse";
     const waits = game.players.filter((one) => one.thinking);
-    const late = nodesForLatecomers(game, hand.here());
+    const late = nodesForLatecomers(game, hand.here(), realNodes(header));
     return [
-      phase === "accuse" && button({ class: MAIN, "data-key": "vote" }, hand.openVote, "Show the accusations and vote"),
+      phase === "accuse" && button({ class: MAIN, "data-key": "vote" }, hand.openVote,
+        accusationProgress(game) ? "Show the accusations and vote" : "Start the vote"),
       button({ class: revealIsNext ? MAIN : SMALL, "data-key": "unmask" },
         // The second click of a double click on the button before this one must not end the vote.
         () => confirmThen(revealIsNext ? REVEALING : REVEALING_EARLY, hand.unmask), game.lies ? "Reveal the traitor" : "Reveal the run"),

@@ -6,6 +6,7 @@ import { gameSlide, rulesSlide } from "./slide.js";
 import { phaseOf } from "./text.js";
 import { createBallot } from "./traitor-vote.js";
 import { accusationProgress } from "./vote-text.js";
+import { awaySeats, joinedCount } from "../audience-texts.js";
 import { createClock } from "../polls/countdown.js";
 import { votedWords } from "../polls/status-texts.js";
 import { fitText } from "../../ui/fit-text.js";
@@ -39,6 +40,7 @@ export function createGame({ stage, place, socket, reins }) {
     end: () => socket.command({ endgame: true }),
     cast: (places) => places.forEach((cast) => socket.command({ cast })),
     here: () => place.crowd.seats,
+    away: () => awaySeats(place.crowd),
   } : null);
   const card = createCard((at, words) => socket.command({ act: { at, words } }), (accuse) => socket.command({ accuse }));
   const ballot = createBallot({ place, socket });
@@ -73,7 +75,8 @@ export function createGame({ stage, place, socket, reins }) {
     if (phase !== "vote") return phase === "accuse" ? accusationProgress(game) : null;
     const { poll } = place.told;
     const done = poll?.question === game.question ? poll.voted : 0;
-    return { done, of: place.crowd.here, text: votedWords(done, place.crowd.here) };
+    const of = joinedCount(place.crowd);
+    return { done, of, text: votedWords(done, of) };
   }
 
   /** @param {Game | null} game */

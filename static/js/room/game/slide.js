@@ -4,7 +4,7 @@ import { endingOf } from "./ending.js";
 import { gameRules } from "./rules.js";
 import { castOf, headlineText, lieTexts, outcomeText, phaseOf, whoPlays } from "./text.js";
 import { suspectList } from "./traitor-vote.js";
-import { QUOTED } from "./vote-text.js";
+import { accusationProgress, hasAccusations, voteNotes } from "./vote-text.js";
 import { el } from "../../ui/dom.js";
 
 /** @typedef {import("./text.js").Game} Game */
@@ -38,10 +38,12 @@ export function gameSlide(game, trace) {
         side: playerList(game, trace),
       };
     case "accuse":
+      if (!accusationProgress(game)) return { headline, explanation: "No player has received a message, so nobody accuses." };
       return { headline, explanation: [el("b", {}, "Choose on your phone."), " All accusations appear at the same time."] };
     case "vote":
       return {
-        headline, explanation: [el("b", {}, "Vote now."), ` The arrows show who accuses whom. ${QUOTED}`],
+        headline,
+        explanation: [el("b", {}, "Vote now."), hasAccusations(game) && " The arrows show who accuses whom.", ` ${voteNotes(game)}`],
         picture: accusationPicture(game.suspects), side: suspectList(game),
       };
     default:

@@ -3,8 +3,9 @@
 import { whyNoSuchFault } from "../../interventions/intervention.js";
 import { realNodes } from "../../run/twins.js";
 import { formatValue } from "../../text/format.js";
+import { awaySeats, joinedCount, playingSeats } from "../audience-texts.js";
 import { gameRules } from "./rules.js";
-import { castText } from "./text.js";
+import { awayText, castText } from "./text.js";
 import { button, byId, el, fill, setText } from "../../ui/dom.js";
 import { closeButton } from "../../ui/modal.js";
 
@@ -45,10 +46,11 @@ export function createGameSetup({ stage, place, socket }) {
   setInterval(() => root.open && recount(), RECOUNT_MS);
 
   function recount() {
-    const { here } = place.crowd;
+    const joined = joinedCount(place.crowd);
     const nodes = playsGenerals ? GENERALS.nodes : realNodes(stage.store.get().trace.header).length;
-    setText(note, here === 0 ? "Nobody has joined yet. The game needs at least one student." : castText(here, nodes));
-    start.toggleAttribute("disabled", here === 0 || !(playsGenerals || playersCanLie));
+    setText(note, joined === 0 ? "Nobody has joined yet. The game needs at least one student."
+      : `${castText(joined, nodes)} ${awayText(awaySeats(place.crowd).length)}`.trim());
+    start.toggleAttribute("disabled", joined === 0 || !(playsGenerals || playersCanLie));
   }
 
   /** @param {FormData} data */
@@ -56,7 +58,7 @@ export function createGameSetup({ stage, place, socket }) {
     const who = String(data.get("who") ?? BY_CHANCE);
     const chance = who.startsWith(BY_CHANCE);
     socket.command({ play: {
-      seats: place.crowd.seats, timeout: Number(data.get("timeout")), blind: data.has("blind"),
+      ...playingSeats(place.crowd), timeout: Number(data.get("timeout")), blind: data.has("blind"),
       traitors: chance ? Number(who.slice(BY_CHANCE.length)) : 0, who: chance ? [] : [who],
       ...(playsGenerals && { scenario: `${GENERALS.slug}/?${GENERALS.query}` }),
     } });

@@ -25,6 +25,13 @@ export function castText(people, nodes) {
   return left === 0 ? players : `${players} The computer plays the other ${left === 1 ? "node" : `${left} nodes`}.`;
 }
 
+/** Empty if all are connected. @param {number} away students who have joined and are not connected */
+export function awayText(away) {
+  if (away === 0) return "";
+  const who = away === 1 ? "1 student has joined but is" : `${away} students have joined but are`;
+  return `${who} not connected. Such students play too, unless you remove them under “Code and students”.`;
+}
+
 /** Who plays a node: whose turn it is, and how many more. @param {Player} player */
 export function whoPlays({ names: [first, ...more] }) {
   if (!first) return "nobody plays it";
@@ -75,10 +82,13 @@ export function slipsWords(players) {
   return `${listed(titles)} tried ${plural(slips, "move", "moves")} that the protocol does not allow.`;
 }
 
-/** Who came later and plays nothing yet, each with the node that the fewest play.
- * @param {Game} game @param {number[]} seats who is here @returns {{seat: number, node: string}[]} */
-export function nodesForLatecomers({ players }, seats) {
+/** Who came later and plays nothing yet, each with the node that the fewest play. The game waits for a node
+ * whose player was removed, so that comes before the computer's.
+ * @param {Game} game @param {number[]} seats who is connected @param {{id: string}[]} nodes of the run
+ * @returns {{seat: number, node: string}[]} */
+export function nodesForLatecomers({ players }, seats, nodes) {
   const sizes = new Map(players.map((one) => [one.node, one.seats.length]));
+  for (const { id } of nodes) sizes.set(id, sizes.get(id) ?? 0);
   const taken = new Set(players.flatMap((one) => one.seats));
   return seats.filter((seat) => !taken.has(seat)).map((seat) => {
     const [node = "", size = 0] = [...sizes].reduce((least, one) => (one[1] < least[1] ? one : least));

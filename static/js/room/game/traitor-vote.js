@@ -1,5 +1,5 @@
 // The options of the vote on the traitor: a list for the host and the projector, a ballot for students.
-import { QUOTED, voteOptions } from "./vote-text.js";
+import { voteNotes, voteOptions } from "./vote-text.js";
 import { letter, votesWords } from "../polls/status-texts.js";
 import { button, el, setText } from "../../ui/dom.js";
 import { fillChanged } from "../../ui/refill.js";
@@ -18,9 +18,10 @@ export const suspectList = (game) => el("ol", { class: "choices game-votes" },
  * @param {Pick<import("../types.js").Parts, "place" | "socket">} parts */
 export function createBallot({ place, socket }) {
   const status = el("p", { role: "status" });
+  const notes = el("p", { class: "small muted" });
   const options = el("div", { class: "game-ask", role: "group", "aria-labelledby": "game-title" });
   const root = el("div", { class: "game-card" }, el("h2", { id: "game-title", tabindex: -1 }, "Who is the traitor?"),
-    el("p", { class: "small muted" }, QUOTED), status, options);
+    notes, status, options);
   let requestedFor = 0;
   let votedAt = 0;
 
@@ -37,6 +38,7 @@ export function createBallot({ place, socket }) {
     if (requestedFor !== game.question) socket.command({ ballot: true });
     requestedFor = game.question;
     const { ballot } = place.told;
+    setText(notes, voteNotes(game));
     const all = voteOptions(game);
     const chosen = ballot?.question === game.question ? all[ballot.chosen[0] ?? -1] : undefined;
     setText(status, chosen ? `Your vote: ${chosen.title}. You can change it.` : "Vote now.");

@@ -6,6 +6,13 @@ import { whoPlays } from "./text.js";
 
 export const QUOTED = "The vote quotes only the first message that each node sent.";
 
+/** What voters must know. @param {Game} game */
+export const voteNotes = ({ suspects, players }) =>
+  (suspects.length > players.length ? `The computer can be a traitor too. ${QUOTED}` : QUOTED);
+
+/** @param {Game} game */
+export const hasAccusations = ({ suspects }) => suspects.some(({ accuses }) => accuses);
+
 /** @param {Suspect} suspect */
 export const reportText = ({ report }) => (report ? `“${report}”` : "No report");
 

@@ -1,4 +1,5 @@
 // What everybody sees of a lesson's step, in the panel and on the projector.
+import { joinedCount } from "../audience-texts.js";
 import { votesWords } from "../polls/status-texts.js";
 import { drawLabelled, drawParagraphs } from "../../lesson/spans.js";
 import { countFaults } from "../../text/fault-counts.js";
@@ -19,7 +20,7 @@ export const stepLabel = ({ position: { step, steps } }) =>
 export function taskProgress({ task, exercise, position }, { told: { poll }, crowd }) {
   if (!task && !exercise) return null;
   const done = poll?.question === position.since ? poll.voted : 0;
-  const of = Math.max(done, crowd.here);
+  const of = Math.max(done, joinedCount(crowd));
   return { done, of, text: `${done} of ${of} solved it` };
 }
 

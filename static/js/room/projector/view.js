@@ -1,7 +1,7 @@
 // What the projector view adds to the layout of Present: the slide of a question, a game or a lesson,
 // and how to join.
 import { LAYERS, SLIDE_EVENT } from "./slide.js";
-import { crowdWords } from "../audience-texts.js";
+import { crowdWords, NOBODY } from "../audience-texts.js";
 import { nodesFit } from "../../present/scaling.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 import { fitText } from "../../ui/fit-text.js";
@@ -48,7 +48,7 @@ export function createProjector(place) {
   /** @param {Slide["progress"]} progress */
   function drawProgress(progress) {
     // Without the secret in its link, the projector is not told who is here.
-    const informed = place.me && place.me.role !== "viewer";
+    const informed = place.me && place.me.role !== "viewer" && place.crowd !== NOBODY;
     setText(byId("room-count"), informed ? progress?.text ?? crowdWords({ ...place.crowd, exploring: 0 }) : "");
     set(byId("projector-progress"), { hidden: !informed || !progress, value: progress?.done, max: progress?.of || 1 });
   }

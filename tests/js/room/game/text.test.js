@@ -105,9 +105,15 @@ test("an answer is a choice for each receiver", () => {
 
 test("who comes later plays with the fewest", () => {
   const some = game({ players: [player({ node: "0", seats: [2, 3] }), player({ node: "1", seats: [4] })] });
-  assert.deepEqual(nodesForLatecomers(some, [2, 3, 4, 5, 6, 7]),
+  assert.deepEqual(nodesForLatecomers(some, [2, 3, 4, 5, 6, 7], []),
     [{ seat: 5, node: "1" }, { seat: 6, node: "0" }, { seat: 7, node: "1" }]);
-  assert.deepEqual(nodesForLatecomers(some, [3]), []);
+  assert.deepEqual(nodesForLatecomers(some, [3], []), []);
+});
+
+test("latecomers get a node without a player, then the computer's nodes, and only then share", () => {
+  const some = game({ players: [player({ node: "0", seats: [2] }), player({ node: "2", seats: [] })] });
+  const places = nodesForLatecomers(some, [2, 3, 4, 5, 6], [..."0123"].map((id) => ({ id })));
+  assert.deepEqual(places.map(({ node }) => node), ["2", "1", "3", "0"]);
 });
 
 test("a slip is told to whoever made it", () => {

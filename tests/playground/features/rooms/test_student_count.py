@@ -1,6 +1,6 @@
 """The host's count of students follows people, not sockets."""
 
-from tests.support.rooms.room_client import Person, new_room, people
+from tests.support.rooms.room_client import Person, new_room, people, projector_secret
 from tests.support.serving import Site
 
 
@@ -20,3 +20,24 @@ async def test_two_tabs_count_once_and_a_phone_without_signal_stops_counting(sit
             await host.until(lambda: host.crowd["here"] == 1, 30)
             transport.abort()
             assert not tab.closes
+
+
+async def test_students_who_have_joined_count_at_another_worker_and_after_its_restart(
+    two_workers: list[Site],
+):
+    first, second = two_workers
+    room = await new_room(first.url)
+    phones = [Person([second.url], room["code"]) for _ in range(3)]
+    screen = Person([second.url], room["code"], secret=await projector_secret(first.url, room))
+    async with people(screen, *phones):
+        stays, removed, heir = (one.welcome["seat"] for one in phones)
+    first.kill()
+    first.start()
+    host = Person([first.url], room["code"], secret=room["host"])
+    async with people(host):
+        await host.until(lambda: host.crowd.get("away") == sorted([stays, removed, heir]))
+        await host.do(unseat=removed)
+        await host.do(handover=heir)
+        await host.until(lambda: host.crowd["away"] == [stays])
+        async with people(Person([second.url], room["code"], token=phones[0].token)):
+            await host.until(lambda: (host.crowd["seats"], host.crowd["away"]) == ([stays], []))

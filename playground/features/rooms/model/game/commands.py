@@ -23,7 +23,7 @@ def decide(
         case "act":
             return "act", game_moves.act(play, seat, wanted)
         case "cast":
-            return "cast", node_assignment.assign_node(play, wanted)
+            return node_assignment.assign_node(play, wanted)
         case "nudge":
             return "late", game_moves.act_by_rule_now(play, wanted)
         case "accuse":

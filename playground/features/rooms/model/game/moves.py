@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from playground.features.rooms.model.game.computer_lies import with_computer_lies
 from playground.features.rooms.model.game.shapes import RoomAct
 from playground.features.rooms.model.game.state import (
     NO_GAME,
@@ -13,6 +14,7 @@ from playground.features.rooms.model.game.state import (
 )
 from protocols import errors, playing
 from protocols.cards import Words
+from protocols.playing import Game
 
 TRIES: Final = 2
 """wrong answers after which the rule acts"""
@@ -32,12 +34,12 @@ def act(play: GameState | None, seat: int, wanted: RoomAct) -> dict[str, Any]:
     found = playing.act(play.game, turn, words)
     about: dict[str, Any] = {"node": node, "slip": not found.right, "settled": [], "told": {}}
     if found.right:
-        return {**about, "settled": [(node, turn.at)], **progress_of(found.game)}
+        return {**about, "settled": [(node, turn.at)], **_progress(play, found.game)}
     about["told"] = {node: list(turn.why)}
     if play.missed.get(node, 0) + 1 < TRIES:
         return {**about, **progress_of(found.game)}
     settled = playing.settle(play.game, node, turn.at)
-    return {**about, "settled": [(node, turn.at)], **progress_of(settled)}
+    return {**about, "settled": [(node, turn.at)], **_progress(play, settled)}
 
 
 def act_by_rule(play: GameState | None, at: int, only: str = "") -> dict[str, Any] | None:
@@ -54,7 +56,7 @@ def act_by_rule(play: GameState | None, at: int, only: str = "") -> dict[str, An
         game = playing.settle(game, node, at)
     told = {node: list(turn.why) for node, turn in turns.items()}
     settled = [(node, at) for node in turns]
-    return {"slip": False, "told": told, "settled": settled, **progress_of(game)}
+    return {"slip": False, "told": told, "settled": settled, **_progress(play, game)}
 
 
 def act_by_rule_now(play: GameState | None, node: str) -> dict[str, Any]:
@@ -64,3 +66,7 @@ def act_by_rule_now(play: GameState | None, node: str) -> dict[str, Any]:
     if found is None:
         raise errors.NotEnabled("Nobody has to act there now.", "It went on already.")
     return found
+
+
+def _progress(play: GameState, game: Game) -> dict[str, Any]:
+    return progress_of(with_computer_lies(game, play.luck))

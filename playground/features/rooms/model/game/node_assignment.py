@@ -5,32 +5,43 @@ from __future__ import annotations
 from random import Random
 from typing import Any
 
+from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.shapes import RoomCast, RoomPlay
-from playground.features.rooms.model.game.state import (
-    NO_GAME,
-    GameState,
-)
+from playground.features.rooms.model.game.state import NO_GAME, GameState, frontier_of
 from protocols import Scenario, errors
 
 
 def hand_out_nodes(
     base: Scenario, wanted: RoomPlay, luck: Random
 ) -> tuple[dict[str, list[int]], list[str]]:
-    """The seats that play each node of a new game, and its traitors. Raises NotEnabled."""
+    """The seats that play each node of a new game, and its traitors. Raises NotEnabled.
+
+    Students who are away may never come back, so they get the last nodes and the last turns; the
+    seat that joined first is last of all. The traitors are drawn from all nodes, played or not.
+    """
     nodes = list(base.protocol.places)
-    seats = luck.sample(wanted.seats, len(wanted.seats))
+    away = sorted(set(wanted.away) - set(wanted.seats), reverse=True)
+    seats = [*luck.sample(wanted.seats, len(wanted.seats)), *away][: room_limits.players_max]
     cast = {n: seats[i :: len(nodes)] for i, n in enumerate(nodes) if seats[i :: len(nodes)]}
     if not cast:
         raise errors.NotEnabled("Nobody is here to play.", "Wait until somebody has joined.")
-    liars = wanted.who or luck.sample(list(cast), min(wanted.traitors, len(cast)))
+    liars = wanted.who or luck.sample(nodes, min(wanted.traitors, len(nodes)))
     return cast, liars
 
 
-def assign_node(play: GameState | None, wanted: RoomCast) -> dict[str, Any]:
-    """The change that gives this seat a node to play, or none. Raises NotEnabled."""
+def assign_node(play: GameState | None, wanted: RoomCast) -> tuple[str, dict[str, Any]]:
+    """The kind and body of the change that gives this seat a node to play, or none.
+
+    If the computer has played the node, its `moves` so far (ticks) stand. Raises NotEnabled.
+    """
     if play is None or play.unmasked:
         raise NO_GAME
-    if wanted.node and wanted.node not in play.cast:
-        known = ", ".join(play.cast)
-        raise errors.NotEnabled("Nobody plays that node in this game.", f"Played: {known}.")
-    return {"seat": wanted.seat, "node": wanted.node}
+    body = {"seat": wanted.seat, "node": wanted.node}
+    if not wanted.node or wanted.node in play.cast:
+        return "cast", body
+    if wanted.node not in play.game.titles:
+        known = ", ".join(play.game.titles)
+        raise errors.NotEnabled("This game has no such node.", f"Its nodes: {known}.")
+    front = frontier_of(play.game)
+    moves = {event.at for event in front.run.events[: front.shown] if event.node == wanted.node}
+    return "takeover", {**body, "moves": sorted(moves)}

@@ -30,6 +30,8 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
     thinking = set(nodes_to_act(play))
     node = play.node_of(seat)
     lies = playing.knows_traitors(game.scenario.protocol)
+    played = [one for one in game.titles if one in play.cast]
+    unplayed = [game.titles[one] for one in game.traitors if one not in play.cast]
     return RoomGame(
         number=play.number,
         timeout=play.timeout,
@@ -38,7 +40,7 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         unmasked=play.unmasked,
         open=told,
         lies=lies,
-        players=[_player(play, game, one, epoch, one in thinking, told) for one in play.cast],
+        players=[_player(play, game, one, epoch, one in thinking, told) for one in played],
         you=_part(play, game, node, seat) if node else None,
         suspects=_suspects(play, game) if lies and not thinking else [],
         accusations=len(play.accusations),
@@ -46,6 +48,7 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         votes=play.votes,
         moved_on=play.moved_on,
         scored=play.scored,
+        computer_traitors=unplayed if told else [],
     )
 
 

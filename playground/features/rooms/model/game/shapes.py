@@ -19,7 +19,8 @@ class RoomPlay(Struct, forbid_unknown_fields=True, frozen=True):
     """Let these seats play the run, with so many random traitors, or with those in `who`.
 
     `timeout`: seconds after which a node acts by the protocol's rule; 0 is never. `blind`: the host
-    does not see the traitors either. `scenario`: a run to play instead of the room's.
+    does not see the traitors either. `scenario`: a run to play instead of the room's. `away`:
+    seats that play too, but are not connected just now.
     """
 
     seats: Annotated[list[Seat], Meta(max_length=room_limits.players_max)]
@@ -28,6 +29,7 @@ class RoomPlay(Struct, forbid_unknown_fields=True, frozen=True):
     who: Annotated[list[Node], Meta(max_length=64)] = []
     blind: bool = False
     scenario: Text = ""
+    away: Annotated[list[Seat], Meta(max_length=room_limits.seats_max)] = []
 
 
 class RoomAct(Struct, forbid_unknown_fields=True, frozen=True):
@@ -133,7 +135,8 @@ class RoomGame(Struct, frozen=True):
     accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
     the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
     since the reveal, the host has shown something else than the result. `scored`: the rules that
-    the players were shown say who wins.
+    the players were shown say who wins. `computer_traitors`: the titles of the traitors that the
+    computer plays, if the game is `open`.
     """
 
     number: int
@@ -151,3 +154,4 @@ class RoomGame(Struct, frozen=True):
     votes: list[int]
     moved_on: bool
     scored: bool
+    computer_traitors: list[str]

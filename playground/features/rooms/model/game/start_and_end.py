@@ -8,6 +8,7 @@ from typing import Any, Final
 from msgspec import to_builtins
 
 from playground.features.rooms.model import room_limits
+from playground.features.rooms.model.game.computer_lies import with_computer_lies
 from playground.features.rooms.model.game.node_assignment import hand_out_nodes
 from playground.features.rooms.model.game.shapes import RoomPlay
 from playground.features.rooms.model.game.state import (
@@ -56,10 +57,10 @@ def begin_game(
     _playable(base)
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(base, wanted, luck)
-    game = playing.begin(base, cast, liars)
+    game = with_computer_lies(playing.begin(base, cast, liars), chance)
     about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast, "before": before}
     known = playing.begin(base, cast, ()).scenario.text
-    return {**about, "scenario": known, "scored": True, **progress_of(game)}
+    return {**about, "scenario": known, "scored": True, "luck": chance, **progress_of(game)}
 
 
 def _playable(scenario: Scenario) -> None:

@@ -35,6 +35,7 @@ class GameState(Struct, frozen=True):
     traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
     `events`: the length of the revealed run. `moved_on`: since the reveal, the host has shown
     something else than the result. `scored`: false in logs of releases whose rules had no winner.
+    `luck`: chooses the computer's lies; None in logs of releases in which it never lied.
     """
 
     number: int
@@ -56,6 +57,7 @@ class GameState(Struct, frozen=True):
     events: int = 0
     moved_on: bool = False
     scored: bool = False
+    luck: int | None = None
 
     @property
     def game(self) -> Game:
@@ -95,8 +97,8 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     body = change.body
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
-        before, scored = body.get("before", {}), body.get("scored", False)
-        return GameState(*about, change.at, body["at"], before=before, scored=scored)
+        before, scored, luck = body.get("before", {}), body.get("scored", False), body.get("luck")
+        return GameState(*about, change.at, body["at"], before=before, scored=scored, luck=luck)
     if play is None or change.kind in ("endgame", "step"):
         return None
     if play.unmasked and change.kind in ("show", "playhead", "ask"):
@@ -142,6 +144,13 @@ def _cast(play: GameState, change: RoomChange) -> GameState:
     return replace(play, cast=cast | ({node: [*cast[node], seat]} if node else {}))
 
 
+def _take_over(play: GameState, change: RoomChange) -> GameState:
+    """A seat gets a node that the computer has played so far."""
+    node = change.body["node"]
+    settled = [*play.settled, *((node, at) for at in change.body["moves"])]
+    return _cast(replace(play, cast=play.cast | {node: []}, settled=settled), change)
+
+
 def _unseat(play: GameState, change: RoomChange) -> GameState:
     return _cast(play, replace(change, body={"seat": change.body["seat"], "node": ""}))
 
@@ -165,12 +174,13 @@ _steps: Final = {
     "act": _act,
     "late": _act,
     "cast": _cast,
+    "takeover": _take_over,
     "unseat": _unseat,
     "accuse": _accuse,
     "ask": _ask,
     "unmask": _unmask,
 }
-SECRET: Final = frozenset({"play", "act", "late", "cast", "accuse", "endgame"})
+SECRET: Final = frozenset({"play", "act", "late", "cast", "takeover", "accuse", "endgame"})
 
 
 def public_change(change: RoomChange) -> RoomChange:

@@ -235,6 +235,52 @@ def test_who_is_taken_out_plays_no_more_and_another_takes_over():
         table.do(HOST, "cast", RoomCast(8, "7"))
 
 
+def test_students_who_are_away_get_the_last_nodes_and_the_last_turns():
+    assert Table(seats=[4]).begin(away=[2, 3, 4]).game.cast == {"0": [4], "1": [3], "2": [2]}
+    assert Table(seats=[]).begin(away=[2]).game.cast == {"0": [2]}
+    full = Table().begin(away=list(range(6, room_limits.seats_max))).game
+    assert sorted(seats[0] for seats in full.cast.values()) == FOUR
+    assert sum(map(len, full.cast.values())) == room_limits.players_max
+
+
+def test_a_latecomer_takes_over_a_node_of_the_computer_whose_earlier_moves_stand():
+    table = Table(seats=[2, 3]).begin(who=["2", "3"])
+    table.act("0")
+    table.do(HOST, "cast", RoomCast(4, "3"))
+    assert view(table, "3")["you"]["traitor"]
+    table.act("3")
+    table.act("1")
+    before = table.state.curtain, table.game.at
+    table.do(HOST, "cast", RoomCast(5, "2"))
+    assert (table.state.curtain, view(table, "2")["you"]["at"]) == before
+    assert [one["node"] for one in view(table)["players"]] == list("0123")
+    table.finish().do(HOST, "unmask", True)
+    assert [one["lied"] for one in view(table)["suspects"]] == [False, False, True, False]
+
+
+def test_with_one_player_any_node_may_be_the_traitor():
+    tables = [Table(seats=[2]) for _ in range(20)]
+    for chance, table in enumerate(tables):
+        table.do(HOST, "play", RoomPlay([2], traitors=1), chance)
+    assert {table.game.game.traitors for table in tables} == {(node,) for node in "0123"}
+
+
+@pytest.mark.parametrize("scenario", [GENERALS, "signed-generals/?n=4&m=1", "pbft/"])
+def test_the_computer_lies_as_a_traitor_and_only_the_host_can_tell(scenario: str):
+    tables = [Table(scenario, [2]).begin(who=[node]) for node in "12"]
+    for table in tables:
+        while table.game.at is not None:
+            table.do(HOST, "nudge", "")
+    one, two = tables
+    if scenario == GENERALS:  # elsewhere a lie changes who sends messages later
+        assert list(frames(one)) == list(frames(two))
+    assert view(one)["computer_traitors"] == []
+    hosts = json.loads(one.frame(1, host=True))["game"]
+    assert hosts["computer_traitors"] == [one.game.game.titles["1"]]
+    one.do(HOST, "unmask", True)
+    assert [suspect["node"] for suspect in view(one)["suspects"] if suspect["lied"]] == ["1"]
+
+
 def test_while_a_game_is_on_nobody_leads_the_class_away():
     table = Table().begin()
     for name, value in (("playhead", PlayheadSet(3)), ("play", RoomPlay(FOUR))):
@@ -344,8 +390,8 @@ def test_a_sealed_proposal_of_hotstuff_has_a_sentence():
 
 
 def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
-    body = Table().do(HOST, "play", RoomPlay(FOUR, who=["2"])).body
-    del body["before"], body["scored"]
+    body = Table().do(HOST, "play", RoomPlay([2, 3], who=["2"])).body
+    del body["before"], body["scored"], body["luck"]
     table = Table()
     table.write(Decision("play", body))
     assert not view(table.finish())["scored"]
