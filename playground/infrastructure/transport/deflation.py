@@ -1,7 +1,4 @@
-"""Compresses texts for all clients at once, and large ones off the event loop.
-
-Each text is compressed by itself, so its bytes do not depend on what a client was sent before.
-"""
+"""Compresses texts for a whole class or for one client, and large ones off the event loop."""
 
 from __future__ import annotations
 
@@ -14,8 +11,10 @@ from typing import Final
 
 WORTHWHILE_CHARS: Final = 200
 """characters from which a text is compressed; a shorter one would hardly shrink"""
-INLINE_CHARS: Final = 65_536
-"""characters that the event loop compresses itself, in about a millisecond"""
+WINDOW_BYTES: Final = 32_768
+"""bytes by which deflate can refer back"""
+INLINE_BYTES: Final = 65_536
+"""bytes that the event loop compresses itself, in about a millisecond"""
 ENTRY_BYTES: Final = 200
 """bytes that Python needs to keep a text, besides the text"""
 LAST_BLOCK: Final = b"\x03\x00"
@@ -27,15 +26,41 @@ Deflation = bytes | Future[bytes]
 """the result of `deflate`, which for a large text comes later"""
 
 
-def deflate(data: bytes) -> bytes:
-    """Raw deflate blocks that end with an empty stored block, so that any others may follow."""
-    compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS)
+def deflate(data: bytes, before: bytes = b"") -> bytes:
+    """Raw deflate blocks that end with an empty stored block, so that any others may follow. They
+    may refer to `before`, which the receiver must have inflated last.
+    """
+    compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS, zdict=before)
     return compressor.compress(data) + compressor.flush(zlib.Z_SYNC_FLUSH)
+
+
+def _deflate_soon(data: bytes, before: bytes = b"") -> Deflation:
+    if len(data) <= INLINE_BYTES:
+        return deflate(data, before)
+    return THREAD.submit(deflate, data, before)
+
+
+class DeflationStream:
+    """Compresses one client's texts, each with references to those before it.
+
+    That halves the bytes of a run whose frames repeat a state view. It keeps only the window,
+    because zlib's own state would take 260 KB for each socket.
+    """
+
+    def __init__(self) -> None:
+        self._window = b""
+
+    def get(self, text: str) -> Deflation:
+        """The client must get every result, in order."""
+        data, before = text.encode(), self._window
+        self._window = (before + data)[-WINDOW_BYTES:]
+        return _deflate_soon(data, before)
 
 
 class DeflationCache:
     """Keeps the compressed form of the texts used last. Only for the event loop's thread.
 
+    Each is compressed by itself, so its bytes serve any client, whatever that was sent before.
     The texts take at most `bytes_max`. Their compressed forms add about a tenth.
     """
 
@@ -50,8 +75,7 @@ class DeflationCache:
         if kept := self._kept.get(text):
             self._kept.move_to_end(text)
             return kept[0]
-        data = self._encode(text)
-        deflation = deflate(data) if len(text) <= INLINE_CHARS else THREAD.submit(deflate, data)
+        deflation = _deflate_soon(self._encode(text))
         size = sys.getsizeof(text) + ENTRY_BYTES
         self._kept[text] = deflation, size
         self._kept_bytes += size

@@ -29,7 +29,7 @@ class Compression(Enum):
 
     NONE = auto()
     EXTENSION = auto()  # a text frame with permessage-deflate (RFC 7692)
-    PAYLOAD = auto()  # a binary frame that holds a whole raw deflate stream
+    PAYLOAD = auto()  # a binary frame of raw deflate, which may refer to earlier binary frames
 
 
 def asks_for_payloads(request: Any) -> bool:
@@ -38,12 +38,15 @@ def asks_for_payloads(request: Any) -> bool:
 
 
 def accept_extension(request: Any, offers: list[Any]) -> PerMessageDeflateOfferAccept | None:
-    """The first offer that needs no state between messages and no bytes made for one client."""
+    """The first offer that leaves the server its whole window, as those of all browsers do."""
     if asks_for_payloads(request) or APPLE_WEBKIT.search(request.headers.get("user-agent", "")):
         return None
     for offer in offers:
-        is_deflate = isinstance(offer, PerMessageDeflateOffer)
-        if is_deflate and offer.request_max_window_bits in (0, zlib.MAX_WBITS):
+        if (
+            isinstance(offer, PerMessageDeflateOffer)
+            and offer.request_max_window_bits in (0, zlib.MAX_WBITS)
+            and not offer.request_no_context_takeover
+        ):
             return PerMessageDeflateOfferAccept(offer, request_no_context_takeover=True)
     return None
 

@@ -20,6 +20,7 @@ from playground.infrastructure.transport.deflation import (
     WORTHWHILE_CHARS,
     Deflation,
     DeflationCache,
+    DeflationStream,
 )
 from playground.infrastructure.transport.socket_compression import Compression
 from playground.infrastructure.wire import socket_limits
@@ -33,9 +34,7 @@ DEFLATED: Final = 0x40
 """marks a message of permessage-deflate (RFC 7692, section 6)"""
 OMITTED_BYTES: Final = 4
 """bytes at the end of such a message that its receiver adds (RFC 7692, section 7.2.1)"""
-# Two caches, so that a long link does not displace what a class is being sent.
 ROOM_DEFLATIONS: Final = DeflationCache(socket_limits.room_deflated_kept_bytes)
-STAGE_DEFLATIONS: Final = DeflationCache(socket_limits.stage_deflated_kept_bytes)
 
 
 @lru_cache(maxsize=FRAMES)
@@ -61,8 +60,8 @@ class FrameSender:
     ) -> None:
         self._write = write
         self._compression = compression
-        self._deflations = ROOM_DEFLATIONS if in_room else STAGE_DEFLATIONS
-        # Only in a room do others get the same text at the same time.
+        # Only in a room do others get the same texts.
+        self._deflations = ROOM_DEFLATIONS if in_room else DeflationStream()
         self._plain = framed if in_room else framed.__wrapped__
         self._waiting: deque[tuple[str, Deflation | None]] = deque()
 

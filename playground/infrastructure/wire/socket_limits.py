@@ -55,8 +55,6 @@ client that acknowledges only what it has read"""
 room_deflated_kept_bytes: Final = 32_000_000
 """bytes of the rooms' frames whose compressed form is kept. Students who join one after another
 are at different places of the same sequence of frames"""
-stage_deflated_kept_bytes: Final = 4_000_000
-"""the same for the stage, where the visitors of one link get some frames in common"""
 polling_deflated_kept_bytes: Final = 16_000_000
 """the same for long polling"""
 polling_connections_max: Final = 2_000

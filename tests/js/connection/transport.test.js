@@ -107,10 +107,12 @@ test("WebKit asks for packed frames, which keep their order with texts and the c
   const { wire, sockets, events } = connect("room/");
   assert.equal(sockets[0].url, "ws://localhost/ws/room/?packed=deflate-raw");
   sockets[0].onopen();
-  for (const data of [deflateRawSync("é"), "b", deflateRawSync("c")]) sockets[0].onmessage({ data });
+  const long = Array.from({ length: 9_000 }, (_, number) => `é${number}`).join();
+  const repeated = deflateRawSync(long.slice(-9_000), { dictionary: Buffer.from(long) });
+  for (const data of [deflateRawSync(long), "b", repeated]) sockets[0].onmessage({ data });
   sockets[0].onclose({ code: CLOSE_CODES.gone });
   await closed(wire);
-  assert.deepEqual(events, ["open", "é", "b", "c", CLOSE_CODES.gone]);
+  assert.deepEqual(events, ["open", long, "b", long.slice(-9_000), CLOSE_CODES.gone]);
 
   const damaged = connect();
   damaged.sockets[0].onopen();

@@ -2,7 +2,7 @@
 
 from concurrent.futures import Future
 
-from playground.infrastructure.transport.deflation import INLINE_CHARS, DeflationCache
+from playground.infrastructure.transport.deflation import INLINE_BYTES, DeflationCache
 
 
 def test_clients_at_different_places_of_a_sequence_share_the_work():
@@ -26,6 +26,6 @@ def test_the_text_unused_for_longest_goes_when_the_bytes_are_too_many():
 
 
 def test_a_large_text_is_compressed_once_and_off_the_callers_thread():
-    cache, text = DeflationCache(1_000_000), "x" * (INLINE_CHARS + 1)
+    cache, text = DeflationCache(1_000_000), "x" * (INLINE_BYTES + 1)
     assert isinstance(cache.get(text), Future)
     assert cache.get(text) is cache.get(text)

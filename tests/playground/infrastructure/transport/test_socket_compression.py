@@ -28,14 +28,14 @@ FIREFOX = "Mozilla/5.0 (Android 14; Mobile; rv:124.0) Gecko/124.0 Firefox/124.0"
 def first_trace(wire: ClientConnection) -> str | bytes:
     """The frame as it came."""
     wire.send(OPEN)
+    before = b""
     while True:
-        frame = wire.recv(timeout=20)
-        if "trace" in json.loads(frame if isinstance(frame, str) else inflated(frame)):
+        text = frame = wire.recv(timeout=20)
+        if isinstance(frame, bytes):
+            text = zlib.decompressobj(-zlib.MAX_WBITS, zdict=before).decompress(frame)
+            before += text
+        if "trace" in json.loads(text):
             return frame
-
-
-def inflated(payload: bytes) -> bytes:
-    return zlib.decompress(payload, -zlib.MAX_WBITS)
 
 
 def has_extension(wire: ClientConnection) -> bool:
@@ -50,8 +50,11 @@ def test_the_extension_is_for_all_browsers_but_those_with_safaris_engine(site: S
             assert isinstance(first_trace(wire), str), "as a page of an earlier release needs it"
 
 
-def test_a_client_with_a_smaller_window_gets_plain_frames(site: Site):
-    offer = ClientPerMessageDeflateFactory(server_max_window_bits=10)
+@pytest.mark.parametrize(
+    "wish", [{"server_max_window_bits": 10}, {"server_no_context_takeover": True}]
+)
+def test_a_client_that_keeps_less_of_the_past_gets_plain_frames(site: Site, wish: dict[str, Any]):
+    offer = ClientPerMessageDeflateFactory(**wish)
     with connect(site.socket_url, extensions=[offer], compression=None) as wire:
         assert not has_extension(wire)
         assert first_trace(wire)
@@ -65,9 +68,7 @@ def test_all_three_ways_pass_through_nginx(site: Site):
             assert isinstance(first_trace(wire), str)
         with connect(f"{address}?packed=deflate-raw") as wire:
             assert not has_extension(wire)
-            frame = first_trace(wire)
-            assert isinstance(frame, bytes)
-            assert len(frame) < len(inflated(frame)) / 2
+            assert isinstance(first_trace(wire), bytes)
         poll(url, "open")
         poll(url, "send&count=0", OPEN)
         poll(url, "receive&count=0&wait=20")

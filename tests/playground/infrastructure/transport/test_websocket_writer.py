@@ -1,6 +1,7 @@
 """A WebSocket client can read the frames that are written, in order."""
 
 import asyncio
+import random
 import socket
 import threading
 import zlib
@@ -59,10 +60,14 @@ def read(written: list[bytes], compression: Compression) -> list[str]:
     if compression is Compression.EXTENSION:
         client.extensions = [PerMessageDeflate(False, False, 15, 15)]
     client.receive_data(b"".join(written))
-    return [
-        (zlib.decompress(one.data, -15) if one.opcode is Opcode.BINARY else one.data).decode()
-        for one in client.events_received()
-    ]
+    texts, before = [], b""
+    for frame in client.events_received():
+        data = frame.data
+        if frame.opcode is Opcode.BINARY:
+            data = zlib.decompressobj(-15, zdict=before).decompress(data)
+            before += data
+        texts.append(data.decode())
+    return texts
 
 
 @pytest.mark.parametrize("compression", [Compression.EXTENSION, Compression.PAYLOAD])
@@ -75,6 +80,17 @@ async def test_compressed_frames_keep_their_order_behind_a_large_one(compression
     frames = [await asyncio.wait_for(written.get(), 20) for _ in texts]
     assert read(frames, compression) == texts
     assert sum(map(len, frames)) < 10_000
+
+
+@pytest.mark.parametrize("compression", [Compression.EXTENSION, Compression.PAYLOAD])
+def test_a_frame_of_the_stage_refers_to_those_before_it(compression: Compression):
+    view = random.Random(1).randbytes(10_000).hex()
+    texts, written = [view, "short", f"again {view}", f"and again {view}"], []
+    sender = FrameSender(written.append, compression, in_room=False)
+    for text in texts:
+        sender.send(text)
+    assert read(written, compression) == texts
+    assert sum(map(len, written[1:])) < len(written[0]) / 10
 
 
 async def test_frames_that_wait_are_written_before_a_close():
