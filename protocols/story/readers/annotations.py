@@ -546,8 +546,8 @@ def _marks(
         if written is None:
             continue
         seq, tick = max(written, involved.get(events[written].node, 0)), events[written].at
-        # Without its tick, an old cell would seem to be written by the later event.
-        label = cell.note + f" (tick {tick})" * (tick < events[seq].at and cell.state != MISSING)
+        # Without its tick, an old decision would seem to be made by the later event.
+        label = cell.note + f" (tick {tick})" * (written == cell.final and tick < events[seq].at)
         look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
         words = {"label": label, "plural": in_plural(label)}
         yield {"seq": seq, **look, **words, "broken": cell.broken}
