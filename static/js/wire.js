@@ -532,6 +532,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `quiet`: a stretch of quiet ticks begins or goes on, and these are its words so far. `loud`: the
  * stretch has ended before that tick.
  *
+ * For a newcomer in a class, an entry of the kind `skipped` stands for an event that it cannot see, or
+ * for so many `times`. The first event then has `whole_from`: the first count at which the state is
+ * right. The digest is still that of the real events.
+ *
  * `note`: the words at the lifeline for a request, a random choice or a timer. A timer without a note
  * has its title. With the empty note, the event has no symbol either.
  *
@@ -605,6 +609,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Countdown} [countdown]
  * @property {string} [quiet]
  * @property {number} [loud]
+ * @property {number} [times]
+ * @property {number} [whole_from]
  * @property {string} text
  */
 

@@ -133,6 +133,8 @@ WireEvent = TypedDict(
         "countdown": NotRequired[Countdown],
         "quiet": NotRequired[str],
         "loud": NotRequired[int],
+        "times": NotRequired[int],
+        "whole_from": NotRequired[int],
         "text": str,
     },
 )
@@ -157,6 +159,10 @@ node that has lies repeats it when it becomes a traitor.
 
 `quiet`: a stretch of quiet ticks begins or goes on, and these are its words so far. `loud`: the
 stretch has ended before that tick.
+
+For a newcomer in a class, an entry of the kind `skipped` stands for an event that it cannot see, or
+for so many `times`. The first event then has `whole_from`: the first count at which the state is
+right. The digest is still that of the real events.
 
 `note`: the words at the lifeline for a request, a random choice or a timer. A timer without a note
 has its title. With the empty note, the event has no symbol either.

@@ -4,11 +4,12 @@ Pure Python on the standard library, so that it also works where no server is: i
 Python inside a browser. Reading what strangers send is not done here.
 """
 
-from protocols.frontends.stage.diff import Claim, Held, RunDiff
+from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import PrefixDigests
 from protocols.frontends.stage.kept_run import KeptRun, run_without_layouts
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
+from protocols.frontends.stage.short_past import ShortPast
 from protocols.frontends.stage.stream import (
     Frame,
     RunStream,
@@ -25,6 +26,7 @@ from protocols.story.words.title import title_of_link
 __all__ = [
     "LIVE_EVENTS_MAX",
     "Claim",
+    "Entry",
     "Frame",
     "Held",
     "KeptRun",
@@ -33,6 +35,7 @@ __all__ = [
     "Revisions",
     "RunDiff",
     "RunStream",
+    "ShortPast",
     "StartedRun",
     "account_part",
     "branch_or_start",

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from protocols.kernel.simulation.event import Event
 
 FOLD_MIN_TICKS: Final = 5
+ROUND_MIN_TICKS: Final = 2
+ROUND_MAX_TICKS: Final = 4
+"""ticks with events after which a round ends; earlier if a tick begins with no arrival"""
 
 
 class Fold(NamedTuple):
@@ -49,3 +52,19 @@ def folds(
     if words:
         close(count)
     return found
+
+
+def round_starts(events: Sequence[Event], fold: Fold, last: int) -> Iterator[int]:
+    """The first event of each round of a fold, up to the event `last`.
+
+    A playhead in a fold shows its round below the band.
+    """
+    yield fold.start
+    ticks = 1
+    for seq in range(fold.start + 1, last + 1):
+        if events[seq].at == events[seq - 1].at:
+            continue
+        if ticks >= (ROUND_MAX_TICKS if events[seq].message else ROUND_MIN_TICKS):
+            ticks = 0
+            yield seq
+        ticks += 1

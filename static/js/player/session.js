@@ -18,7 +18,7 @@ import { readStory } from "../run/messages-and-faults.js";
 import { isFreePlay, PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
-import { isComplete, linkDigest } from "../run/trace.js";
+import { commonCount, isComplete, linkDigest, wholeFrom } from "../run/trace.js";
 import { asFreePlay, hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
@@ -73,6 +73,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {string} ignoresUntil the command until whose answer nothing the server says is meant for us
  * @property {SentChange[]} sent
  * @property {boolean} plays playback is to start when the run is drawn
+ * @property {boolean} [needsPast] a newcomer's copy of a class's run is to be replaced by all events
  * @property {boolean} stepped the last move of the playhead was a step
  * @property {ReturnType<typeof createConsequence>} consequence
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
@@ -137,6 +138,7 @@ export function createSession(parts, fragment) {
     follow: (/** @type {Trace} */ trace, /** @type {Beginning | null} */ beginning) =>
       showRoomsRun(session, trace, beginning),
     own: () => stopFollowing(session),
+    loadPast: () => loadPast(session),
     rerun: (/** @type {string} */ text) => {
       idle.acted();
       rerun(session, text);
@@ -183,7 +185,10 @@ function takeFrames(session, frame) {
   if (frame.done) session.extendsAfter = 0;
   if (changes.length > 0 && frame.header?.live && session.trace.header && !session.parts.isHidden()) paintFirst();
   takeFrame(session, frame, {
-    gap: () => request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent])),
+    gap: () => {
+      session.needsPast = true;
+      request(session, withSent(joinUntil(session.parts.store.get()), [...changes, ...session.sent]));
+    },
     began: (next) => startRun(session, next, frame, changes),
     draw: () => (frame.header ? showEverywhere(session, session.trace) : isFarFromWanted(session) || session.drawRest()),
   });
@@ -204,7 +209,7 @@ function stopLoading(session) {
 /** Another's run, as far as it has come.
  * @param {Session} session @param {Trace} trace @param {Beginning | null} beginning */
 function showRoomsRun(session, trace, beginning) {
-  Object.assign(session, { follows: true, ignoresUntil: "", sent: [] });
+  Object.assign(session, { follows: true, ignoresUntil: "", sent: [], needsPast: false });
   session.wanted ??= session.parts.store.get().count;
   const begin = beginning && (() => startRun(session, trace, beginning));
   takeTrace(session, trace, begin, () => showEverywhere(session, session.trace));
@@ -218,10 +223,24 @@ function stopFollowing(session) {
   session.draw();
 }
 
-/** A run that has become free play comes again from its first event. The stage must not go back meanwhile.
+/** @param {Session} session */
+function loadPast(session) {
+  if (session.needsPast) return;
+  session.needsPast = true;
+  session.wanted ??= session.parts.store.get().count;
+  request(session, withSent(joinUntil(session.parts.store.get()), session.sent));
+}
+
+/** A run comes again from its first event if it has become free play, or if its past was skipped. The stage must not
+ * go back meanwhile. A short past comes in several frames, and is of no use before the last.
  * @param {Session} session @param {Trace} trace */
-const isBehindPlayhead = ({ wanted, parts }, trace) => isLive(trace) && !trace.done && !isLive(parts.store.get().trace)
-  && wanted !== null && typeof wanted === "object" && "tick" in wanted && !isAmong(wanted, trace.events);
+function isBehindPlayhead({ wanted, parts }, trace) {
+  const shown = parts.store.get().trace;
+  if (trace.events.length < wholeFrom(trace.events)) return true;
+  if (wanted === null || !isLive(trace) || trace.done || isAmong(wanted, trace.events)) return false;
+  if (isLive(shown)) return wholeFrom(shown.events) > 0 && commonCount(trace.events, shown.events) === 0;
+  return typeof wanted === "object" && "tick" in wanted;
+}
 
 /** The run as it is now, everywhere on the page. @param {Session} session @param {Trace} whole */
 function showEverywhere(session, whole) {
@@ -569,11 +588,12 @@ function revisit(session, hash) {
 const AGAIN_MS = 1_000;
 
 /** What to open, and how much of it is here. @param {Session} session @param {string} scenario */
-function opening({ trace, long, wanted, parts }, scenario) {
+function opening({ trace, long, wanted, needsPast, parts }, scenario) {
   const near = long.nearIn(scenario);
   const stays = isLive(trace) && wanted === null && { tick: parts.store.get().tick };
   // A digest does not cover what is shown beside the events, and that differs in free play.
-  const held = hasEnd(scenario) === isLive(trace) ? { have: 0, digest: "" } : { have: trace.events.length, digest: trace.digest };
+  const isUseless = hasEnd(scenario) === isLive(trace) || (needsPast && wholeFrom(trace.events) > 0);
+  const held = isUseless ? { have: 0, digest: "" } : { have: trace.events.length, digest: trace.digest };
   return { scenario, ...held, ...stays, ...(near !== undefined && { near }) };
 }
 

@@ -11,6 +11,7 @@ import { createHostPanel } from "./host-panel.js";
 import { forgetHostedRoom, rememberHostedRoom } from "./hosted-room.js";
 import { loadGameLazily, loadGameSetupLazily, loadLessonLazily, loadPollsLazily } from "./lazy-loading.js";
 import { createLeader, hasReached, playsAlong, shownIn } from "./lead-and-follow.js";
+import { loadPastWhenNeeded } from "./load-past.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
 import { createMapSwitch } from "./map-switch.js";
@@ -86,7 +87,7 @@ export function enterRoom(stage, inRoom) {
       const { cohost = "", secret = "", projector: screenSecret = cohost } = mode === "viewer" ? {} : keys.get();
       const screen = mode === "screen";
       const claim = lacksVerdicts ? undefined : run.claim();
-      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: claim };
+      return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: claim, present: run.takesPresent() };
     },
     onWelcome: (me, state) => welcomed(me, split(state)),
     onState: (state, changes) => changed(split(state), changes), onRole: becomes,
@@ -120,7 +121,7 @@ export function enterRoom(stage, inRoom) {
   });
   const leads = () => mode === "host" && !isPlayed(place.state);
   const follows = () => !leads() && !place.exploring && !place.over;
-  const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown));
+  const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown), (resend) => socket.command({ resend }));
   const follower = createRevealingFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()),
     (revealing) => put({ revealing }));
   const hold = mode === "host" ? createHold(stage, () => !place.over && wantsHold(place)) : null;
@@ -150,6 +151,7 @@ export function enterRoom(stage, inRoom) {
   function put(patch) {
     Object.assign(place, patch);
     if (patch.state) place.known.add(patch.state.scenario);
+    if (patch.state) run.reach(patch.state.playhead.count);
     if (!ready) return;
     const stance = place.over ? "over" : leader ? "lead" : place.exploring ? "explore" : "follow";
     set(page.body, { "data-room": stance });
@@ -333,6 +335,7 @@ export function enterRoom(stage, inRoom) {
     if (hold && held && question?.phase === "reveal") socket.command({ phase: { question: question.number, to: "done" } });
   });
   keepPlayheadInSight(stage, follows);
+  if (mode !== "host") loadPastWhenNeeded(stage, () => (follows() ? run.loadWhole() : stage.session.loadPast()), follows);
   if (mode === "screen") extendRunForHost({ stage, place, socket });
   if (mode !== "host") watchForStall(stage.store, (stalled) => put({ stalled }));
   onWake(woke);

@@ -4,6 +4,7 @@ import { continues, joinUntil, runOf } from "../text/live-text.js";
 import { sameHold } from "./hold-position.js";
 import { caughtUp } from "./state.js";
 import { tickAt } from "../player/playback.js";
+import { wholeFrom } from "../run/trace.js";
 
 /** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("../store.js").State} State */
@@ -32,6 +33,7 @@ const isWhole = (trace, state) => trace.done && !continues(state, runOf(trace));
 export function hasReached(trace, state) {
   const { length } = trace.events;
   const { playhead: { count }, curtain } = state;
+  if (count < wholeFrom(trace.events)) return false;
   if (curtain === null) return isWhole(trace, state) || length > count;
   return length <= curtain && length >= Math.min(count, curtain);
 }

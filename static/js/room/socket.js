@@ -20,7 +20,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @typedef {object} RoomOptions
  * @property {string} origin
  * @property {(origin: string) => import("../connection/reconnecting-socket.js").Wire} [connect]
- * @property {() => {code: string, token: string, secret: string, screen?: boolean,
+ * @property {() => {code: string, token: string, secret: string, screen?: boolean, present?: boolean,
  *   run?: import("../connection/stage-socket.js").Opening}} hello
  * @property {(me: Me, state: RoomState) => void} onWelcome in, or in again
  * @property {(state: RoomState, changes: RoomChange[] | null) => void} onState by which changes;
@@ -58,6 +58,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} unsaid characters in them that the server does not know to be here
  * @property {ReturnType<typeof setTimeout> | undefined} soon
  * @property {Refusal | null} refused at the door
+ * @property {boolean} [isOld] during an update, a worker of the version before has refused `present`
  */
 
 const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results", "page", "verdict"]);
@@ -110,8 +111,8 @@ export function createRoomSocket(options) {
 }
 
 /** @param {Room} room */
-const joining = ({ options, epoch, state }) =>
-  ({ ...options.hello(), epoch, revision: state?.revision ?? 0 });
+const joining = ({ options, epoch, state, isOld }) =>
+  ({ ...options.hello(), ...(isOld && { present: undefined, run: undefined }), epoch, revision: state?.revision ?? 0 });
 
 /** @param {Room} room @param {any} frame @param {number} chars */
 function hear(room, frame, chars) {
@@ -233,6 +234,10 @@ function refused(room, refusal) {
   const command = room.line.settle(refusal.id);
   const atDoor = command && "join" in command;
   if (!atDoor) return room.options.onRefusal(refusal, command);
+  if (refusal.code === "Malformed" && !room.isOld) {
+    room.isOld = true;
+    return room.line.again();
+  }
   room.refused = refusal;
   room.unsaved.clear();
   room.line.close();

@@ -52,6 +52,7 @@ function readingOf(events) {
       reading.words.push({ from, text: quiet });
     }
     if (reading.open === null) continue;
+    if (events[from - 1]?.kind === "skipped") reading.ticks = ROUND_TICKS.most; // a round begins after them
     if (loud !== undefined) endStretch(reading, events, reading.open, loud);
     else if (events[from].at !== events[from - 1]?.at) beginTick(reading, events[from], reading.open);
   }

@@ -26,11 +26,15 @@ export const isComplete = ({ done, partial }) => done && !partial;
 /** The digest that a link to the run promises; empty while that is unknown. @param {Trace} trace */
 export const linkDigest = (trace) => (isComplete(trace) ? trace.digest : "");
 
+/** The first count at which a list is whole; before it, a newcomer in a class lacks events. @param {WireEvent[]} events */
+export const wholeFrom = (events) => events[0]?.whole_from ?? 0;
+
 /** An entry [from, count] stands for a stretch of the list of the revision before.
  * @param {FrameTrace["events"]} entries @param {WireEvent[]} former @returns {WireEvent[]} */
 function expand(entries, former) {
   return entries.flatMap((entry) =>
-    Array.isArray(entry) ? former.slice(entry[0], entry[0] + entry[1]) : [entry]);
+    Array.isArray(entry) ? former.slice(entry[0], entry[0] + entry[1])
+      : entry.times ? Array(entry.times).fill(entry) : [entry]);
 }
 
 /** @type {WeakMap<WireEvent[], {events: WireEvent[], keep: number}>} */
@@ -69,7 +73,7 @@ function extended(events, keep, added) {
 
 /** @param {FrameTrace["events"]} entries @param {WireEvent[]} former */
 const reachable = (entries, former) => entries.every(
-  (entry) => !Array.isArray(entry) || entry[0] + entry[1] <= former.length);
+  (entry) => !Array.isArray(entry) || (entry[0] >= wholeFrom(former) && entry[0] + entry[1] <= former.length));
 
 /**
  * What the trace is after one frame. A gap means that frames are missing: open again.
@@ -80,7 +84,8 @@ export function applyTrace(trace, frame) {
   if (frame.revision < trace.revision) return { trace, gap: false };
   const fresh = frame.revision > trace.revision;
   const former = fresh ? trace.events : trace.former;
-  if (frame.keep > trace.events.length || !reachable(frame.events, former)) {
+  const keepsSkipped = fresh && frame.keep > 0 && frame.keep < wholeFrom(former);
+  if (frame.keep > trace.events.length || keepsSkipped || !reachable(frame.events, former)) {
     return { trace, gap: true };
   }
   const { keep, added } = withPendingLiveness(trace, frame, expand(frame.events, former));

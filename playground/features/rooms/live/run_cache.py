@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import OrderedDict
+from functools import lru_cache, partial
 from typing import Final, NamedTuple
 
 from playground.features.rooms.live.live_room import Waker
@@ -24,10 +25,12 @@ from playground.infrastructure.simulator.shared_runs import (
 )
 from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
 from protocols import Run, parse
-from protocols.frontends.stage import Held, PrefixDigests, is_tick_whole
+from protocols.frontends.stage import Held, PrefixDigests, ShortPast, is_tick_whole
 
 DIGESTS_MAX: Final = 1_000
 """digests kept of one run"""
+PASTS_MAX: Final = 4
+"""short pasts kept of one run, each for the newcomers of a few seconds"""
 
 
 class Start(NamedTuple):
@@ -190,6 +193,7 @@ class SharedRun:
             else:
                 run = start_run(scenario, before).run
         self._run, self._digests = run, PrefixDigests(run)
+        self._past_for = lru_cache(PASTS_MAX)(partial(ShortPast, run))
         return run
 
     def _writer(self, run: Run, start: Start) -> FrameWriter:
@@ -197,7 +201,9 @@ class SharedRun:
         if writer is None:
             base = Held(start.base._run, start.length) if start.base and start.base._run else None
             assert self._digests
-            writer = self._writers[start] = FrameWriter(run, base, self._digests, start.held_since)
+            writer = self._writers[start] = FrameWriter(
+                run, base, self._digests, start.held_since, self._past_for
+            )
         return writer
 
     def _known_digests(self, run: Run, counts: set[int], over: bool) -> dict[int, str]:

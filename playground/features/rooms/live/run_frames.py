@@ -7,37 +7,46 @@ it has no verdict on the latest events either, and of the account only the names
 
 from __future__ import annotations
 
-from typing import NamedTuple, cast
+from collections.abc import Callable
+from typing import Final, NamedTuple, cast
 
 from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
 from protocols import Run, header
 from protocols.frontends.stage import (
+    Entry,
     Frame,
     Held,
     PrefixDigests,
     RunDiff,
+    ShortPast,
     account_part,
     fault_rows,
     final_report,
 )
 
+SKIPPED_MIN_EVENTS: Final = 1_024
+"""a client that lacks no more events before the playhead gets them all"""
+
 
 class Progress(NamedTuple):
     """How many events of the run a client has been sent (None: not even the first frame, so it has
     its old list), and how many it may be sent (None: all, and the report at the end). `explained`:
-    of how many ticks it has been sent the account.
+    of how many ticks it has been sent the account. `near`: the playhead for which it takes a
+    ShortPast, or is being sent one; else 0.
     """
 
     sent: int | None
     limit: int | None
     explained: int = 0
+    near: int = 0
 
 
 class RunFrame(NamedTuple):
     """A frame, how many events of the run a client has with it, and whether that is all.
 
     `explained` as in Progress. `explaining`: more of the account of these events is to come.
+    `near`: that of the ShortPast whose rest is to come; else 0.
     """
 
     text: str
@@ -45,14 +54,21 @@ class RunFrame(NamedTuple):
     done: bool
     explained: int
     explaining: bool
+    near: int = 0
 
 
 class FrameWriter:
     """Writes the frames that lead from a list of events, or from nothing, to a run."""
 
     def __init__(
-        self, run: Run, base: Held | None, digests: PrefixDigests, held_since: int | None
+        self,
+        run: Run,
+        base: Held | None,
+        digests: PrefixDigests,
+        held_since: int | None,
+        past_for: Callable[[int], ShortPast],
     ) -> None:
+        self.past_for = past_for
         self.run = run
         self.diff = RunDiff(base, run, unjudged_from=held_since)
         self.account = account_part if held_since is None else fault_rows
@@ -66,6 +82,14 @@ class FrameWriter:
         most = known if progress.limit is None else min(known, progress.limit)
         first = progress.sent is None
         keep = min(self.diff.common_start(), most) if first else cast(int, progress.sent)
+        if progress.near and (not first or progress.near - keep > SKIPPED_MIN_EVENTS):
+            if known >= progress.near:
+                if (past := self.past_for(progress.near)).length:
+                    return self._of_past(past, progress)
+            elif not self.run.done:
+                if known:
+                    self.run.beside(known - 1)  # in this turn, and not all at once in the last
+                return None
         whole = progress.limit is None and self.run.done
         waiting = not known and progress.limit != 0 and not (self.run.done or paused)
         account = None
@@ -79,16 +103,30 @@ class FrameWriter:
         entries, upto = self.diff.entries(keep, most)
         part, explained, explaining = account or self.account(self.run, progress.explained, upto, 0)
         done = whole and upto == known
-        frame = Frame(
+        frame = self._frame(keep, entries, upto, is_first=first)._replace(
+            done=done,
+            report=final_report(self.run) if done else None,
+            account=part,
+            explaining=explaining,
+        )
+        return RunFrame(write(trace=trace_frame(frame)), upto, done, explained, explaining)
+
+    def _of_past(self, past: ShortPast, progress: Progress) -> RunFrame:
+        keep = progress.sent or 0
+        entries, upto = past.entries(keep)
+        frame = self._frame(keep, [*entries], upto, is_first=progress.sent is None)
+        near = progress.near if upto < past.length else 0
+        return RunFrame(write(trace=trace_frame(frame)), upto, False, 0, False, near)
+
+    def _frame(self, keep: int, entries: list[Entry], upto: int, *, is_first: bool) -> Frame:
+        scenario = self.run.scenario
+        return Frame(
             revision=0,
             keep=keep,
             events=entries,
             digest=self.digests.at(upto),
-            done=done,
-            header=header(self.run.scenario) if first else None,
-            report=final_report(self.run) if done else None,
-            until=self.run.scenario.until if self.run.scenario.live else None,
-            account=part,
-            explaining=explaining,
+            done=False,
+            header=header(scenario) if is_first else None,
+            report=None,
+            until=scenario.until if scenario.live else None,
         )
-        return RunFrame(write(trace=trace_frame(frame)), upto, done, explained, frame.explaining)

@@ -63,7 +63,8 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
 
     `epoch` and `revision`: the state that the client has already; 0 is none. `run`: the events that
     it has. `screen`: send only what a projector shows, even to a host's seat. The projector's
-    secret implies it; the projector links of earlier releases have a co-host's secret.
+    secret implies it; the projector links of earlier releases have a co-host's secret. `present`:
+    the server may skip the far past of a live run; see WireEvent.
     """
 
     code: Code
@@ -73,6 +74,7 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
     revision: Revision = 0
     run: Opening | UnsetType = UNSET
     screen: bool = False
+    present: bool = False
 
 
 class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
@@ -122,7 +124,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
-    ends that.
+    ends that. `resend`: send the run again from its first event, whole or as to a newcomer.
     """
 
     id: Id | Literal[""] = ""
@@ -131,6 +133,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     join: RoomJoin | UnsetType = UNSET
     seen: Revision | UnsetType = UNSET
     ping: bool | UnsetType = UNSET
+    resend: Literal["whole", "present"] | UnsetType = UNSET
     explore: Text | UnsetType = UNSET
     follow: bool | UnsetType = UNSET
     people: bool | UnsetType = UNSET

@@ -21,6 +21,7 @@ voids its secret links, and taking the role back."""
 ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "seen": ALL,
     "ping": ALL,
+    "resend": ALL,
     "explore": PEOPLE,
     "follow": PEOPLE,
     "people": HOSTS | SCREEN,  # the lobby shows the pseudonyms

@@ -75,7 +75,7 @@ class Member:
         self.told_game = ""
         self.screen = join.screen or self.kind == "screen"
         claim = None if join.run is UNSET else join.run
-        self.run = RunSubscription(hub.run_cache, claim, waker)
+        self.run = RunSubscription(hub.run_cache, claim, waker, skips=join.present)
 
     @property
     def number(self) -> int:
@@ -146,6 +146,9 @@ class Member:
                 return None
             case "ping":
                 return write(pong=RoomPong(command.id, self.changes.sent, milliseconds()))
+            case "resend":
+                self.run.begin_again(skips=command.resend == "present")
+                return write(ack=Ack(command.id, self.room.state.revision))
             case "explore" | "follow":
                 return self._look_at(command)
             case "lost":
@@ -213,7 +216,8 @@ class Member:
         if state.curtain is not None:
             self.own = ""
         held_since = state.held.since if state.held else None
-        return self.run.next(state.scenario, state.curtain, monotonic(), held_since)
+        playhead = state.playhead.count
+        return self.run.next(state.scenario, state.curtain, monotonic(), held_since, playhead)
 
     def stalled(self, now: float) -> bool:
         """Whether a frame has been unacknowledged for too long."""

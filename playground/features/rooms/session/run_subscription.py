@@ -7,6 +7,7 @@ reads, so no more bytes than a window are unacknowledged; the client's acknowled
 from __future__ import annotations
 
 from collections import deque
+from typing import Final
 
 from playground.features.rooms.live.live_room import Waker
 from playground.features.rooms.live.run_cache import RunCache, SharedRun, Start
@@ -14,18 +15,27 @@ from playground.features.rooms.live.run_frames import Progress, RunFrame
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.frames import write
 from playground.features.rooms.model.game.masked_run import public_scenario
-from playground.features.rooms.model.live_text import same_run
+from playground.features.rooms.model.live_text import live_until, same_run
 from playground.infrastructure.simulator.shared_runs import BROKEN
 from playground.infrastructure.wire.frames import Opening, ServerFault
 from protocols import errors
 
 NOTHING = Start(None, 0)
+NEAR_STEP_EVENTS: Final = 256
+"""newcomers share their frames while the playhead moves by fewer events"""
 
 
 class RunSubscription:
-    """One socket's copy of the run. `claim`: the events that its client says it has already."""
+    """One socket's copy of the run. `claim`: the events that its client says it has already.
 
-    def __init__(self, cache: RunCache, claim: Opening | None, waker: Waker) -> None:
+    `skips`: the client can do without the far past of a live run; see ShortPast.
+    """
+
+    def __init__(
+        self, cache: RunCache, claim: Opening | None, waker: Waker, *, skips: bool = False
+    ) -> None:
+        self.skips = skips
+        self.near = 0  # as in RunFrame
         self.cache = cache
         self.waker = waker
         self.claim = claim if claim and claim.have else None
@@ -42,7 +52,12 @@ class RunSubscription:
         self.unacknowledged_bytes = 0
 
     def next(
-        self, text: str, limit: int | None, now: float, held_since: int | None = None
+        self,
+        text: str,
+        limit: int | None,
+        now: float,
+        held_since: int | None = None,
+        playhead: int = 0,
     ) -> str | None:
         """The next frame of this run, of which the client may see `limit` events (None: all).
 
@@ -59,8 +74,16 @@ class RunSubscription:
         if self.claim and not self._check_claim(run, self.claim):
             return None
         start, progress = self._position(run, limit)
+        if progress.sent is None and self.skips and live_until(text):
+            seen = min(one for one in (playhead, limit, held_since) if one is not None)
+            progress = progress._replace(near=seen - seen % NEAR_STEP_EVENTS)
         frame = run.frame(start, progress, self.waker)
         return self._sent(run, start, frame, now) if frame else None
+
+    def begin_again(self, *, skips: bool) -> None:
+        """The client needs events that were skipped, and drops those that it has."""
+        self.skips, self.claim, self.start, self.has = skips, None, None, 0
+        self.waker()
 
     def _hold(self, since: int | None) -> None:
         """Events that came without their verdicts are sent again when the hold moves or ends."""
@@ -91,15 +114,15 @@ class RunSubscription:
         """
         beyond = limit is not None and (self.done or self.has > limit)
         if self.start and self.run is run and not beyond:
-            return self.start, Progress(self.has, limit, self.explained)
+            return self.start, Progress(self.has, limit, self.explained, self.near)
         kept = self.has if self.held_since is None else min(self.has, self.held_since)
-        return Start(self.run, kept, self.held_since), Progress(None, limit)
+        return Start(self.run if kept else None, kept, self.held_since), Progress(None, limit)
 
     def _sent(self, run: SharedRun, start: Start, frame: RunFrame, now: float) -> str:
         self.run, self.text, self.has, self.done = run, run.text, frame.upto, frame.done
         self.explained, self.explaining = frame.explained, frame.explaining
         # A client drops its old events at `done`, so any later frames cannot refer to them.
-        self.start = NOTHING if frame.done else start
+        self.start, self.near = NOTHING if frame.done else start, frame.near
         self.frames += 1
         self.unacknowledged.append((self.frames, len(frame.text), now))
         self.unacknowledged_bytes += len(frame.text)

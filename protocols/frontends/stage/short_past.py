@@ -1,0 +1,199 @@
+"""The past of a long live run for a client that joins late, without the events that it cannot see.
+
+The diagram shows the last screen before the playhead, and draws each quiet stretch in it as a band.
+So the client needs neither what lies above that screen, nor what lies in those bands. Of such a gap
+it gets only what is still in force at the gap's end. Every event keeps its number.
+"""
+
+from __future__ import annotations
+
+import json
+from bisect import bisect_left
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import Any, Final
+
+from protocols.frontends.stage.diff import FRAME_BYTES
+from protocols.frontends.stage.view_windows import whole_views
+from protocols.kernel.common.values import json_writer
+from protocols.kernel.simulation.event import Event
+from protocols.run import Run
+from protocols.story.facts.folds import Fold, folds, round_starts
+from protocols.story.readers.quiet import ROUND_MAX_DELAYS
+
+Json = dict[str, Any]
+BACK_TICKS: Final = 12
+"""by which the playhead can go back before the client needs another past"""
+SCREEN_TICKS: Final = 48
+"""ticks with a line in the diagram that fill more than a screen; a band counts as BAND_TICKS"""
+BAND_TICKS: Final = 2
+SCREEN_EVENTS_MAX: Final = 2_000
+"""events on that screen at most, because dense ticks are tall"""
+EDGE_TICKS: Final = 4
+"""at the end of a band, which stay because phases and labels below it depend on them"""
+EARLIER: Final = "earlier in the class"
+OF_ONE_EVENT: Final = frozenset(
+    {"arrow", "note", "marks", "moment", "views", "countdown", "recalls", "between", "withheld"}
+    | {"loud", "could_lie", "honest_label"}
+)
+"""annotations that say nothing about later events. Any other holds until the next one of its key"""
+LASTING: Final = ("node-", "network-", "clock-", "property-violated")
+"""beginnings of the kinds of events that always stay"""
+_encode: Final = json_writer(sort_keys=False)
+
+
+class ShortPast:
+    """The first `length` events, as entries of frames. It reads no event from `playhead` on.
+
+    An entry of the kind `skipped` stands for `times` events, or for one. The first entry has
+    `whole_from`, which is `length`: only from there on is the state after each event right.
+    """
+
+    def __init__(self, run: Run, playhead: int) -> None:
+        """The run must have `playhead` events."""
+        events, delay_max = run.events, run.scenario.network.hi
+        # A later loud event may take its cause out of a fold.
+        back_ticks = BACK_TICKS + ROUND_MAX_DELAYS * delay_max
+        self.length = _tick_start(events, events[playhead - 1].at - back_ticks)
+        gaps = _gaps(events, folds(events, run.beside, playhead), self.length)
+        kept = dict(_kept(run, gaps, self.length))
+        if kept:
+            kept[0]["whole_from"] = self.length
+            kept[self.length - 1]["views"] = whole_views(run, self.length - 1)["changes"][0]
+        self._starts: list[int] = []
+        self._entries: list[bytes] = []
+        for seq, following in pairwise([*kept, self.length]):
+            self._add(seq, kept[seq])
+            if times := following - seq - 1:
+                self._add(seq + 1, _skipped(events[following - 1]) | {"times": times})
+
+    def _add(self, seq: int, entry: Json) -> None:
+        self._starts.append(seq)
+        self._entries.append(_encode(entry).encode())
+
+    def entries(self, start: int) -> tuple[list[bytes], int]:
+        """Those of one frame, and where the next begins. `start` is 0 or such a place."""
+        first = stop = bisect_left(self._starts, start)
+        size = 0
+        while stop < len(self._entries) and size <= FRAME_BYTES:
+            size += len(self._entries[stop])
+            stop += 1
+        following = self._starts[stop] if stop < len(self._starts) else self.length
+        return self._entries[first:stop], following
+
+
+def _tick_start(events: Sequence[Event], tick: int) -> int:
+    return bisect_left(events, tick, key=lambda one: one.at)
+
+
+def _gaps(events: Sequence[Event], bands: list[Fold], stop: int) -> list[range]:
+    """In their order. If one begins at event 0, it is all that lies above the screen."""
+    gaps: list[range] = []
+    bands = [one for one in bands if one.start < stop]
+    place, ticks, count = stop, 0, 0
+    while place and ticks < SCREEN_TICKS and count < SCREEN_EVENTS_MAX:
+        if bands and place <= bands[-1].stop:
+            band = bands.pop()
+            inside = _inside(events, band, place)
+            gaps += [inside] * bool(inside)
+            start, ticks, count = band.start, ticks + BAND_TICKS, count - len(inside)
+        else:
+            start, ticks = _tick_start(events, events[place - 1].at), ticks + 1
+        place, count = start, count + place - start
+    return [range(place)] * bool(place) + gaps[::-1]
+
+
+def _inside(events: Sequence[Event], band: Fold, stop: int) -> range:
+    """It ends where a round begins, so that the page divides the rest into the same rounds."""
+    last = min(stop, _tick_start(events, band.last_tick - EDGE_TICKS))
+    return range(_tick_start(events, band.first_tick + 1), max(round_starts(events, band, last)))
+
+
+def _kept(run: Run, gaps: list[range], stop: int) -> Iterator[tuple[int, Json]]:
+    place = 0
+    for gap in [*gaps, range(stop, stop)]:
+        for seq in range(place, gap.start):
+            yield seq, _event(run, seq, {"views"})
+        if gap:
+            yield from (_in_force(run, gap) if gap.start else _as_band(run, gap)).items()
+        place = gap.stop
+
+
+def _as_band(run: Run, gap: range) -> dict[int, Json]:
+    """What lies above the screen. The band goes on if the next event is quiet."""
+    kept = _in_force(run, gap)
+    for one in kept.values():
+        one.pop("quiet", None)
+    kept[0]["quiet"] = EARLIER
+    latest = next(
+        (one for one in map(run.beside, reversed(gap)) if "quiet" in one or "loud" in one), {}
+    )
+    ending = {"quiet": latest["quiet"]} if "quiet" in latest else {"loud": run.events[gap.stop].at}
+    kept[gap[-1]] |= ending
+    return kept
+
+
+def _in_force(run: Run, gap: range) -> dict[int, Json]:
+    """Its first and last event, and those whose effect lasts beyond it, in their order."""
+    acts: dict[Hashable, int] = {}  # events that stay what they are
+    values: dict[Hashable, int] = {"first": gap[0], "last": gap[-1]}  # only for what they set
+    periods: dict[
+        Hashable, tuple[object, int, int]
+    ] = {}  # the present one, and the last two starts
+    for seq, event in enumerate(run.events[gap.start : gap.stop], gap.start):
+        _note_act(acts, seq, event)
+        for field, _ in event.state:
+            values["field", event.node, field] = seq
+        beside = run.beside(seq)
+        for key in beside.keys() - OF_ONE_EVENT:
+            values[key, event.node] = seq
+            if key in ("status", "situation"):
+                subject, period = _period(key, event.node, beside[key])
+                before = periods.get(subject, (period, seq, seq))
+                periods[subject] = before if before[0] == period else (period, before[2], seq)
+    whole = set(acts.values())
+    seqs = {*whole, *values.values(), *(seq for one in periods.values() for seq in one[1:])}
+    asked = {run.beside(seq).get("situation", {}).get("asked") for seq in seqs}
+    return {
+        seq: _event(run, seq, {"views", "marks", "loud"}) if seq in whole else _values(run, seq)
+        for seq in sorted(seqs | {one for one in asked if one is not None and one in gap})
+    }
+
+
+def _note_act(acts: dict[Hashable, int], seq: int, event: Event) -> None:
+    kind = event.kind
+    if kind in ("message-sent", "message-duplicated"):
+        acts[event.message] = seq
+    elif kind in ("message-delivered", "message-dropped"):
+        if acts.pop(event.message, None) is None:  # it was sent before the gap
+            acts[seq] = seq
+    elif kind.startswith("timer-"):
+        acts["timer", event.node, dict(event.more)["timer"].split(".")[1]] = seq
+    elif kind.startswith(LASTING):
+        acts[seq] = seq
+    elif kind.startswith("property-"):
+        acts["property", dict(event.more)["property"]] = seq
+    elif kind == "round-started":
+        acts["round", event.node] = seq
+
+
+def _period(key: str, node: str | None, value: Mapping[str, Any] | None) -> tuple[Hashable, object]:
+    """The page shows since when a node has its status, and since when there is a problem."""
+    if key == "status":
+        return node, value and (value["name"], value["lasts"])
+    return None, bool(value and value["word"])
+
+
+def _event(run: Run, seq: int, left_out: set[str]) -> Json:
+    beside = {key: one for key, one in run.beside(seq).items() if key not in left_out}
+    return {**json.loads(run.lines[seq]), **beside, "text": run.tell(seq)}
+
+
+def _values(run: Run, seq: int) -> Json:
+    beside = {key: one for key, one in run.beside(seq).items() if key not in OF_ONE_EVENT}
+    state = {key: one for key, one in json.loads(run.lines[seq]).items() if key == "state"}
+    return _skipped(run.events[seq]) | {"node": run.events[seq].node} | state | beside
+
+
+def _skipped(event: Event) -> Json:
+    return {"at": event.at, "kind": "skipped", "node": None, "text": ""}
