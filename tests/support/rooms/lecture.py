@@ -16,7 +16,6 @@ from time import monotonic, time
 from typing import Any, Final, NamedTuple
 
 import protocols
-from playground.features.rooms.model.frames import RoomJoin
 from playground.features.rooms.model.poll_shapes import RoomQuestion
 from playground.features.rooms.model.state import RoomState
 from tests.support.reference_client import line_of, whole
@@ -32,7 +31,6 @@ WIFI_BITS_PER_S: Final = 50_000_000
 LECTURE_MAX_S: Final = 900
 COMPARED_EVENTS: Final = 100
 """at the end of each phone's run. A newcomer has only some of the earlier ones"""
-PRESENT = {"present": True} if "present" in RoomJoin.__struct_fields__ else {}
 
 
 class Step(NamedTuple):
@@ -163,7 +161,7 @@ async def give_lecture(site: Site, phones: int = PHONES, minutes: int = MINUTES)
     async with asyncio.timeout(LECTURE_MAX_S), relay_to(site.port, WIFI_BITS_PER_S) as wifi:
         room = await new_room(site.url, run.opening)
         teacher = LightPage(wifi.port, code=room["code"], secret=room["host"], screen=True)
-        students = [LightPage(wifi.port, code=room["code"], **PRESENT) for _ in range(phones)]
+        students = [LightPage(wifi.port, code=room["code"], present=True) for _ in range(phones)]
         async with teacher.opened():
             await teacher.do(future=False)
             shown = await teacher.do(show=run.whole())
