@@ -33,6 +33,7 @@ from protocols.frontends.cli.measure_output import (
 from protocols.frontends.cli.output_file import STANDARD_OUTPUT, check_writable, write_output
 from protocols.frontends.cli.text_pages import catalogue_page, protocol_page, summary
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
+from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.scenario.link_text import escape_markup, split_link
 from protocols.operating_system.shell import (
     command_line,
@@ -207,6 +208,7 @@ def _print_as(options: argparse.Namespace, found: Any, rows: Iterable[Row]) -> i
     return 0
 
 
+@collecting_rarely()
 def _run(options: argparse.Namespace, plain: list[str]) -> int:
     scenario = protocols.parse(scenario_text(options, plain))
     options.format = run_output.export_name(options)

@@ -20,10 +20,12 @@ def situation_of_generals(
     *,
     is_relaying: bool,
     generals_for: Callable[[int], int | None],
+    lacks_order: Callable[[Any], bool] | None = None,
 ) -> str | Problem:
     """`generals_for(k)`: how many generals tolerate k faulty ones in k rounds of relaying.
 
-    It returns None if the parameters do not go that far.
+    It returns None if the parameters do not go that far. `lacks_order(lieutenant)` may tell sooner
+    than `waits_for` whether he waits for the commander; it is asked of each after each step.
     """
     if view.broken:
         decided: list[Any] = [one for one in view.correct(Node) if one.decision]
@@ -32,7 +34,7 @@ def situation_of_generals(
         return problem._replace(sentence=_violation(protocol, view), kind=kind)
     loyal = view.correct(Node)
     if not (loyal and all(one.decision for one in loyal)) and not view.idle:
-        return _undecided(view, is_relaying=is_relaying)
+        return _undecided(view, lacks_order or _waits_for_commander, is_relaying=is_relaying)
     if said := _violation(protocol, view):  # properties are checked only at the end of the tick
         return said
     result = _decisions(view) or protocol.result_of(view)
@@ -56,9 +58,14 @@ def decision_mark(step: Step) -> Cell | None:
     return Cell(decision, decision, FINAL, f"decides to {decision}")
 
 
-def _undecided(view: NetworkView, *, is_relaying: bool) -> str:
+def _waits_for_commander(lieutenant: Node[Any]) -> bool:
+    waits = lieutenant.waits_for()
+    return waits is not None and COMMANDER in waits.of
+
+
+def _undecided(view: NetworkView, lacks_order: Callable[[Any], bool], *, is_relaying: bool) -> str:
     running = [one for one in view.up(Node) if one.id != COMMANDER]
-    waiting = [one for one in running if (waits := one.waits_for()) and COMMANDER in waits.of]
+    waiting = [one for one in running if lacks_order(one)]
     if waiting:
         who = nodes_with_verb(waiting, "waits", "wait")
         return f"{'The lieutenants wait' if waiting == running else who} for the commander's order."

@@ -42,6 +42,7 @@ class Past:
         self.states = {node: place.fresh() for node, place in machine.places.items()}
         self.statuses: dict[str, Status | None] = dict.fromkeys(self.states)
         self.waits: Waits | None = None  # of the node that has changed last
+        self._is_shown = True
         self.down = self.paused = self.traitors = self.crashed = self.faulty = frozenset[str]()
         self.liars = frozenset[str]()  # the traitors that the protocol reads as ordinary nodes
         self.twins: Mapping[str, Sides] = {}
@@ -62,7 +63,8 @@ class Past:
         return made
 
     def keep_no_messages(self) -> None:
-        """For a past from which no view is drawn."""
+        """For a past from which nothing is drawn. It does not ask what nodes wait for either."""
+        self._is_shown = False
         self.replay, self.is_asked, self._transfers = lambda: iter(()), False, {}
 
     def read(self, event: Event) -> None:
@@ -81,9 +83,14 @@ class Past:
             for name, value in event.state:
                 state[numbers[name]] = value
             self.states[node] = tuple(state)
-            up = identity(node) not in self.down
-            shown = self.machine.shown(node, self.states[node]) if up else (None, None)
-            self.waits, self.statuses[node] = shown
+            self.waits, self.statuses[node] = self._shown(node)
+
+    def _shown(self, node: str) -> tuple[Waits | None, Status | None]:
+        if identity(node) in self.down:
+            return None, None
+        if self._is_shown:
+            return self.machine.shown(node, self.states[node])
+        return None, self.machine.status(node, self.states[node])
 
     def read_message(self, event: Event) -> bool:
         """Enough for an honest event that changes no node. Says whether a view may show it."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 from bisect import insort
-from collections.abc import Callable, Collection, Hashable
+from collections.abc import Callable, Collection, Hashable, Iterator
 from functools import lru_cache
 from itertools import chain, compress, count, islice, repeat
 from operator import is_, is_not, itemgetter
@@ -192,9 +192,8 @@ def plain(value: Any) -> Any:
     if kind in ATOMS:
         return value
     if kind is FrozenDict:
-        if set(map(type, chain.from_iterable(value))) <= {str}:
-            return dict(value)
-        return {text(key): plain(item) for key, item in value}
+        items = [item if type(item) in ATOMS else plain(item) for _, item in value]
+        return dict(zip(_key_texts([*map(_key, value)]), items, strict=True))
     if kind is frozenset:
         return [plain(item) for item in sorted(value, key=order)]
     if kind is FrozenList or kind is tuple:
@@ -210,9 +209,16 @@ def encodable(value: Any) -> Any:
         return value if _are_constant(value) else [*map(encodable, value)]
     if kind is not FrozenDict or not value:
         return plain(value)
-    keys, items = zip(*value, strict=True)
-    names = map(str if _SELF_NAMED.issuperset(map(type, keys)) else text, keys)
-    return dict(zip(names, encodable(FrozenList(items)), strict=True))
+    items = encodable(FrozenList(map(_item, value)))
+    return dict(zip(_key_texts([*map(_key, value)]), items, strict=True))
+
+
+def _key_texts(keys: Collection[Any]) -> Iterator[str]:
+    """The `text` of each. A dict with hundreds of paths as keys may change with every message."""
+    kinds = set(map(type, keys))
+    if kinds == {tuple} and set(map(type, chain.from_iterable(keys))) <= {str}:
+        return map(".".join, keys)
+    return map(str if kinds <= _SELF_NAMED else text, keys)
 
 
 def text(value: Any) -> str:

@@ -95,7 +95,7 @@ class StateMachine:
         }
         self._steps: dict[Hashable, Step | Toss | None] = {}
         self._verdicts: dict[GlobalState, Verdicts] = {}
-        self._shown: dict[tuple[str, State], list[tuple[Waits | None, Status | None]]] = {}
+        self._shown: dict[tuple[str, State], list[Any]] = {}
         self._seen: dict[str, tuple[int, Node[Any], FieldsRead]] = {}
         self._judged: _Judged | None = None
         self._ever_read: dict[str, set[int]] = {node: set() for node in self.places}
@@ -236,7 +236,11 @@ class StateMachine:
 
     def status(self, node: str, state: State) -> Status | None:
         """What the node is in this state, if its role tells."""
-        return self.shown(node, state)[1]
+        found = self._shown_of(node, state)
+        if not found:
+            found.append(self.places[node].thawed(state, None).shown_as())
+        status: Status | None = found[0]
+        return status
 
     def waits(self, node: str, state: State) -> Waits | None:
         """What the node waits for in this state, if its role tells."""
@@ -244,13 +248,18 @@ class StateMachine:
 
     def shown(self, node: str, state: State) -> tuple[Waits | None, Status | None]:
         """Both `waits` and `status`."""
+        found = self._shown_of(node, state)
+        if len(found) < 2:
+            thawed = self.places[node].thawed(state, None)
+            waits = thawed.waits_for()
+            found[:] = thawed.shown_as(), waits
+        return found[1], found[0]
+
+    def _shown_of(self, node: str, state: State) -> list[Any]:
+        """The status and the wait, as far as they are known. The caller adds them."""
         if len(self._shown) >= memo_entries_max:
             self._shown.clear()
-        found = self._shown.setdefault((node, state), [])  # hashes a large state only once
-        if not found:
-            thawed = self.places[node].thawed(state, None)
-            found.append((thawed.waits_for(), thawed.shown_as()))
-        return found[0]
+        return self._shown.setdefault((node, state), [])  # hashes a large state only once
 
     def natures(self) -> tuple[Nature, ...]:
         """The kind of each property, in the order of the verdicts."""

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterable
+from functools import lru_cache
+from itertools import groupby
 from math import perm
+from operator import itemgetter
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import (
@@ -38,6 +41,7 @@ if TYPE_CHECKING:
     from . import ByzantineGenerals
 
 NOTHING: Final = Cell("nothing", state=MISSING)
+UNKNOWN_MAJORITY: Final = Cell(state=MISSING, derived=True)
 
 
 @display_of(Order).in_words
@@ -96,9 +100,10 @@ def lieutenant_waits_for(me: Lieutenant) -> Waits | None:
     if (COMMANDER,) not in me.heard:
         return Waits("the commander's order", (COMMANDER,))
     others = [other for other in me.others if other != COMMANDER]
+    rounds = {length: [*paths] for length, paths in groupby(sorted(me.heard, key=len), len)}
     for length in range(2, me.protocol.m + 2):
         due = perm(len(others) - 1, length - 2)  # reports from each of the others
-        came = Counter(path[-1] for path in me.heard if len(path) == length)
+        came = Counter(map(itemgetter(-1), rounds.get(length, ())))
         silent = tuple(other for other in others if came[other] < due)
         if silent:
             total = due * len(others)
@@ -139,7 +144,7 @@ def _vote_cell(me: Lieutenant, path: Path, received: set[Message]) -> Cell:
     if len(path) > me.protocol.m:
         return _report_cell(me, path, received)
     value = me.resolve(path) if me.decision else None
-    return Cell(value or "", value, HELD if value else MISSING, derived=True)
+    return Cell(value, value, HELD, derived=True) if value else UNKNOWN_MAJORITY
 
 
 def _decision_cell(me: Lieutenant) -> Cell:
@@ -151,6 +156,7 @@ def _decision_cell(me: Lieutenant) -> Cell:
     return Cell(me.decision, me.decision, FINAL, f"{won} to {len(votes) - won}")
 
 
+@lru_cache(64)  # a tree has dozens of equal cells, and is made again after each message
 def _initial(cell: Cell) -> Cell:
     return cell._replace(text="–" if cell == NOTHING else str(cell.text)[:1].upper())
 

@@ -28,6 +28,7 @@ def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Pr
         view,
         is_relaying=protocol.m > 0,
         generals_for=lambda traitors: 3 * traitors + 1 if traitors <= TRAITORS_MAX else None,
+        lacks_order=lambda one: not one.decision and (COMMANDER,) not in one.heard,
     )
     if (untimely := with_assumption(said, view)) != said:
         return untimely
