@@ -29,7 +29,7 @@
  * @property {number} tick now; in a live run it may be between two events
  * @property {boolean} playing also while a live run waits for the user
  * @property {boolean} pausedIdle a live run has paused by itself, because the user did nothing
- * @property {{tick: number, share: number} | null} arrived how much of a long run is here, while more is awaited
+ * @property {{tick: number, share: number | null, canStop: boolean} | null} arrived how much of a run is here, while more is awaited
  * @property {number | null} missingViews an event near the playhead whose state views have not been sent
  * @property {boolean} full the link has reached a limit
  * @property {number} speed

@@ -87,6 +87,26 @@ def test_an_endless_link_plays_on_and_the_way_to_its_end_can_be_stopped(page: Pa
     stage.until(lambda: stage.place() == (ENDLESS, f"e={stage.at()}"))
 
 
+def test_a_short_link_that_comes_slowly_shows_its_progress(page: Page):
+    frames, sockets = [], []
+
+    def hold_back(socket):
+        sockets.append(socket)
+        socket.connect_to_server().on_message(
+            lambda text: frames.append(text) if '"trace"' in text else socket.send(text)
+        )
+
+    page.route_web_socket(re.compile("/ws/$"), hold_back)
+    page.goto(f"/{free_play('raft').extended(400).text}#e=500")
+    Stage(page).until(lambda: any('"done":true' in one for one in frames))
+    sockets[-1].send(frames.pop(0))
+    expect(page.locator(".toast")).to_contain_text(re.compile(r"Simulating the run: tick \d"))
+    expect(page.get_by_role("button", name="Stop here")).to_be_hidden()
+    for one in frames:
+        sockets[-1].send(one)
+    expect(page.locator(".toast")).to_have_count(0)
+
+
 def test_the_compare_page_loads_a_long_link_as_the_playhead_moves(page: Page):
     place, loaded = page.locator("#place"), set()
 

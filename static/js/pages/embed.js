@@ -74,7 +74,10 @@ const socket = createStageSocket({
     session.refused(refusal, command);
     toast(refusal.sentence, { hint: refusal.hint, bad: true });
   },
-  onFault: status.broke,
+  onFault: (fault) => {
+    store.set({ arrived: null });
+    status.broke(fault);
+  },
   onLink: (link, loss) => {
     if (link === "open") session.connected();
     status.link(link, loss);

@@ -73,12 +73,17 @@ export function createLongRun({ store, socket, playback, inParts }, session) {
     const { wanted, trace } = session();
     const tick = trace.events.at(-1)?.at ?? 0;
     const ofWanted = typeof wanted === "number" ? trace.events.length / Math.max(wanted, 1) : 0;
-    return { tick, share: Math.max(ofWanted, tick / (trace.header?.until ?? Infinity)) };
+    const until = trace.header?.until ?? Infinity;
+    const canStop = until > LONG_TICKS && Boolean(inParts?.());
+    // Most runs with an end have it long before their `until`.
+    const ofUntil = canStop || isLive(trace) ? tick / until : 0;
+    return { tick, share: Math.max(ofWanted, ofUntil) || null, canStop };
   }
 
   function askForMissing() {
     const { trace, sent, wanted, follows } = session();
-    if (sent.length > 0 || follows) return;
+    if (follows) return store.set({ arrived: null });
+    if (sent.length > 0) return;
     const count = trace.partial ? needed() : null;
     if (count !== null) move(count);
     const { missingViews } = store.get();
@@ -97,16 +102,14 @@ export function createLongRun({ store, socket, playback, inParts }, session) {
     askForMissing,
     /** A frame has come. */
     heard() {
-      const { done, header } = session().trace;
-      const isLoading = !done && (header?.until ?? 0) > LONG_TICKS && inParts?.();
-      store.set({ arrived: isLoading ? progress() : null });
+      store.set({ arrived: session().trace.done ? null : progress() });
       askForMissing();
     },
     /** The user has moved the playhead. If it is among the events that are here, later ones can wait. */
     sought() {
       const { wanted, trace } = session();
       const { arrived, whatif } = store.get();
-      if (arrived && wanted === null && near > trace.events.length && !whatif.other) move(trace.events.length);
+      if (arrived?.canStop && wanted === null && near > trace.events.length && !whatif.other) move(trace.events.length);
       askForMissing();
     },
     cancel: () => move(session().trace.events.length),

@@ -25,7 +25,10 @@ export function connectSocket({ store, toast, status, connect, idle, onFault = s
       session().refused(refusal, command);
       if (!(refusal.full && store.get().full)) toast(refusal.sentence, { hint: refusal.hint, bad: true });
     },
-    onFault,
+    onFault: (fault) => {
+      store.set({ arrived: null });
+      onFault(fault);
+    },
     onLink: (link, loss) => {
       if (link === "open") session().connected();
       status.link(link, loss);
