@@ -6,9 +6,12 @@ import json
 from hashlib import sha256
 from typing import Any
 
+from prometheus_client import REGISTRY
+
 from playground.features.stage_socket.session import Session, attempt
 from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
+from protocols.frontends.stage import KeptLinks
 from protocols.run import account_of
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason", "withheld"}
@@ -122,8 +125,8 @@ def line_of(event: dict[str, Any]) -> str:
 class Conversation:
     """A session and its client, connected without a network."""
 
-    def __init__(self) -> None:
-        self.session = Session()
+    def __init__(self, links: KeptLinks | None = None) -> None:
+        self.session = Session(links)
         self.page = TraceClient()
         self.frames: list[dict[str, Any]] = []
         self.number = 0
@@ -167,3 +170,12 @@ class Conversation:
             turns += 1
             assert turns < 10_000
         return self
+
+
+def simulated_by(*talks: Conversation) -> float:
+    """Answers their commands in turns. The events that this takes, by the server's metrics."""
+    before = REGISTRY.get_sample_value("parley_events_simulated_total") or 0
+    while any(one.session.busy for one in talks):
+        for one in talks:
+            one.pump(100)
+    return (REGISTRY.get_sample_value("parley_events_simulated_total") or 0) - before

@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 from channels.exceptions import StopConsumer
 
 from playground.features.stage_socket.run_memory import RunMemory
-from playground.features.stage_socket.session import Session, attempt
+from playground.features.stage_socket.session import Session, attempt, kept_links
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.frame_limits import FrameLimits, Verdict
 from playground.infrastructure.security.token_bucket import TokenBucket
@@ -20,7 +20,7 @@ from playground.infrastructure.wire.close_codes import CloseCode
 from playground.infrastructure.wire.consumer import SocketConsumer
 from playground.infrastructure.wire.frames import Down, hello, id_of, refusal, write
 from protocols import errors
-from protocols.frontends.stage import RunStream
+from protocols.frontends.stage import KeptLinks, RunStream
 
 PAINTING_SECONDS = 0.04
 """between the effect of a change and its consequences. The page would read them before it paints,
@@ -45,10 +45,11 @@ class RunSocket(SocketConsumer):
 
     sockets: ClassVar[int] = 0
     run_memory: ClassVar[RunMemory[RunSocket]] = RunMemory()
+    links: ClassVar[KeptLinks] = kept_links()
 
     async def connect(self) -> None:
         """Accept first, also when the server is full: else a browser is not told the close code."""
-        self.session = Session()
+        self.session = Session(RunSocket.links)
         self.gate = frame_limits(monotonic())
         self.pace = Pace()
         self.streaming: asyncio.Task[None] | None = None

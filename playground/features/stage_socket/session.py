@@ -7,10 +7,17 @@ it was.
 from __future__ import annotations
 
 from collections import OrderedDict
+from functools import partial
+from typing import Final
 
 from msgspec import UNSET
 
-from playground.infrastructure.simulator.shared_runs import report_broken, start_run
+from playground.infrastructure.simulator.shared_runs import (
+    nearest_class_run,
+    report_broken,
+    start_first_run,
+    start_run,
+)
 from playground.infrastructure.simulator.simulation_thread import simulate
 from playground.infrastructure.wire import socket_limits
 from playground.infrastructure.wire.frames import (
@@ -26,9 +33,18 @@ from playground.infrastructure.wire.frames import (
     trace_frame,
 )
 from protocols import errors, get
-from protocols.frontends.stage import Revisions, RunStream, parse_changed
+from protocols.frontends.stage import KeptLinks, Revisions, RunStream, parse_changed
 
 Outcome = FrameTrace | Exception | None
+KEPT_LINKS_MAX: Final = 32
+"""links whose runs this process keeps for their next visitors"""
+KEPT_LINKS_BYTES_MAX: Final = 200_000_000
+"""bytes of memory for them, by an estimate"""
+
+
+def kept_links() -> KeptLinks:
+    """Room for the links of one process."""
+    return KeptLinks(KEPT_LINKS_MAX, KEPT_LINKS_BYTES_MAX)
 
 
 class Session(Revisions):
@@ -38,8 +54,10 @@ class Session(Revisions):
     into the next frame of the run. A newer command supersedes a run under way.
     """
 
-    def __init__(self) -> None:
-        super().__init__(start_run, simulate)
+    def __init__(self, links: KeptLinks | None = None) -> None:
+        """`links` are those that it shares with other sessions."""
+        start_first = partial(start_first_run, links or kept_links())
+        super().__init__(start_run, simulate, start_first, nearest_class_run)
         self.weight = 0  # bytes of events in the run that is kept
         self.answers: OrderedDict[str, tuple[Command, Down]] = OrderedDict()
 
@@ -126,4 +144,6 @@ def attempt(stream: RunStream, count: int) -> Outcome:
         frame = stream.turn(count)
         return trace_frame(frame) if frame else None
     except Exception as error:
+        if stream.link:  # its run has stopped in the middle of a tick
+            stream.link.is_kept = False
         return error

@@ -6,15 +6,18 @@ Python inside a browser. Reading what strangers send is not done here.
 
 from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import PrefixDigests
+from protocols.frontends.stage.kept_links import KeptLinks, live_link
 from protocols.frontends.stage.kept_run import KeptRun, run_without_layouts
 from protocols.frontends.stage.recording import Recording, record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
+from protocols.frontends.stage.rolling_run import have_same_settings
 from protocols.frontends.stage.short_past import ShortPast
 from protocols.frontends.stage.stream import (
     Frame,
     RunStream,
     StartedRun,
     account_part,
+    borrowed_run,
     fault_rows,
     final_report,
     is_tick_whole,
@@ -29,6 +32,7 @@ __all__ = [
     "Entry",
     "Frame",
     "Held",
+    "KeptLinks",
     "KeptRun",
     "PrefixDigests",
     "Recording",
@@ -38,10 +42,13 @@ __all__ = [
     "ShortPast",
     "StartedRun",
     "account_part",
+    "borrowed_run",
     "branch_or_start",
     "fault_rows",
     "final_report",
+    "have_same_settings",
     "is_tick_whole",
+    "live_link",
     "parse_changed",
     "record",
     "run_without_layouts",

@@ -6,8 +6,9 @@ from collections.abc import Callable
 from typing import Final
 
 from protocols.frontends.stage.diff import Claim, Held
+from protocols.frontends.stage.kept_run import KeptRun
 from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
-from protocols.frontends.stage.stream import FIRST_EVENTS, RunStream, StartedRun
+from protocols.frontends.stage.stream import FIRST_EVENTS, Lender, RunStream, StartedRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
@@ -16,6 +17,9 @@ from protocols.run import Run, omit_layouts
 
 CLAIMS_KEPT: Final = 16
 """of the latest frames of a live run. A client that undoes quickly has not read the last few"""
+
+FirstStart = Callable[[Scenario, Claim | None, int | None], StartedRun | None]
+"""May give the run for a client that has none yet, from its scenario, claim and playhead."""
 
 
 def branch_or_start(scenario: Scenario, before: Run | None) -> StartedRun:
@@ -34,14 +38,16 @@ class Revisions:
 
     No method simulates. The caller makes the turns of `stream` and reports each with `advanced` or
     `failed`. A server that shares or times runs brings its own `start` and `simulate`.
-    A live run grows in place, so it is never shared and does not come from `start`.
-    `near` is the client's playhead; see RunStream.
+    A live run grows in place, so it does not come from `start`. For `lender`, and for `near`,
+    the client's playhead, see RunStream.
     """
 
     def __init__(
         self,
         start: Callable[[Scenario, Run | None], StartedRun] = branch_or_start,
         simulate: Callable[[Run, int], bool] = Run.extend,
+        start_first: FirstStart = lambda *_: None,
+        lender: Lender = lambda _: None,
     ) -> None:
         self.revision = 0
         self.scenario: Scenario | None = None
@@ -55,6 +61,8 @@ class Revisions:
         self._follows_playhead = False
         self._start = start
         self._simulate = simulate
+        self._start_first = start_first
+        self._lender = lender
 
     def open(
         self,
@@ -161,9 +169,14 @@ class Revisions:
         near: int | None,
         effect_at: int | None = None,
     ) -> None:
-        before, start = self.run, _start_live if scenario.live else self._start
+        last, start = self.run, _start_live if scenario.live else self._start
 
         def started() -> StartedRun:
+            before = last
+            if before is None and base is None:
+                return self._start_first(scenario, claim, near) or start(scenario, None)
+            if isinstance(before, KeptRun):  # other clients read it too
+                before = RollingRun.branch_of(before, before.scenario)[0]
             if before is not None and before.scenario == scenario:
                 return StartedRun(before, len(before.events))
             if isinstance(before, RollingRun):  # its branch inherits this
@@ -174,7 +187,9 @@ class Revisions:
         self.revision += 1
         # The playhead of a live run may be anywhere after the change, and must not jump back.
         first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
-        self.stream = RunStream(self.revision, started, base, claim, first, self._simulate)
+        self.stream = RunStream(
+            self.revision, started, base, claim, first, self._simulate, lender=self._lender
+        )
         self.stream.near, self._follows_playhead = near, near is not None
         self.stream.effect_at = effect_at if scenario.live else None
         self._latest, self._received = self.stream, None

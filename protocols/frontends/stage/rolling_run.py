@@ -15,14 +15,14 @@ from typing import Any, Final, Self
 
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
-from protocols.kernel.scenario.intervention import Copy, Delay, Deliver
+from protocols.kernel.scenario.intervention import Copy, Delay, Deliver, Intervention
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
-from protocols.run import Run, changed_interventions, omit_layouts
+from protocols.run import Run, changed_interventions, count_after_tick, omit_layouts
 from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 from protocols.story.report.run_report import counts, end, report_basis
@@ -119,19 +119,19 @@ class RollingRun(Run):
 
         The branch is simulated to the end of the first tick that differs.
         """
-        if self.scenario._replace(do=(), until=1) != other._replace(do=(), until=1):
+        if not have_same_settings(self.scenario, other):
             return (type(self)(other) if other.live else Run(other)), 0
         return self.branch_of(self, other)
 
     @classmethod
-    def branch_of(cls, source: RollingRun, other: Scenario) -> tuple[Self, int]:
-        """As `source.branch`, but of this class. Only interventions and `until` may differ."""
+    def branch_of(
+        cls, source: RollingRun, other: Scenario, needed: int = LIVE_EVENTS_MAX
+    ) -> tuple[Self, int]:
+        """As `source.branch`, but of this class, and with no more ticks than the first `needed`
+        events have. Only interventions and `until` may differ.
+        """
         changed = changed_interventions(source.scenario, other)
-        stop = len(source.events)
-        for count, world in reversed(source._snapshots):
-            if world.now <= other.until and all(is_ahead(one, world) for one in changed):
-                break
-            stop = count
+        count, world, stop = source._fork(other, changed, needed)
         made = cls._resumed_at(source, other, count)
         is_unseen = any(isinstance(one, Delay | Deliver | Copy) for one in changed)
         old = islice(source._events_from(count, world), stop - count)
@@ -144,6 +144,26 @@ class RollingRun(Run):
             common = made._while_equal(lambda: made.extend(1), old, stop)
         made._changed_at, made._snapshot_due = made.world.now, 0
         return made, common
+
+    def shared_count(self, other: Scenario) -> int:
+        """How many events a branch gets without simulating them."""
+        if not have_same_settings(self.scenario, other):
+            return 0
+        return self._fork(other, changed_interventions(self.scenario, other), LIVE_EVENTS_MAX)[0]
+
+    def _fork(
+        self, other: Scenario, changed: list[Intervention], needed: int
+    ) -> tuple[int, World, int]:
+        """The last snapshot that both runs have, and the most events that they can share."""
+        stop = len(self.events)
+        if needed < stop:
+            stop = count_after_tick(self, self.events[needed - 1].at) if needed else 0
+        for count, world in reversed(self._snapshots):
+            is_reached = count <= stop and world.now <= other.until
+            if is_reached and all(is_ahead(one, world) for one in changed):
+                break
+            stop = min(stop, count)
+        return count, world, stop
 
     def snapshot_before(self, number: int) -> int:
         """How many events the last snapshot before the event with this number has."""
@@ -216,6 +236,11 @@ class RollingRun(Run):
         is_far = count + FAR_SPACING < self._annotations.first_laid_out
         near = RECENT_SPACING if self.scenario.do else WATCHED_SPACING
         self._snapshot_due = count + (1 if soon else FAR_SPACING if is_far else near)
+
+
+def have_same_settings(one: Scenario, other: Scenario) -> bool:
+    """Whether they differ only in their interventions and in `until`."""
+    return one._replace(do=(), until=1) == other._replace(do=(), until=1)
 
 
 def _thin_out(events: list[Event], start: int, stop: int) -> None:

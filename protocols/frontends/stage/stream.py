@@ -11,10 +11,13 @@ from typing import Any, Final, NamedTuple
 
 from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import continued_digest
-from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.frontends.stage.kept_links import KeptLink
+from protocols.frontends.stage.kept_run import BorrowedRun, KeptRun
+from protocols.frontends.stage.rolling_run import FAR_SPACING, RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
+from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
-from protocols.run import Run, account_of, annotations_of, omit_layouts
+from protocols.run import Run, account_of, annotations_of, count_after_tick, omit_layouts
 from protocols.story.report.account import is_full, line_json
 from protocols.story.report.protocol_json import header
 
@@ -30,11 +33,26 @@ SHORT_EVENTS: Final = 200
 
 class StartedRun(NamedTuple):
     """A run to simulate, and how many of its first events are certainly equal to those of the run
-    that it was branched from.
+    that it was branched from. With `link`, the run is that link's, and other clients read it too.
     """
 
     run: Run
     common: int
+    link: KeptLink | None = None
+
+
+Lender = Callable[[Scenario], KeptRun | None]
+"""Finds a run of somebody else's that has much in common with a live scenario."""
+
+
+def borrowed_run(source: KeptRun, scenario: Scenario, near: int | None) -> RollingRun:
+    """A client's own branch, with as much of `source` as its playhead needs."""
+    needed = len(source.events)
+    if near is not None and near < needed:
+        tick = source.events[near].at + AHEAD_TICKS
+        if tick < scenario.until - LONG_TICKS:
+            needed = count_after_tick(source, tick)
+    return BorrowedRun.branch_of(source, scenario, needed)[0]
 
 
 class Frame(NamedTuple):
@@ -122,7 +140,8 @@ class RunStream:
     far.
 
     `first`: the most events in the first frame. `simulate(run, count)` extends a run by about so
-    many events: a server that counts or times them brings its own.
+    many events: a server that counts or times them brings its own. `lender` saves a live run from
+    simulating a past that it has forgotten, or a future to which the playhead jumps.
 
     `near` is the client's playhead, in events. The events far before it come without their state
     views, and those far after it only after `move`. With None, the client gets everything.
@@ -137,6 +156,8 @@ class RunStream:
         claim: Claim | None = None,
         first: int = FIRST_EVENTS,
         simulate: Callable[[Run, int], bool] = Run.extend,
+        *,
+        lender: Lender = lambda _: None,
     ) -> None:
         self.number = number
         self.begin: Callable[[], StartedRun] | None = begin
@@ -144,7 +165,9 @@ class RunStream:
         self.claim = claim
         self.first = first
         self.simulate = simulate
+        self.lender = lender
         self.run: Run | None = None
+        self.link: KeptLink | None = None  # while the client reads its run
         self.sent = 0
         self.diff: RunDiff | None = None
         self.opened = False
@@ -200,9 +223,24 @@ class RunStream:
         """Simulate about `count` events at most; the next frame, if there is one yet."""
         if self.run is None:
             assert self.begin
-            self.run, common = self.begin()
+            self.run, common, self.link = self.begin()
             self.begin = None  # it holds the old run
             self._settle_base(self.run, common)
+            if not (self.link or self.base):
+                self._skip_ahead(self.run)
+        if self.link and (self._must_go_on() or not self.link.is_kept):
+            self._leave_link()
+        received = self.sent
+        frame = self._turn(count)
+        if self.link and self.done:  # now, so that the first change does not wait for it
+            self._leave_link()
+            if isinstance(self.run, RollingRun):
+                self.run.forget(received)
+                self.volume = sum(map(len, self.run.lines[self.run.forgotten : self.sent]))
+        return frame
+
+    def _turn(self, count: int) -> Frame | None:
+        assert self.run
         last, window = self._last, self.window
         rests = last is not None and last.done and not self._must_go_on()
         if last and window and not window.done and (rests or window.stop <= self.sent):
@@ -214,7 +252,10 @@ class RunStream:
             self._forget_received(self.run)
         if last and rests:
             return self._account(self.run, last, count)
-        self._follow_client(self.run)
+        if self._moves != self._moves_seen and self.opened and not self.link:
+            self._skip_ahead(self.run)
+        if not isinstance(self.run, KeptRun):  # else the next turn leaves the link first
+            self._follow_client(self.run)
         if not self.opened and not self.claim:
             count = min(count, self.first)
         self._simulate(self.run, count)
@@ -222,10 +263,37 @@ class RunStream:
             return None
         assert self.diff
         if not self.opened and self.diff.common < self.run.forgotten:  # the client lacks these
-            self.run = RollingRun(self.run.scenario)
-            self._differ(self.run, 0)
-            return self.turn(count)
+            scenario = self.run.scenario
+            source = self.lender(scenario)
+            self._go_on_with(
+                borrowed_run(source, scenario, self.near) if source else RollingRun(scenario)
+            )
+            return self._turn(count)
         return self._frame(self.run, count)
+
+    def _leave_link(self) -> None:
+        """A link's live run neither grows nor forgets, so the client goes on with a copy."""
+        self.link = None
+        if isinstance(run := self.run, KeptRun):
+            self._go_on_with(RollingRun.branch_of(run, run.scenario, self.sent)[0])
+
+    def _skip_ahead(self, run: Run) -> None:
+        wanted = max(self.near or 0, self.claim.have if self.claim else 0)
+        far = len(run.events) + FAR_SPACING
+        if isinstance(run, RollingRun) and wanted > far:
+            source = self.lender(run.scenario)
+            if source and source.shared_count(run.scenario) > far:
+                near = None if self.near is None else wanted
+                self._go_on_with(borrowed_run(source, run.scenario, near))
+
+    def _go_on_with(self, run: RollingRun) -> None:
+        """With another run of the same scenario, which has all the events that were sent."""
+        if self.run and self.run.done and len(run.events) == len(self.run.events):
+            run.extend(1)  # finds that it is done
+        self.run = run
+        # Its account may go beyond the tick up to which the client's old one is still right.
+        self.base = self.base._replace(explained=0) if self.base and not self.opened else None
+        self._differ(run, 0)
 
     def _must_go_on(self) -> bool:
         is_extended = self.run is not None and self.until > self.run.scenario.until
@@ -301,7 +369,8 @@ class RunStream:
         assert self.diff
         first = not self.opened
         keep = self.diff.common_start() if first else self.sent
-        entries, upto = self.diff.entries(keep, min(len(run.events), keep + count))
+        writer = self.link or self.diff
+        entries, upto = writer.entries(keep, min(len(run.events), keep + count))
         self._hash(run, upto)
         self.opened, self.sent = True, upto
         partial = self._is_far_enough(run) and upto == len(run.events)
@@ -357,7 +426,8 @@ class RunStream:
         """Continue the digest, frame by frame: `run.digest` would begin anew each time."""
         if isinstance(run, RollingRun):
             self._digest = run.hash_of(upto)
-            self.volume = sum(map(len, run.lines[run.forgotten : upto]))
+            # A link's run counts only once, however many read it.
+            self.volume = 0 if self.link else sum(map(len, run.lines[run.forgotten : upto]))
             return
         start = self.sent if self.opened else 0
         self._digest = continued_digest(self._digest, run, start, upto)

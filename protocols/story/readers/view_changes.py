@@ -152,6 +152,13 @@ class ViewChanges:
         return ProtocolMistake(sentence, *first_line(declared.method))
 
 
+def omitted(change: Json) -> Json:
+    """A change without its layout, as a live run may send it. That a view stops is always told."""
+    if "stopped" in change:
+        return change
+    return {"omitted": True} | ({"written": True} if "written" in change else {})
+
+
 def _looks_the_same(old: ViewState | None, new: ViewState | None) -> bool:
     """Equal dicts may differ in their order, which a layout follows."""
     return old is not None and new is not None and old == new and [*old.rows] == [*new.rows]

@@ -1,4 +1,4 @@
-"""Equal scenarios are simulated once, and no run outlives those who use it."""
+"""Equal scenarios are simulated once, and no changed run outlives those who use it."""
 
 import gc
 from weakref import WeakValueDictionary
@@ -39,17 +39,18 @@ def test_a_class_that_tries_the_same_simulates_it_once():
 def test_nothing_is_kept_that_nobody_has():
     talk = Conversation()
     talk.say(open={"scenario": TEXT})
-    talk.finish()
-    assert TEXT in shared_runs._runs
+    talk.finish().say(add="crash:5@2")
+    changed = talk.finish().session.scenario.text
+    assert changed in shared_runs._runs
     talk.session.forget()
     gc.collect()
-    assert TEXT not in shared_runs._runs
+    assert changed not in shared_runs._runs
 
 
 def test_a_run_that_broke_is_made_anew():
     scenario = parse(TEXT)
     broken = shared_runs.start_run(scenario, None).run
-    assert shared_runs.start_run(scenario, broken) == (broken, 0)
+    assert shared_runs.start_run(scenario, broken) == (broken, 0, None)
     error = ValueError("a bug")
     assert shared_runs.report_broken(TEXT, error) == shared_runs.BROKEN
     assert shared_runs.start_run(scenario, None).run is not broken
