@@ -59,13 +59,13 @@ def test_a_class_votes_twice_and_is_answered(
     first = late.page.get_by_role("radio", name="attack").element_handle()
     first.focus()
     late.page.keyboard.press("ArrowDown")  # by key alone: the next one
-    expect(asked(late)).to_contain_text("Your choice is in: B")
+    expect(asked(late)).to_contain_text("Your choice is in: C")
     assert first.evaluate("radio => radio.isConnected"), "a new ballot would be read aloud again"
     for stage in (host, screen):
         expect(asked(stage)).to_contain_text("2 of 2 have voted")
         at(stage, 9)
     late.page.reload()
-    expect(asked(late)).to_contain_text("Your choice is in: B")  # the server knows it
+    expect(asked(late)).to_contain_text("Your choice is in: C")  # the server knows it
     accessible(late.page)
     accessible(screen.page)
     host.page.keyboard.press("ArrowRight")
@@ -85,7 +85,7 @@ def test_a_class_votes_twice_and_is_answered(
         assert REASON not in heard, "neither the answer nor what follows is sent before it is shown"
         assert '"rounds":[[' not in heard, "nor how anybody voted at first"
     answered(lesson, early, late, screen)
-    expect(asked(late)).to_contain_text("You were right: A, “attack”.")
+    expect(asked(late)).to_contain_text("You were right: B, “attack”.")
     expect(asked(late).get_by_role("heading")).to_be_focused()
     expect(asked(late).get_by_role("cell", name="2 votes")).to_be_visible()
     expect(asked(screen).get_by_role("img", name="Second vote: 2 votes of 2")).to_be_visible()
@@ -133,7 +133,8 @@ def own_question(lesson: Class, phone: Stage) -> None:
     with lesson.host.page.expect_download() as download:
         lesson.host.page.get_by_role("button", name="Save all results").click()
     rows = list(csv.reader(StringIO(Path(download.value.path()).read_text("utf-8"))))
-    assert [row[3:7] for row in rows[1:3]] == [
+    assert [row[3:7] for row in rows[1:4]] == [
+        ["No decision", "", "0", "0"],
         ["attack", "yes", "1", "2"],
         ["retreat", "", "1", "0"],
     ]

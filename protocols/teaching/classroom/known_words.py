@@ -61,7 +61,7 @@ def _reworded(ahead: Outlook, goal: Step, mention: re.Match[str]) -> str:
     if not noun:
         return f"{verb}the correct {f'number of{unit}' if unit else 'value'}"
     if noun == _thing(ahead):
-        return f"{_this(ahead, noun)}{unit}" if _is_only_one(ahead, goal) else ""
+        return f"{_of_request(ahead, noun)}{unit}" if _is_only_one(ahead, goal) else ""
     if goal.value and value not in goal.value:  # its cell names the request that it is about
         subject = _name(ahead, goal, None, goal.value)
         subject = f"{_thing(ahead)} {goal.value}".strip() if subject is None else subject
@@ -80,7 +80,7 @@ def _name(ahead: Outlook, goal: Step, noun: str | None, value: str) -> str | Non
     }
     latest = ahead.requests[-1] if ahead.requests else None
     if latest in keys and len(keys) > 1 and in_plural(goal.label):  # an earlier one had it too
-        return _this(ahead, noun or keys[latest])
+        return _of_request(ahead, noun or keys[latest])
     if _is_known(ahead, value):
         return None
     if keys:
@@ -88,7 +88,7 @@ def _name(ahead: Outlook, goal: Step, noun: str | None, value: str) -> str | Non
     if not _is_only_one(ahead, goal):
         return ""
     thing = latest and (noun or _thing(ahead))
-    return _this(ahead, thing) if thing else f"the correct {noun or 'value'}"
+    return _of_request(ahead, thing) if thing else f"the correct {noun or 'value'}"
 
 
 def _is_only_one(ahead: Outlook, goal: Step) -> bool:
@@ -108,6 +108,6 @@ def _thing(ahead: Outlook) -> str:
     return found[1] if found else ""
 
 
-def _this(ahead: Outlook, noun: str) -> str:
-    """The premise names a request only if it is still to come."""
-    return f"this {noun}" if ahead.requests[-1].seq >= ahead.count else f"the latest {noun}"
+def _of_request(ahead: Outlook, noun: str) -> str:
+    """For the thing of the latest request, which may be still to come."""
+    return f"the new {noun}" if ahead.requests[-1].seq >= ahead.count else f"the latest {noun}"

@@ -181,7 +181,7 @@ def test_an_idle_traitor_gets_a_request_to_lie_about():
     fault = "traitor:0:mislead@38"
     run = Run(Player("pbft").scenario.extended(138).add(fault)).finish()
     offered = offers(run, run.world.effective[fault].event + 1)
-    assert offered[0].question.text.endswith("accept the correct result for this operation?")
+    assert offered[0].question.text.endswith("accept the correct result for the new operation?")
     assert any("stops lying" in one.premise for one in offered)
     assert all("Sends conflicting numbers" in one.premise for one in offered)
 
@@ -194,7 +194,7 @@ def test_a_question_names_no_result_that_only_a_lie_has_shown():
     assert asked.text == (
         "Replica 0 becomes a traitor with the strategy “Sends conflicting numbers and wrong "
         "results”. Replica 2 crashes. The Client is told to request an operation at tick 23. "
-        "Does the Client accept the correct result for this operation?"
+        "Does the Client accept the correct result for the new operation?"
     )
     assert right(asked) == "Yes"
     assert at_last_fault(PBFT).text.endswith("accept the correct result for operation a?")
@@ -205,8 +205,8 @@ def test_a_question_names_no_result_that_only_a_lie_has_shown():
     [
         ("raft", "crash:s1", "Does any node commit command b?"),
         ("multi-paxos", "crash:r3", "Is c chosen?"),
-        ("tendermint", "crash:3", "decide this transaction?"),
-        ("three-phase-commit", "crash:p3", "commit this transaction?"),
+        ("tendermint", "crash:3", "decide the new transaction?"),
+        ("three-phase-commit", "crash:p3", "commit the new transaction?"),
         ("crdt", "crash:c", "merge and show the correct value?"),
     ],
 )
@@ -220,7 +220,7 @@ def test_a_question_names_no_value_that_a_coming_request_has_yet_to_get(slug, fa
 
 def test_a_value_that_two_requests_have_does_not_name_either():
     asked = at_last_fault(f"{RAFT}&do=crash:s1@30&do=request:s5:submit:command=a@31")
-    assert asked.text.endswith("Does any node commit this command?")
+    assert asked.text.endswith("Does any node commit the new command?")
 
 
 def test_a_request_that_a_question_adds_to_a_run_at_rest_is_in_its_premise():
