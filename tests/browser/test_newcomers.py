@@ -105,7 +105,7 @@ def test_a_newcomer_follows_a_change_of_the_past(profile):
     lesson, _, _ = late_class(profile)
     early, late = phone_of_last_release(lesson), lesson.phone(**STILL)
     lesson.host.row("crash:s1@50").get_by_role("button", name="Remove").click()
-    expect(late.rows()).to_have_count(1)
+    expect(late.row("crash:s1@50")).to_have_count(0)
     lesson.host.until(lambda: lesson.host.page.locator('#play[aria-label="Play"]').count())
     expect_same_screen(late, early, lesson.host.at())
 

@@ -146,13 +146,8 @@ class Member:
                 return None
             case "ping":
                 return write(pong=RoomPong(command.id, self.changes.sent, milliseconds()))
-            case "resend":
-                self.run.begin_again(skips=command.resend == "present")
-                return write(ack=Ack(command.id, self.room.state.revision))
-            case "explore" | "follow":
-                return self._look_at(command)
-            case "lost":
-                self.lost_until = monotonic() + room_limits.lost_seconds if command.lost else 0.0
+            case "explore" | "follow" | "lost" | "resend":
+                self._note(name, command)
                 return write(ack=Ack(command.id, self.room.state.revision))
             case "people":
                 return await self._people(command)
@@ -223,7 +218,16 @@ class Member:
         """Whether a frame has been unacknowledged for too long."""
         return self.changes.stalled(now) or self.run.stalled(now)
 
-    def _look_at(self, command: RoomCommand) -> str:
+    def _note(self, name: str, command: RoomCommand) -> None:
+        """Of a command that concerns only this socket."""
+        if name == "resend":
+            self.run.begin_again(skips=command.resend == "present")
+        elif name == "lost":
+            self.lost_until = monotonic() + room_limits.lost_seconds if command.lost else 0.0
+        else:
+            self._look_at(command)
+
+    def _look_at(self, command: RoomCommand) -> None:
         if command.explore is UNSET:
             self.own = ""
         elif self.room.state.mode == "follow":
@@ -236,7 +240,6 @@ class Member:
         else:
             self.own = parse(command.explore).text
             self.own_since = self.room.state.revision
-        return write(ack=Ack(command.id, self.room.state.revision))
 
     async def _about_lesson(self, command: RoomCommand) -> str:
         about = (self.hub, self.room, command.id)
