@@ -1,6 +1,6 @@
 // Where the playhead goes after the user has added or removed interventions.
 import { sameValue, skipVerdicts } from "../branches/diff/align.js";
-import { commonCount } from "../run/trace.js";
+import { firstComparable } from "../run/trace.js";
 import { isSecondCopy } from "../run/twins.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -72,7 +72,7 @@ export function hasEffectArrived({ tick }, events, added) {
 /** How many events of the new run the user has seen, and whether he has seen others after them.
  * @param {Position} position @param {WireEvent[]} events */
 export function commonPast({ events: before, count }, events) {
-  let seen = Math.min(commonCount(events, before), count);
+  let seen = Math.min(firstComparable(events, before), count);
   while (seen > 0 && skipVerdicts(before, seen - 1) >= seen) seen -= 1;
   for (let old = skipVerdicts(before, seen); old < count; old = skipVerdicts(before, old + 1)) {
     const seq = skipVerdicts(events, seen);

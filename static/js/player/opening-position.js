@@ -2,7 +2,7 @@
 // the address.
 import { countAfterAction } from "./after-change.js";
 import { countWhile } from "../run/binary-search.js";
-import { commonCount } from "../run/trace.js";
+import { firstComparable } from "../run/trace.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
@@ -110,7 +110,7 @@ export function countToShow(wanted, events, asked) {
 
 /** @param {WireEvent[]} events @param {Stand} stand whose past they may begin with */
 function beginsWith(events, { events: before, count }) {
-  const kept = commonCount(events, before);
+  const kept = firstComparable(events, before);
   return before.slice(kept, count).every((event, offset) => same(event, events[kept + offset]));
 }
 

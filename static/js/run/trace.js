@@ -51,6 +51,9 @@ export function commonCount(events, before) {
   return events === before ? events.length : origin?.events === before ? origin.keep : 0;
 }
 
+/** Where to begin comparing two lists. Skipped events cannot be compared. @type {typeof commonCount} */
+export const firstComparable = (events, before) => Math.max(commonCount(events, before), wholeFrom(before), wholeFrom(events));
+
 /** Like `slice`, but the copy keeps the room of the whole list, so it is not copied again at the next `push`.
  * @template T @param {T[]} list @param {number} count at most its length */
 export function beginningOf(list, count) {
