@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from shutil import which
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import expect
@@ -178,8 +179,8 @@ async def lecture_bytes(visitor: Visitor, site: Site) -> dict[str, int]:
     teacher = LightPage(site.port, code=room["code"], secret=room["host"], screen=True)
 
     async def cost_of(show: dict, address: str = "") -> int:
-        if address:
-            await asyncio.to_thread(visitor.driver.get, "about:blank")
+        if address:  # an automated WebKit caches only in memory, and only while it stays on a site
+            await asyncio.to_thread(visitor.driver.get, urljoin(address, "/healthz"))
         before, count = relay.bytes_to_clients, str(show["playhead"]["count"])
         await teacher.until(partial(teacher.has_all, (await teacher.do(show=show))["revision"]))
         if address:

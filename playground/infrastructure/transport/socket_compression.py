@@ -8,6 +8,8 @@ NSURLSession since version 15, which are reported to fail with it: in 15.0 to 15
 inflates them itself: see static/js/connection/packed-frames.js.
 """
 
+# mypy: allow-untyped-calls
+
 from __future__ import annotations
 
 import re
