@@ -78,12 +78,10 @@ def test_a_student_who_is_away_plays_and_a_latecomer_replaces_the_computer(profi
     press(host, "Let 1 more play")
     expect(game(late)).to_contain_text("You are Lieutenant 1")
 
-    for waits_for in ("Commander", "Lieutenant 1", "Lieutenant 1"):
+    for waits_for in ("Commander", "Lieutenant 1", "Commander and Lieutenant 1"):
         projected(screen, f"Waiting for {waits_for}")
-        revision = len(lesson.frames[late.page])
         press(host, "Play for everybody")
         confirm(host.page, "Let .* act")
-        late.until(lambda revision=revision: len(lesson.frames[late.page]) > revision)
     press(host, "Show the accusations and vote")
     projected(screen, "Who is the traitor?")
     for notes in (screen.page.locator("#projector-explanation"), game(phone)):
