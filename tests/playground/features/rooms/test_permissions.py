@@ -21,6 +21,7 @@ REST: dict[str, Any] = {
     "seen": 0,
     "explore": "bully/?",
     "relink": "host",
+    "resend": "whole",
     "questions": 3,
     "solve": {"since": 1},
     "vote": {"question": 1, "round": 1, "option": 0, "at": 0},

@@ -1,5 +1,6 @@
 """A link is simulated once for all its visitors, who then go their own ways."""
 
+import gc
 from collections.abc import Iterator
 from typing import Any
 
@@ -59,6 +60,7 @@ def received(talk: Conversation) -> tuple[object, ...]:
 
 @pytest.mark.parametrize(("text", "near"), [(LIVE, None), (WITH_END, None), (RING, 200)])
 def test_the_next_visitor_gets_the_same_without_a_simulation(text: str, near: int | None) -> None:
+    gc.collect()  # an earlier test's run is shared until it is collected
     links, more = kept_links(), {"near": near} if near else {}
     first = visitor(links, text, **more)
     assert simulated_by(first) > 0

@@ -26,7 +26,7 @@ class ByHand:
     def __init__(self) -> None:
         self.asked: list[Future[Any]] = []
 
-    def submit(self, job: Callable[[], Any]) -> Future[Any]:
+    def submit(self, job: Callable[..., Any], *arguments: object) -> Future[Any]:
         self.asked.append(Future())
         return self.asked[-1]
 

@@ -46,6 +46,7 @@ MAY = {
     "join": "",
     "seen": "screen viewer cohost host",
     "ping": "screen viewer cohost host",
+    "resend": "screen viewer cohost host",
     "explore": "viewer cohost host",
     "follow": "viewer cohost host",
     "people": "screen cohost host",
