@@ -1,5 +1,6 @@
 """A scenario explains itself on a card, and goes on as free play at the first action."""
 
+import json
 import re
 
 import pytest
@@ -7,7 +8,7 @@ from playwright.sync_api import expect
 
 from protocols import describe
 from tests.support.browser.saved_pages import preset_link
-from tests.support.browser.stage import Stage, promised, situation_of
+from tests.support.browser.stage import Stage, is_last_frame, promised, situation_of
 
 FIGURE_8 = preset_link("raft", "figure-8")
 
@@ -112,3 +113,29 @@ def test_a_traitor_that_has_not_lied_says_so_in_a_crowded_account(stage):
     stage.open(f"/{link}").seek(sum(one.at <= 1 for one in promised(link).events))
     stage.after(stage.switch("1").click)
     expect(stage.page.locator("#account-lines").get_by_text("It has not lied.")).to_be_visible()
+
+
+def test_the_account_of_an_earlier_tick_is_not_shown_as_the_present(page):
+    sockets, frames = [], []
+
+    def hold_back(socket):
+        sockets.append(socket)
+        socket.connect_to_server().on_message(
+            lambda text: frames.append(text) if '"trace"' in text else socket.send(text)
+        )
+
+    def has_all():
+        trace = frames and json.loads(frames[-1]).get("trace")
+        return trace and is_last_frame(trace)
+
+    page.route_web_socket(re.compile("/ws/$"), hold_back)
+    page.goto(f"/{FIGURE_8}")
+    Stage(page).until(has_all)
+    for one in list(frames):
+        sockets[-1].send(frames.pop(0))
+        if '"done":true' in one:
+            break
+    expect(page.locator("#account-lines")).to_have_css("opacity", "0")
+    for one in frames:
+        sockets[-1].send(one)
+    expect(page.locator("#account-lines")).to_have_css("opacity", "1")

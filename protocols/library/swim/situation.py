@@ -48,7 +48,9 @@ def _all_wronged(view: NetworkView) -> str:
     wronged = {one.id: one for _, one in wrong_verdicts(view)}
     if view.broken != {"accuracy"} or len(wronged) < 2 or wronged.keys() <= view.faulty:
         return ""
-    return f"{_are(list(wronged.values()))} up, but wrongly declared dead."
+    # A member that has restarted may have been down when it was declared dead.
+    verdict = "declared dead" if wronged.keys() & view.faulty else "wrongly declared dead"
+    return f"{_are(list(wronged.values()))} up, but {verdict}."
 
 
 def _declared_dead(

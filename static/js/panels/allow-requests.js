@@ -16,13 +16,15 @@ export function createAllowRequests(store, replay, toast) {
     if (!offer) return;
     byId("play").focus({ preventScroll: true });
     replay(withParameters(joinUntil(store.get()), offer.parameters), tick);
-    toast(`The run now has “${offer.label}” as in free play.`, { hint: "Its earlier events may differ." });
+    toast(`Parley has changed the parameter “${offer.label}” to allow requests.`, {
+      hint: "The earlier events may differ now.",
+    });
   }
 
   byId("usual-request").before(element);
   store.watch(PERMISSION_KEYS, (state) => {
     const offer = permissions(state).wayOut && state.trace.header?.for_requests;
     show(element, Boolean(offer) && isFreePlay(viewOf(store)));
-    set(element, { title: offer && `Replays this run with “${offer.label}” as in free play` });
+    set(element, { title: offer && `Changes the parameter “${offer.label}”, and replays this run` });
   });
 }

@@ -2,6 +2,7 @@
 import { afterPaint } from "../../ui/draw-order.js";
 import { goesOn } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
+import { lastToldTick } from "../../run/latest-annotation.js";
 import { isOriginal, openedPreset, preparedChanges } from "../../run/original.js";
 import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
 import { hasEnd } from "../../text/live-text.js";
@@ -90,6 +91,10 @@ export function createAccountSection(store, hands) {
     ["trace", "account", "watchEnd", "hidesSituation"],
     afterPaint(() => drawOtherChanges(store, act)),
   );
+  store.watch(["trace", "count", "playing"], ({ trace, count, playing }) => {
+    const isBehind = trace.explaining && !playing && trace.accountedTick < lastToldTick(trace.events, count);
+    set(list, { "aria-busy": isBehind && "true" });
+  });
   store.watch(["addedRequest"], () => frameAfter(showNewest, 0));
   store.watch(["title", "account"], ({ title, account }) => {
     setText(byId("account-title"), title || account.title);
