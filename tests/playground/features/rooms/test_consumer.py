@@ -186,6 +186,7 @@ async def test_commands_before_joining_are_refused(site: Site):
             "handover": 1,
             "takeback": True,
             "relink": "host",
+            "resend": "whole",
             "play": {"seats": [1]},
             "cast": {"seat": 1},
             "act": {"at": 0, "words": []},
