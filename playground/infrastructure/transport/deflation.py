@@ -15,6 +15,9 @@ WINDOW_BYTES: Final = 32_768
 """bytes by which deflate can refer back"""
 INLINE_BYTES: Final = 65_536
 """bytes that the event loop compresses itself, in about a millisecond"""
+USUAL_LEVEL: Final = 6
+QUICK_LEVEL: Final = 3
+"""of zlib; it takes less than half the time, and leaves about a fifth more bytes"""
 ENTRY_BYTES: Final = 200
 """bytes that Python needs to keep a text, besides the text"""
 LAST_BLOCK: Final = b"\x03\x00"
@@ -26,17 +29,17 @@ Deflation = bytes | Future[bytes]
 """the result of `deflate`, which for a large text comes later"""
 
 
-def deflate(data: bytes, before: bytes = b"") -> bytes:
+def deflate(data: bytes, before: bytes = b"", level: int = USUAL_LEVEL) -> bytes:
     """Raw deflate blocks that end with an empty stored block, so that any others may follow. They
     may refer to `before`, which the receiver must have inflated last.
     """
-    compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS, zdict=before)
+    compressor = zlib.compressobj(level, wbits=-zlib.MAX_WBITS, zdict=before)
     return compressor.compress(data) + compressor.flush(zlib.Z_SYNC_FLUSH)
 
 
-def _deflate_soon(data: bytes, before: bytes = b"") -> Deflation:
+def _deflate_soon(data: bytes, before: bytes = b"", inline_level: int = USUAL_LEVEL) -> Deflation:
     if len(data) <= INLINE_BYTES:
-        return deflate(data, before)
+        return deflate(data, before, inline_level)
     return THREAD.submit(deflate, data, before)
 
 
@@ -54,7 +57,7 @@ class DeflationStream:
         """The client must get every result, in order."""
         data, before = text.encode(), self._window
         self._window = (before + data)[-WINDOW_BYTES:]
-        return _deflate_soon(data, before)
+        return _deflate_soon(data, before, QUICK_LEVEL)  # each visitor's texts cost time anew
 
 
 class DeflationCache:
