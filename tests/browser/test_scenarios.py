@@ -131,11 +131,10 @@ def test_the_account_of_an_earlier_tick_is_not_shown_as_the_present(page):
     page.route_web_socket(re.compile("/ws/$"), hold_back)
     page.goto(f"/{FIGURE_8}")
     Stage(page).until(has_all)
-    for one in list(frames):
-        sockets[-1].send(frames.pop(0))
-        if '"done":true' in one:
-            break
+    last_events = next(at for at, one in enumerate(frames) if '"done":true' in one)
+    for one in frames[: last_events + 1]:
+        sockets[-1].send(one)
     expect(page.locator("#account-lines")).to_have_css("opacity", "0")
-    for one in frames:
+    for one in frames[last_events + 1 :]:
         sockets[-1].send(one)
     expect(page.locator("#account-lines")).to_have_css("opacity", "1")
