@@ -6,6 +6,7 @@ from collections import Counter
 import pytest
 
 from tests.support.library.player import Player
+from tests.support.library.preset_runs import preset_run
 from tests.support.library.random_faults import disturbed
 from tests.support.library.shown import cells_at, headline
 
@@ -155,3 +156,16 @@ def test_a_customer_who_was_never_told_has_received_no_call_under_random_faults(
             assert not any("~customer.Ready" in one for one in arrived), player
             occurred += 1
     assert occurred
+
+
+def test_an_event_on_its_way_to_the_broker_is_not_called_unpublished():
+    run = preset_run("event-driven", "published-twice")
+    said = (run.beside(seq).get("situation", {}).get("text", "") for seq in range(len(run.events)))
+    assert not any("cannot be published" in one for one in said)
+
+
+def test_a_fold_with_a_baristas_heartbeats_names_no_timeouts():
+    run = preset_run("coffee-shop", "barista-faints")
+    sends = (seq for seq, one in enumerate(run.events) if one.kind == "message-sent")
+    folded = [run.beside(seq).get("quiet") for seq in sends if run.events[seq].at >= 34]
+    assert "repeated messages" in folded

@@ -323,3 +323,16 @@ def test_a_timeout_that_causes_a_problem_is_named_and_can_be_undone(fault):
     assert [one["warning"] for one in last_lines(player) if one["sort"] == "timing"] == [warning]
     assert player.situation["way_out"]["label"] == "Undo the moved timeout"
     assert player.way_out().word == ""
+
+
+def test_a_violation_that_a_request_only_hides_is_told_once():
+    """Atomicity is checked while the system is idle."""
+    player = Player(
+        "orders/?basket=2A-1B&compensation=0&key=0&conditional=0&live=1&until=55"
+        "&do=drop:product~order.Ok.4&do=request:c1:order@0"
+    )
+    assert player.wait(30).word == "Broken"
+    (line,) = (one["word"] for one in last_lines(player) if one["sort"] == "violation")
+    assert player.request()
+    assert player.wait(30).word == "Broken"
+    assert [one["word"] for one in last_lines(player) if one["sort"] == "violation"] == [line]

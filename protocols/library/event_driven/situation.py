@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
-from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver
+from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver, Publish
 
 from .rules import NO_ANSWER, POISON, Broker, Client, Owner, Subscriber, event_for
 
@@ -126,9 +126,11 @@ def _last_delivery_failed(protocol: EventDriven, view: NetworkView) -> Problem |
 def _event_waits(protocol: EventDriven, view: NetworkView) -> Problem | None:
     """An event in an outbox or in a queue whose next node is out of reach."""
     broker = view.get("broker", Broker)
+    published = {*broker.log, *(one.message.event for one in view.in_flight(Publish))}
     for owner in view.each(Owner):
         for event in owner.pending()[:1] if protocol.mode == QUEUE else ():
-            if event not in broker.log and not view.reaches(owner, broker):
+            has_left = event in (published if owner.id in view.down else broker.log)
+            if not (has_left or view.reaches(owner, broker)):
                 return view.blocked(f"{_quoted(event)} cannot be published", owner, [broker])
             is_up = view.down.isdisjoint((owner.id, broker.id))
             if is_up and event in broker.log and not view.connected(owner, broker):

@@ -224,7 +224,8 @@ def _queue_cells(me: Member) -> dict[int, Cell]:
 def queues(protocol: TotalOrderBroadcast, view: Scene) -> Grid:
     captions = {
         "isis": "Priority 2.3 is number 2, proposed by P3.",
-        "sequencer": f"#2 is number 2 from the sequencer P{protocol.sequencer}.",
+        "sequencer": f"#2 is number 2 from the sequencer P{protocol.sequencer}. "
+        "It waits for #1, even if it is deliverable.",
     }
     return Grid(view.by_node(Member, _queue_cells), caption=captions.get(protocol.ordering, ""))
 

@@ -414,8 +414,8 @@ def _lost_operation(replicas: Sequence[Replica], primaries: Sequence[Replica]) -
             said = f"Operation {value_of(entry)} was executed at op-number {at + 1} in view {since}"
             said += f", but {primary.title}, the primary of view {primary.view}, lacks it there."
             cells = {
-                (EXECUTED, at + 1): f"was executed in view {since}",
-                (primary.id, at + 1): f"leads view {primary.view} without {value_of(entry)}",
+                (EXECUTED, at + 1): f"operation {value_of(entry)}, in view {since}",
+                (primary.id, at + 1): f"lacks {value_of(entry)} at op-number {at + 1}",
             }
             if since == primary.view and _still_has_executed(one, at):  # no view change has lost it
                 cells = {(one.id, at + 1): f"executed {operation_of(entry)}"}

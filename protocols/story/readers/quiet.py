@@ -80,6 +80,7 @@ class Summary(NamedTuple):
     retried: tuple[str | None, str] | None = None  # sender and label, while all requests have them
     retries: int = 0
     retried_at: int = -1
+    has_replies: bool = False
     decisive: FoldedSteps | None = None
     held: FoldedSteps | None = None  # cells that are not final, such as a notarised block
 
@@ -96,7 +97,8 @@ class Summary(NamedTuple):
             parts = [f"repeated {names} messages", f"repeated {names}"] if all(self.kinds) else []
             parts.append("repeated messages")
         else:
-            parts, routine = [routine or "repeated timeouts", "routine messages"], ""
+            repeated = "repeated messages" if self.has_replies else "repeated timeouts"
+            parts, routine = [routine or repeated, "routine messages"], ""
         texts = (text for part in parts for text in (routine and f"{routine} and {part}", part))
         return next(text for text in texts if 0 < len(text) <= WORDS_MAX_CHARS)
 
@@ -379,7 +381,7 @@ def _with_send(summary: Summary, event: Event, arrow: Shown) -> Summary:
         is_shorter = not summary.routine or len(label) < len(summary.routine)
         return summary._replace(routine=label) if is_shorter else summary
     if arrow["weight"] == "reply" and event.honest is None:
-        return summary
+        return summary if summary.has_replies else summary._replace(has_replies=True)
     request = (event.node, label)
     if not summary.kinds:
         summary = summary._replace(retried=request)

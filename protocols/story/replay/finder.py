@@ -332,7 +332,8 @@ Span = tuple[list[Shown], int | None]
 def _spans(history: History) -> list[Span]:
     """What is shown under one word, and the tick at which that ends.
 
-    A short break without a repair does not count: the nodes have only tried again.
+    A short break without a repair does not count: the nodes have only tried again. Nor does a
+    break after which the same violation is back, as one that is checked only in an idle system.
     """
     runs = [list(each) for _, each in groupby(history.shown, _word)]
     repairs = [one.until for one in history.faults if one.until and one.until > one.onset.tick]
@@ -342,11 +343,19 @@ def _spans(history: History) -> list[Span]:
             before, gone = spans[-1] if spans else (run, None)
             gap = range(gone or 0, run[0].at + 1)
             is_back = gone and _word(before[0]) == _word(run[0]) and len(gap) <= CALM_TICKS
-            is_same = (
+            is_retry = (
                 is_back and _word(run[0]) in BLOCKED and not any(one in gap for one in repairs)
             )
+            is_same = is_retry or (gone and _is_same_violation(history, before[0], run[0]))
             spans.append((spans.pop()[0] + run if is_same else run, end))
     return spans
+
+
+def _is_same_violation(history: History, first: Shown, later: Shown) -> bool:
+    """Whether it has the same sentence, and no fault has begun or ended in between."""
+    changes = (at for one in history.faults for at in (one.onset.tick, one.until or 0))
+    is_equal = _word(first) == _word(later) == "Broken" and first.text == later.text
+    return is_equal and not any(first.at < at <= later.at for at in changes)
 
 
 def _word(shown: Shown) -> str:
