@@ -11,6 +11,7 @@ from typing import Any
 from csp.constants import NONE, SELF
 from django.core.exceptions import ImproperlyConfigured
 
+from playground.infrastructure.config.celery_broker import celery_broker
 from playground.infrastructure.config.database import database
 from playground.infrastructure.config.environment import read
 from playground.infrastructure.config.folders import folders
@@ -22,6 +23,8 @@ BASE_DIR = FOLDERS.code
 try:
     ENVIRONMENT = read()
     REDIS_URL = checked_redis_url(ENVIRONMENT.redis_url)
+    if ENVIRONMENT.lab_workers:
+        celery_broker(REDIS_URL)  # only to refuse now what Celery could not use later
     # The database holds rooms and short links.
     DATABASES: dict[str, Any] = {
         "default": database(ENVIRONMENT.database_url, FOLDERS.data / "parley.sqlite3")

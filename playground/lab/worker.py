@@ -14,6 +14,7 @@ from playground.features.lab import lab_limits
 def main() -> None:
     """Run until told to stop. Each place is a thread that waits for the child process of a job."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
+    os.environ["PARLEY_LAB"] = "workers"  # so that the settings check REDIS_URL for Celery
     django.setup()
     from playground.features.lab.celery_app import app  # noqa: PLC0415 - it reads the settings
 

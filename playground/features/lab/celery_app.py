@@ -22,6 +22,7 @@ from playground.features.lab.job_request import write_request
 from playground.features.lab.process_pool import ProcessPool, too_many_waiting
 from playground.features.lab.redis_results import ANSWER_S, RedisResults
 from playground.features.lab.run_job import run_job
+from playground.infrastructure.config.celery_broker import celery_broker
 from playground.infrastructure.monitoring.health import Readiness
 from protocols import errors
 
@@ -32,18 +33,15 @@ take a request that they cannot read."""
 NOBODY: Final = errors.Refused(
     "No worker for searches and statistics is running.", "Try again in a minute."
 )
+TIMEOUTS: Final = {"socket_connect_timeout": ANSWER_S, "socket_timeout": ANSWER_S}
+BROKER: Final = celery_broker(settings.REDIS_URL or "redis://")
 
-
-def broker(url: str) -> str:
-    """The address of Redis in Celery's form, which has another scheme for a socket file."""
-    return url.replace("unix://", "redis+socket://", 1)
-
-
-app = Celery("parley", broker=broker(settings.REDIS_URL), set_as_current=False)
+app = Celery("parley", broker=BROKER.url, set_as_current=False)
 app.conf.update(
     broker_connection_retry_on_startup=True,
     broker_pool_limit=0,  # a pooled connection may be dead after Redis was restarted
-    broker_transport_options={"socket_connect_timeout": ANSWER_S, "socket_timeout": ANSWER_S},
+    broker_transport_options=TIMEOUTS | BROKER.options,
+    broker_use_ssl=BROKER.ssl,
     task_default_queue=QUEUE,
     task_queues={
         QUEUE: {},
