@@ -137,6 +137,20 @@ def test_a_second_process_on_the_same_sqlite_file_does_not_start(site: Site) -> 
         assert "./dev cluster" in tried.stderr
 
 
+def test_the_word_memory_in_a_path_does_not_turn_off_the_lock(statics, tmp_path) -> None:
+    (folder := tmp_path / "shared-memory-course").mkdir()
+    site = Site(statics, folder / "log")
+    try:
+        tried = subprocess.run(
+            [sys.executable, "manage.py", "migrate"],
+            cwd=ROOT, env=environment(statics, **site.more), capture_output=True, text=True,
+            check=False, timeout=60,
+        )  # fmt: skip
+    finally:
+        site.stop()
+    assert "Another process of Parley serves from" in tried.stderr
+
+
 @pytest.mark.soak
 def test_an_idle_socket_stays_open(site: Site) -> None:
     """Longer than any default in the stack that has been seen to cut an idle socket."""

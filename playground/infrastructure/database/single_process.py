@@ -74,5 +74,6 @@ def check_nobody_serves(app_configs: Any, **about: Any) -> list[Error]:
 
 def _file() -> Path | None:
     """The database's file, if it is one."""
-    name = str(connection.settings_dict["NAME"])
-    return Path(name) if connection.vendor == "sqlite" and "memory" not in name else None
+    if connection.vendor != "sqlite" or connection.is_in_memory_db():  # type: ignore[attr-defined]
+        return None
+    return Path(connection.settings_dict["NAME"])
