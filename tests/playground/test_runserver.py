@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -21,10 +22,10 @@ pytestmark = pytest.mark.real_server
 FIRST_START_S = 180  # it compresses all static files
 
 
-def runserver(port: int, folder: Path, **variables: str) -> subprocess.Popen[bytes]:
+def runserver(arguments: int | str, folder: Path, **variables: str) -> subprocess.Popen[bytes]:
     with (folder / "log").open("w") as log:
         return subprocess.Popen(
-            [sys.executable, "manage.py", "runserver", str(port)],
+            [sys.executable, "manage.py", "runserver", *str(arguments).split()],
             cwd=ROOT,
             env=environment(folder / "static", DATABASE_URL=f"sqlite:///{folder}/db", **variables),
             stdin=subprocess.DEVNULL,
@@ -72,3 +73,37 @@ def test_a_busy_port_ends_it_with_a_sentence(tmp_path: Path):
         assert runserver(busy.getsockname()[1], tmp_path, PARLEY_DEBUG="1").wait(START_S) == 1
     last_line = (tmp_path / "log").read_text("utf-8").splitlines()[-1]
     assert last_line.startswith("Parley cannot start: ") and "in use" in last_line
+
+
+@pytest.mark.parametrize(
+    ("arguments", "advice"),
+    [
+        ("127.0.0.2:0", "parley serve --listen 127.0.0.2"),
+        ("0 --noasgi", "without --noasgi"),
+        ("70000", "from 0 to 65535"),
+    ],
+)
+def test_an_argument_that_cannot_work_is_refused_with_advice(arguments, advice, tmp_path: Path):
+    with runserver(f"{arguments} --noreload", tmp_path, PARLEY_DEBUG="1") as server:
+        try:
+            assert server.wait(START_S) == 1
+        finally:
+            server.kill()
+    (line,) = (tmp_path / "log").read_text("utf-8").splitlines()
+    assert advice in line
+
+
+def test_an_allowed_address_is_served_and_ignored_options_are_named(tmp_path: Path):
+    ignored = "--nothreading --websocket-max-frame-size"
+    arguments = f"127.0.0.2:0 --noreload --skip-checks --nostatic --insecure {ignored} 5"
+    variables = {"PARLEY_HOSTS": "127.0.0.2", "PARLEY_DEBUG": "1", "PYTHONUNBUFFERED": "1"}
+    log = tmp_path / "log"
+    with runserver(arguments, tmp_path, **variables) as server:
+        try:
+            wait_for(lambda: "Quit the server" in log.read_text("utf-8"), "runserver", START_S)
+            said = log.read_text("utf-8")
+            assert answers(re.search(r"http://127\.0\.0\.2:\d+/", said)[0])
+        finally:
+            server.kill()
+    assert re.findall(r"Parley ignores (--[\w-]+)", said) == ignored.split()
+    assert "System check identified" not in said
