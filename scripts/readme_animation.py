@@ -1,7 +1,4 @@
-"""Records the README's animation: a general becomes a traitor, and then a message is dropped.
-
-This run fits the window. A diagram that scrolls makes a much larger file.
-"""
+"""Records the README's animation: Raft repairs a dropped message, and then its leader lies."""
 
 from __future__ import annotations
 
@@ -18,14 +15,15 @@ from protocols import describe
 
 BYTES_MAX: Final = 1_500_000
 FRAME_MIN_MS: Final = 100
-LAST_FRAME_MS: Final = 2_500
+LAST_FRAME_MS: Final = 3_500
+PLAYING_MS: Final = 40_000
+READING_MS: Final = 1_500
 
 
 def record_animation(browser: Browser, url: str, target: Path) -> None:
     """Writes an animated WebP with as many frames as fit into `BYTES_MAX`."""
     page = browser.new_page(viewport={"width": 1280, "height": 720})
-    page.goto(url + describe("byzantine-generals")["free_play"])
-    page.locator("#speed").select_option("2")
+    page.goto(url + describe("raft")["free_play"])
     devtools = page.context.new_cdp_session(page)
     frames: dict[int, bytes] = {}
 
@@ -50,18 +48,21 @@ def record_animation(browser: Browser, url: str, target: Path) -> None:
 
 
 def _play(page: Page) -> None:
-    _watch_until(page, "All 4 generals attack")
-    _click(page.get_by_role("switch", name="Lieutenant 3"))
-    _watch_until(page, "Lieutenants 1 and 2 attack")
-    page.locator('.dg-arrow[data-name^="1~2."]').hover(force=True)
+    expect(page.locator("#narration")).to_contain_text("S5 leads", timeout=PLAYING_MS)
+    _click(page.get_by_role("button", name="Send a command"))
+    committed = page.locator("#state-views").get_by_label("1a, committed")
+    expect(committed).not_to_have_count(0, timeout=PLAYING_MS)
+    page.get_by_role("button", name="Pause").click()
+    arrow = page.locator('.dg-arrow[data-name^="s5~s1."][aria-label*="1a at index 1"]')
+    arrow.first.hover(force=True)
     _click(page.get_by_role("button", name="Drop: "))
     page.mouse.move(1, 1)
-    _watch_until(page, "Broken")
-
-
-def _watch_until(page: Page, headline: str) -> None:
-    expect(page.locator("#narration")).to_contain_text(headline, timeout=40_000)
-    page.wait_for_timeout(1_500)
+    expect(committed).to_have_count(5, timeout=PLAYING_MS)
+    page.wait_for_timeout(READING_MS)
+    _click(page.get_by_role("switch", name="S5"))
+    page.mouse.move(1, 1)
+    expect(page.locator("#narration")).to_contain_text("Cause", timeout=PLAYING_MS)
+    page.wait_for_timeout(READING_MS)
 
 
 def _click(button: Locator) -> None:
