@@ -40,6 +40,8 @@ class Cell(NamedTuple):
     `colour` is what the colour stands for (“term 2”, “attack”): cells, arrows and statuses that
     name the same get the same hue, and None is grey. A cell that shows a value which a traitor has
     falsified is marked as a lie, unless it is `derived`, as a majority or a decision is.
+
+    The colour “parent ← block” stands for the branch of a block, which its first child continues.
     """
 
     text: str | int = ""
