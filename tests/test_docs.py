@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 import doctest
 import os
 import re
@@ -246,6 +247,35 @@ def test_the_answers_of_python_are_those_of_the_page(page: str):
     text = "\n".join(code for code in blocks(page, "python") if code.startswith(">>> "))
     test = doctest.DocTestParser().get_doctest(text, {}, page, page, 0)
     assert doctest.DocTestRunner(optionflags=doctest.ELLIPSIS).run(test).failed == 0
+
+
+def test_the_worked_examples_of_causes_are_what_parley_prints(capsys):
+    def printed(link: str) -> str:
+        main(["run", link])
+        return " ".join(capsys.readouterr().out.split())
+
+    [line] = (one for one in blocks("docs/protocol-reference.md", "sh") if "do=copy:" in one)
+    link = shlex.split(line)[-1]
+    [quoted] = re.findall(r"prints “(.+?)”", prose(ROOT / "docs/protocol-reference.md"))
+    assert quoted in printed(link)
+    [panel] = blocks("docs/using-the-page.md", "text")
+    without_copy = printed(re.sub(r"&do=copy:[^&]+", "", link))
+    assert [one for one in re.findall(r"[^.]+\.", panel) if one.strip() not in without_copy] == []
+
+
+def test_the_changelog_begins_with_the_version_and_its_date():
+    version, date = re.findall(r"^## (\d\S*), (\S+)$", prose(ROOT / "CHANGELOG.md"), re.MULTILINE)[
+        0
+    ]
+    assert version == protocols.__version__
+    assert dt.date.fromisoformat(date)
+
+
+def test_every_protocol_is_compared_with_a_source_or_said_not_to_be():
+    text = prose(ROOT / "docs/how-protocols-are-checked.md")
+    compared = re.findall(r"^\| ([a-z-]+) \|", text, re.MULTILINE)[1:]
+    unread = re.split(r", | and ", re.findall(r"were not read: (.+)\.", text)[0])
+    assert sorted(compared + unread) == sorted(protocols.catalogue())
 
 
 # --- Links -------------------------------------------------------------------------------------

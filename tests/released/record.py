@@ -7,9 +7,8 @@ stored rooms rely on it: where the code no longer keeps one, nothing is written.
 
 Before you run it:
 
-- Replace the key `unreleased` with the commit in the JSON files and in `CORRECTED`, and start an
-  empty `UNRELEASED` there. Give the first section of CHANGELOG.md the commit as its title.
-- Run `./dev bundle`, so that the browser's bytecode is that of the release.
+- Replace the key `unreleased` with the version in the JSON files and in `CORRECTED`, and start an
+  empty `UNRELEASED` there.
 - Add each new form of link to `TYPED` in test_runs.py, and for each new or changed format a sample
   that the release wrote.
 - For each changed service, add a link that edits only that service to
