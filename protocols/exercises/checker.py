@@ -5,12 +5,12 @@ The searches are limited by work and not by time, so a slow computer gives the s
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 import protocols
 from protocols.exercises.exercise import Search, exercise_of
+from protocols.search.explain.violation import story_of
 
 STATES_MAX: Final = 20_000
 """states after which a search ends without having tried every run"""
@@ -18,7 +18,6 @@ WALKS_MAX: Final = 200
 """random runs after which a search ends"""
 EVENTS_MAX: Final = 2_000
 """events after which the run of a preset counts as endless"""
-ENOUGH: Final = re.compile(r"(.+) (is|are) enough\.")
 
 
 class Result(NamedTuple):
@@ -85,16 +84,11 @@ def _search(search: Search, scenario: protocols.Scenario) -> Result:
     if step.found is None:
         return Result(search.title, passed=True, complete=step.verdict == "none")
     run = protocols.Run(step.found.scenario).finish()
-    faults, *story = (moment.text for moment in protocols.narrate(run, step.found.name))
-    return _failure(search.title, _headline(faults), " ".join(story), run.scenario)
-
-
-def _headline(faults: str) -> str:
-    """“One crash breaks it” for “One crash is enough.”"""
-    match = ENOUGH.fullmatch(faults)
-    if match is None:
-        return "It breaks without any fault"
-    return f"{match[1]} {'breaks' if match[2] == 'is' else 'break'} it"
+    story = story_of(run, step.found.name)
+    cause = story.cause_with_verb("breaks", "break")
+    headline = f"{cause} it" if cause else "It breaks without any fault"
+    explanation = " ".join(moment.text for moment in story.moments)
+    return _failure(search.title, headline, explanation, run.scenario)
 
 
 def _failure(title: str, headline: str, explanation: str, scenario: protocols.Scenario) -> Result:

@@ -10,6 +10,7 @@ import protocols
 from protocols.exercises import checker, tasks
 from protocols.exercises.page_calls import loaded_worksheet
 from protocols.exercises.worksheet import GAP, NAMES, worksheets
+from protocols.search.explain import violation
 from tests.support.exercises.answers import ANSWERS
 
 every_exercise = pytest.mark.parametrize("name", NAMES)
@@ -104,6 +105,15 @@ def test_the_headline_counts_the_faults():
     wrong = ANSWERS["relay-the-news"].wrong
     headlines = [results("relay-the-news", answer)[-1].headline for answer in wrong]
     assert headlines == ["One crash breaks it", "Two crashes break it"]
+
+
+def test_the_headline_does_not_depend_on_the_words_of_the_narration(monkeypatch):
+    moment = violation.Moment
+    monkeypatch.setattr(
+        violation, "Moment", lambda text, *seq: moment(text.replace("is enough", "suffices"), *seq)
+    )
+    failure = results("relay-the-news", ANSWERS["relay-the-news"].wrong[0])[-1]
+    assert failure.headline == "One crash breaks it"
 
 
 @pytest.mark.parametrize("send", ["self.broadcast(news)", "self.send(sender, news)"])

@@ -131,7 +131,13 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.loader",
         "protocols",
     ),
-    "protocols.exercises": (*COMMON, *RUN, "protocols.kernel", "protocols"),
+    "protocols.exercises": (
+        *COMMON,
+        *RUN,
+        "protocols.kernel",
+        "protocols.search.explain",
+        "protocols",
+    ),
     "protocols.teaching.lessons": (
         *KERNEL,
         "protocols.search.analysis",

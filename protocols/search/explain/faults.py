@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.seat import titles_of
@@ -187,14 +187,16 @@ def _told(found: ShownFault, run: Run, titles: dict[str, str]) -> str:
             return own
 
 
-def enough(found: Iterable[ShownFault]) -> str:
-    """“One dropped message and one crash are enough.”, or an empty string without faults."""
+def fault_counts(found: Iterable[ShownFault]) -> dict[str, int]:
+    """By the keys of WORDS, in their order. It has no key for requests."""
     counts = Counter(one.what for one in found)
-    parts = [_counted(counts[what], *words) for what, words in WORDS.items() if counts[what]]
-    if not parts:
-        return ""
-    alone = len(parts) == 1 and parts[0].startswith("one ")
-    return f"{capitalised(listed(parts))} {'is' if alone else 'are'} enough."
+    return {what: counts[what] for what in WORDS if counts[what]}
+
+
+def faults_with_verb(counts: Mapping[str, int], singular: str, plural: str) -> str:
+    """At least one fault: “One crash is”, “One dropped message and one crash are”."""
+    parts = (_counted(count, *WORDS[what]) for what, count in counts.items())
+    return f"{capitalised(listed(parts))} {singular if sum(counts.values()) == 1 else plural}"
 
 
 def _counted(number: int, one: str, many: str) -> str:

@@ -27,7 +27,8 @@ from protocols.run import Run
 from protocols.search.explain.deviations import deviations
 from protocols.search.explain.faults import (
     ShownFault,
-    enough,
+    fault_counts,
+    faults_with_verb,
     random_losses,
     sentences,
     shown_fault,
@@ -50,13 +51,35 @@ class Moment(NamedTuple):
     seq: int = -1
 
 
+class Story(NamedTuple):
+    """What a violation needs, and how it comes about. `faults` is as from `fault_counts`."""
+
+    faults: dict[str, int]
+    has_bug: bool
+    moments: tuple[Moment, ...]
+
+    def cause_with_verb(self, singular: str, plural: str) -> str:
+        """“Two crashes are”, “The deliberate bug alone is”, or empty if it needs neither."""
+        if self.faults:
+            return faults_with_verb(self.faults, singular, plural)
+        return f"The deliberate bug alone {singular}" if self.has_bug else ""
+
+
 def narrate(run: Run, name: str) -> tuple[Moment, ...]:
     """How this finished run violates the property of that name.
 
     First the faults that it needs, then what happens, in order, and last the violation. Raises
     NotEnabled if the property is not violated.
     """
-    broken = next(one for one in run.scenario.protocol.properties if one.name == name)
+    story = story_of(run, name)
+    cause = story.cause_with_verb("is", "are")
+    return (Moment(f"{cause} enough." if cause else f"{NOTHING}."), *story.moments)
+
+
+def story_of(run: Run, name: str) -> Story:
+    """As `narrate`, but with facts in place of the first sentence."""
+    protocol = run.scenario.protocol
+    broken = next(one for one in protocol.properties if one.name == name)
     end = _violation(run.events, broken)
     clash, past = _behind(run, end)
     told: dict[int, str] = {}
@@ -77,12 +100,13 @@ def narrate(run: Run, name: str) -> tuple[Moment, ...]:
     told |= {seq: _reasoned(run, seq) for seq in by_bug}
     told |= sentences(faults, run) | deciding_lies(run, name, end)
     told |= {seq: f"{told[seq]} {WITHOUT}: {text}" for seq, text in by_bug.items() if text}
-    return (
-        *_takes(run, faults),
+    moments = (
+        *_bug_and_given_state(run),
         *(Moment(told[seq], seq) for seq in sorted(told)),
         *(_waiting(run, clash, end) if broken.nature is Nature.LIVENESS else ()),
         Moment(_wrong(run.events[end], broken), end),
     )
+    return Story(fault_counts(faults), protocol.mutation in protocol.mutations, moments)
 
 
 def _violation(events: Sequence[Event], broken: Property) -> int:
@@ -182,14 +206,9 @@ def _reasoned(run: Run, seq: int) -> str:
     return f"{text.removesuffix('.')} ({why})." if why and why not in text else text
 
 
-def _takes(run: Run, faults: list[ShownFault]) -> Iterator[Moment]:
-    """How many faults are enough, and the mutation."""
+def _bug_and_given_state(run: Run) -> Iterator[Moment]:
     protocol = run.scenario.protocol
-    mutation = protocol.mutations.get(protocol.mutation)
-    yield Moment(
-        enough(faults) or f"{'The deliberate bug alone is enough' if mutation else NOTHING}."
-    )
-    if mutation:
+    if mutation := protocol.mutations.get(protocol.mutation):
         yield Moment(f"{mutation.plate()}.")
     if warning := state_warning(protocol):
         yield Moment(str(warning))
