@@ -158,6 +158,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *JOBS,
         "protocols.pictures",
         "protocols.teaching.homework",
+        "protocols.teaching.link_fragment",
         "protocols.own_file",
     ),
     "protocols.frontends.browser": (

@@ -21,6 +21,7 @@ from protocols.kernel.scenario.link_notes import read_notes
 from protocols.pictures.beginning import shortened
 from protocols.pictures.preparation import prepare, run_for_export
 from protocols.pictures.selection import ExportRun
+from protocols.teaching.link_fragment import fragment_fields
 
 FORMAT_OF_SUFFIX: Final = {
     "svg": "svg",
@@ -36,6 +37,7 @@ FORMAT_OF_SUFFIX: Final = {
 BINARY_FORMATS: Final = ("png", "gif")
 WEB_PAGE: Final = "html"
 WEB_PAGE_HINT: Final = "Use `parley export`."
+SEES_LEFT_OUT: Final = "Only a web page can show what one node sees (sees=)."
 
 
 def chosen_format(asked: str | None, output: str, *, with_web_page: bool = False) -> str:
@@ -65,16 +67,18 @@ def chosen_format(asked: str | None, output: str, *, with_web_page: bool = False
 def picture_options(options: argparse.Namespace, plain: list[str]) -> pictures.PictureOptions:
     """The options of a picture, with the title and notes of the link. Raises Refused.
 
-    Standard error says which of those are left out.
+    Standard error says which of those are left out, and that `sees` is.
     """
     ticks = None if options.ticks is None else pictures.parse_ticks(options.ticks)
     if options.ticks is not None and ticks is None:
         raise Refused(f"--ticks must be a range such as 10-40, not “{options.ticks[:40]}”.")
     panels = pictures.parse_panels(options.panels)
-    sent = read_notes(next((word for word in plain if not re.match(r"[^\W\d]\w*=", word)), ""))
-    sys.stderr.writelines(
-        f"Warning: Part of the link is left out. {one}\n" for one in sent.problems
+    link = next((word for word in plain if not re.match(r"[^\W\d]\w*=", word)), "")
+    sent = read_notes(link)
+    left_out = (
+        (*sent.problems, SEES_LEFT_OUT) if fragment_fields(link).get("sees") else sent.problems
     )
+    sys.stderr.writelines(f"Warning: Part of the link is left out. {one}\n" for one in left_out)
     return pictures.PictureOptions(
         options.theme,
         ticks,

@@ -32,6 +32,29 @@ def test_the_suffix_selects_the_format(name, export, tmp_path):
     assert (content.decode() if isinstance(expected, str) else content) == expected
 
 
+SEES_WARNING = (
+    "Warning: Part of the link is left out. Only a web page can show what one node sees (sees=).\n"
+)
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["run", "run --format json", "run --format url", "export --format svg --output -"],
+)
+def test_the_view_of_one_node_is_left_out_with_a_warning(command, capsys):
+    link = f"{SLUG}/?n=3&do=traitor:2:flip#title=Two"
+    status = main([*command.split(), link])
+    whole = capsys.readouterr()
+    assert main([*command.split(), f"{link}&sees=1"]) == status
+    assert (whole.err, *capsys.readouterr()) == ("", whole.out, SEES_WARNING)
+
+
+@pytest.mark.parametrize("fragment", ["sees=", "title=sees=1", "vs=n=5%26sees=1"])
+def test_a_link_without_the_view_of_one_node_gets_no_warning(fragment, capsys):
+    assert main(["run", f"{SLUG}/?n=4#{fragment}"]) == 0
+    assert not capsys.readouterr().err
+
+
 def test_json_carries_the_link(tmp_path):
     assert main(["run", SLUG, "n=5", "--output", str(tmp_path / "run.json")]) == 0
     link = json.loads((tmp_path / "run.json").read_bytes())["link"]
