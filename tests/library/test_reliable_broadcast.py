@@ -5,6 +5,7 @@ from random import Random
 import pytest
 
 import protocols
+from protocols.kernel.common.sentences import SITUATION_MAX_CHARS
 from tests.support.library.opening import opened
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, headline, statuses
@@ -178,3 +179,12 @@ def test_the_situation_calls_the_sender_by_its_article():
     assert player.situation["text"] == (
         "The Sender and Node 3 cannot deliver: messages are missing, and none is ever resent."
     )
+
+
+def test_the_article_of_the_sender_counts_towards_the_length_of_the_situation():
+    """With the remark on the nodes that have joined, the last one would have 113 characters."""
+    one = run("n=8&seed=298&net=1-3&loss=0.3")
+    news = map(one.beside, range(len(one.events)))
+    texts = [each["situation"]["text"] for each in news if "situation" in each]
+    assert "All 8 nodes deliver value a." in texts
+    assert max(map(len, texts)) <= SITUATION_MAX_CHARS

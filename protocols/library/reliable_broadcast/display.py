@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -25,7 +26,7 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.shortened_lists import all_or_named, named_or_counted
+from protocols.services.shortened_lists import NAMED_NODES_MAX, all_or_named, named_or_counted
 from protocols.services.vote_count import most_votes
 
 from .rules import SENDER, Echo, Init, Peer, Ready
@@ -116,6 +117,11 @@ def _leading_value(me: Peer) -> str:
     return me.delivered or me.ready or heard
 
 
+def article_of(nodes: Sequence[Peer]) -> str:
+    """What a sentence needs before the list of these nodes, which has only the title “Sender”."""
+    return "The " if nodes[0].id == SENDER and len(nodes) <= NAMED_NODES_MAX else ""
+
+
 def joiners_in_words(protocol: ReliableBroadcast, view: View) -> str:
     """A sentence about the nodes that are ready without enough Echo messages; empty if none is."""
     ready = [one for one in view.correct(Peer) if one.ready]
@@ -125,19 +131,25 @@ def joiners_in_words(protocol: ReliableBroadcast, view: View) -> str:
     lacks = "had too few Echoes"
     if all(one.echoed == joined[0].echoed not in ("", one.ready) for one in joined):
         lacks = f"got value {joined[0].echoed}"
-    return f"{named_or_counted(joined)} {lacks}, but sent Ready after {_readies(protocol.f + 1)}."
+    who = article_of(joined) + named_or_counted(joined)
+    return f"{who} {lacks}, but sent Ready after {_readies(protocol.f + 1)}."
 
 
 def result_of(protocol: ReliableBroadcast, view: View) -> str:
     """Which honest nodes deliver which value."""
     delivered = [one for one in view.honest(Peer) if one.delivered]
     if not delivered:
-        allowed = ", which is allowed if the sender is faulty" if SENDER in view.faulty else ""
-        # A node that has crashed is honest, and may have forgotten a delivery.
-        kind = "correct" if view.faulty - view.traitors - {SENDER} else "honest"
-        return f"No {kind} node delivers a value{allowed}."
+        return no_delivery_in_words(view, "the sender")
     who = all_or_named(delivered, protocol.n, "node", "delivers", "deliver")
     return f"{who} value {delivered[0].delivered}."
+
+
+def no_delivery_in_words(view: View, sender: str) -> str:
+    """`sender` is what the sentence calls that node."""
+    allowed = f", which is allowed if {sender} is faulty" if SENDER in view.faulty else ""
+    # A node that has crashed is honest, and may have forgotten a delivery.
+    kind = "correct" if view.faulty - view.traitors - {SENDER} else "honest"
+    return f"No {kind} node delivers a value{allowed}."
 
 
 @state_view("Who may deliver?", held="counted", final="enough", missing="missing")

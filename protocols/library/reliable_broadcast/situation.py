@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
@@ -10,7 +9,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.reliable_channels import blocked_by_network
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .display import joiners_in_words, result_of
+from .display import article_of, joiners_in_words, no_delivery_in_words, result_of
 from .rules import SENDER, A, B, Peer
 
 if TYPE_CHECKING:
@@ -22,44 +21,52 @@ FAULTS_MAX: Final = 3
 
 @situation
 def how_things_stand(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
-    said = _stated(protocol, view)
-    if isinstance(said, Problem):
-        return said._replace(sentence=_with_article(said.sentence))
-    return said and _with_article(said)
-
-
-def _with_article(text: str) -> str:
-    """A list of nodes has only the title “Sender”, which a sentence calls “the Sender”."""
-    text = re.sub(r"(the )?\b[Ss]ender\b", "the Sender", text)
-    return re.sub(r"(^|\. )the ", r"\1The ", text)
-
-
-def _stated(protocol: ReliableBroadcast, view: NetworkView) -> str | Problem | None:
     if view.broken:
         return Problem("Broken", _deliveries(view), _enough_nodes(protocol, view))
     peers = view.correct(Peer)
     behind = [one for one in peers if not one.delivered]
     if peers and not behind:
         if forgetful := [one for one in view.honest(Peer) if not one.delivered]:
-            exempt = f"{nodes_with_verb(forgetful, 'counts', 'count')} as faulty after a crash."
-            return as_far_as_fits(result_of(protocol, view), exempt)
-        return as_far_as_fits(result_of(protocol, view), joiners_in_words(protocol, view))
+            exempt = f"{_subject(forgetful, 'counts', 'count')} as faulty after a crash."
+            return as_far_as_fits(_result(protocol, view), exempt)
+        return as_far_as_fits(_result(protocol, view), joiners_in_words(protocol, view))
     if not view.idle:
         if len(behind) < len(peers):
-            return f"{result_of(protocol, view)} {nodes_with_verb(behind)} not delivered yet."
+            return f"{_result(protocol, view)} {_subject(behind)} not delivered yet."
         return _progress(protocol, peers)
     if len(behind) == len(peers) and (SENDER in view.faulty or not peers):
         if view.in_flight(Message):
             return "No correct node has delivered a value. Some messages are still delayed."
-        return as_far_as_fits(result_of(protocol, view), _missing_quorum(protocol, peers))
+        return as_far_as_fits(_result(protocol, view), _missing_quorum(protocol, peers))
+    return _why_behind(protocol, view, behind)
+
+
+def _why_behind(
+    protocol: ReliableBroadcast, view: NetworkView, behind: list[Peer]
+) -> Problem | None:
+    """Why these correct nodes of an idle system have not delivered."""
     is_safe = len(view.faulty) <= protocol.f and not protocol.budget().nothing
     problem = blocked_by_network(view, behind, "deliver", is_within_budget=is_safe)
-    if problem and problem.word == "Waiting" and len(behind) < len(peers):
-        return problem._replace(sentence=f"{result_of(protocol, view)} {problem.sentence}")
+    if problem:
+        problem = problem._replace(sentence=article_of(behind) + problem.sentence)
+    if problem and problem.word == "Waiting" and len(behind) < len(view.correct(Peer)):
+        return problem._replace(sentence=f"{_result(protocol, view)} {problem.sentence}")
     if problem or view.in_flight(Message):
         return problem
-    lack = f"{named_or_counted(behind)} cannot collect enough votes to deliver."
+    lack = f"{article_of(behind)}{named_or_counted(behind)} cannot collect enough votes to deliver."
     return Problem("Stuck", lack, _enough_nodes(protocol, view))
+
+
+def _subject(nodes: list[Peer], singular: str = "has", plural: str = "have") -> str:
+    return article_of(nodes) + nodes_with_verb(nodes, singular, plural)
+
+
+def _result(protocol: ReliableBroadcast, view: NetworkView) -> str:
+    delivered = [one for one in view.honest(Peer) if one.delivered]
+    if not delivered:
+        return no_delivery_in_words(view, "the Sender")
+    article = article_of(delivered) if len(delivered) < protocol.n else ""
+    return article + result_of(protocol, view)
 
 
 def _missing_quorum(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
@@ -72,7 +79,7 @@ def _deliveries(view: NetworkView) -> str:
     """Which honest nodes deliver which value; empty if they agree."""
     done = [one for one in view.honest(Peer) if one.delivered]
     sides = {one.delivered: [x for x in done if x.delivered == one.delivered] for one in done}
-    said = [f"{nodes_with_verb(x, 'delivers', 'deliver')} value {v}" for v, x in sides.items()]
+    said = [f"{_subject(x, 'delivers', 'deliver')} value {v}" for v, x in sides.items()]
     return f"{', but '.join(said)}." if said[1:] else ""
 
 
@@ -81,7 +88,7 @@ def _progress(protocol: ReliableBroadcast, peers: list[Peer]) -> str:
         return f"Each node needs {protocol.deliver} equal Ready messages to deliver."
     if any(one.echoed for one in peers if one.id != SENDER):
         return f"Each node needs {protocol.quorum} equal Echo messages to become ready."
-    return "The nodes wait for the sender's value."
+    return "The nodes wait for the Sender's value."
 
 
 def _enough_nodes(protocol: ReliableBroadcast, view: NetworkView) -> WayOut | None:
