@@ -1,1 +1,1 @@
-"""One file per protocol; a file put here is found by its name."""
+"""One package per protocol, which is found by its name. `_shared/` has the code they share."""

@@ -1,1 +1,4 @@
-"""A protocol in a file of a person's own: creates it, reads it, and stops its endless loops."""
+"""A person's own protocol, in a file, a folder or a zip archive.
+
+Creates it, reads it, warns of its likely mistakes, and stops its endless loops.
+"""

@@ -1,1 +1,4 @@
-"""Renders pictures and reads lessons in child processes, within limits, and caches the results."""
+"""Renders pictures, reads lessons, solves their tasks and checks histories.
+
+The work is done in child processes, within limits, and its results are cached.
+"""
