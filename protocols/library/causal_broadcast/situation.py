@@ -118,7 +118,7 @@ def _lost(view: NetworkView, gaps: list[tuple[Peer, Peer]]) -> Problem:
     else:
         nodes = list({one.id: one for one, _ in lacks}.values())
         said = f"{nodes_with_verb(nodes, 'lacks', 'lack')} earlier broadcasts"
-        if all(lack[0].startswith("has forgotten") for _, lack in lacks):
+        if all(_has_forgotten(view, one, author) for one, author in gaps):
             said = f"{nodes_with_verb(nodes)} forgotten earlier broadcasts in a crash"
         elif all(one.id in view.faulty for one in nodes):
             said += ": a crash erases a node's memory"
@@ -137,10 +137,16 @@ def _lack(view: NetworkView, me: Peer, author: Peer) -> tuple[str, str]:
         texts += own[number - 1 : number]
     name = f"“{texts[0]}”" if texts else f"broadcast {number}"
     name += "" if me.id == author.id else f" from {author.title}"
-    missed = any(one.receiver == me.id and one.message.stamp[at] >= number for one in lost)
-    if me.id in view.faulty and not missed:
+    if _has_forgotten(view, me, author):
         return f"has forgotten {name} in a crash", f"have forgotten {name} in a crash"
     return f"lacks {name}", f"lack {name}"
+
+
+def _has_forgotten(view: NetworkView, me: Peer, author: Peer) -> bool:
+    """Whether the node's own crash has caused its gap, and no lost message."""
+    number = _first_gap(view, me, author)
+    lost = (one.message for one in view.lost(Post) if one[:2] == (author.id, me.id))
+    return me.id in view.faulty and all(post.stamp[author.index] < number for post in lost)
 
 
 def _first_gap(view: NetworkView, me: Peer, author: Peer) -> int:

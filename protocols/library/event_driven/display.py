@@ -137,7 +137,7 @@ def client_shown_as(me: Client) -> Status:
         return Status("waiting", "", Lasting.WAITING, "waits for an answer")
     if not me.news:
         return Status("idle")
-    wish, _, result = me.news[-1].partition(": ")
+    wish, result = next(me.results())
     return Status("idle") if result == "ok" else Status(result, plain_name(wish))
 
 

@@ -50,8 +50,8 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     newest = max((item for one in lacking for item in everything - one.known), key=age)
     count = sum(newest in one.known for one in live)
     peers = "live peers" if view.down else "peers"
-    version = named([newest]).replace("version", "Version")
-    return f"{version} has reached {count} of {len(live)} {peers}."
+    version = named([newest])
+    return f"{version[0].upper()}{version[1:]} has reached {count} of {len(live)} {peers}."
 
 
 def _calling(live: list[Member], lacking: list[Member]) -> str:

@@ -311,10 +311,14 @@ def logs(protocol: Kafka, view: Scene) -> Grid:
     if protocol.retries and copies > 1:
         retry = "The Producer is not idempotent, so a retry adds a copy."
         caption = f"Record {value} is stored {copies} times. {retry}"
+    if any(
+        one in controller.elr and one not in (controller.leader, *controller.isr) for one in notes
+    ):
+        caption += " ELR: eligible leaders."
     return Grid(
         {**logs, PRODUCER: confirmed},
         result=PRODUCER,
         titles={PRODUCER: "Confirmed"},
         notes={**notes, PRODUCER: f"acks={protocol.acks}"},
-        caption=f"{caption} ELR: eligible leaders." if "in ELR" in notes.values() else caption,
+        caption=caption,
     )

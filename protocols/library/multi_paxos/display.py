@@ -147,8 +147,8 @@ def result_of(protocol: MultiPaxos, view: View) -> str:
     most = max((one.executed for one in up), key=len, default=[])
     if not most:
         return f"{leads}, and no live replica has executed a command."
-    who = running_or_named(view, [one for one in up if one.executed == most], Replica, "replica")
-    who = who.replace("All ", "all ").replace("Both ", "both ")
+    ahead = [one for one in up if one.executed == most]
+    who = running_or_named(view, ahead, Replica, "replica", begins_sentence=False)
     return f"{leads}, and {who} executed {listed_or_counted(most, 'command')}."
 
 

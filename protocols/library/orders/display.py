@@ -80,8 +80,7 @@ NOT_DONE = {
 
 def order_name(protocol: Orders, order: str) -> str:
     """Names the client only if there are several."""
-    name = named(order)
-    return name if protocol.orders > 1 else name.replace(" of Client 1", "")
+    return named(order, with_client=protocol.orders > 1)
 
 
 def order_title(protocol: Orders, order: str) -> str:

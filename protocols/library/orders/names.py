@@ -21,10 +21,11 @@ def by_number(order: str) -> tuple[int, str]:
     return int(number_of(order)), order
 
 
-def named(order: str) -> str:
+def named(order: str, *, with_client: bool = True) -> str:
     """“order 2 of Client 1”, with “(copy 2)” for a repetition that counts as a new order."""
     copy = order.partition(".")[2]
-    name = f"order {number_of(order)} of Client {client_of(order)[1:]}"
+    owner = f" of Client {client_of(order)[1:]}" if with_client else ""
+    name = f"order {number_of(order)}{owner}"
     return f"{name} (copy {copy})" if copy else name
 
 

@@ -41,10 +41,14 @@ def why_refuse_older_log(me: Server, candidate: str, ask: RequestVote) -> Explan
 
 
 def why_grant_vote(me: Server, candidate: str) -> Explanation:
-    why = raft_core.why_grant_vote(me, candidate)
-    if me.mutated("longest-log"):
-        return why._replace(why=why.why.replace("as up to date as", "as long as"), rule=ONE_VOTE)
-    return why
+    usual = raft_core.why_grant_vote(me, candidate)
+    if not me.mutated("longest-log"):
+        return usual
+    if me.voted_for == candidate:
+        return usual._replace(rule=ONE_VOTE)
+    log = f"the log of {me.name_of(candidate)} is at least as long as the log of {me.title}"
+    why = f"{me.title} has not voted in term {me.term} yet, and {log}"
+    return usual._replace(why=why, rule=ONE_VOTE)
 
 
 def why_note_refusal(me: Server, voter: str, reply: VoteReply) -> Explanation:

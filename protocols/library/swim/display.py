@@ -67,11 +67,10 @@ def ping_req_drawn_as(message: PingReq, sending: Sending) -> Arrow:
 
 @display_of(Ack).in_words
 def ack_in_words(message: Ack, name_of: Callable[[str], str]) -> str:
-    updates = _updates(message.news, name_of)
     own = dict(message.news).get(message.member)
     if own and own.status == ALIVE and len(message.news) <= LISTED:
-        return updates.rstrip(" .")
-    return f"{updates}{name_of(message.member)} is alive"
+        return ". ".join(_update_clauses(message.news, name_of))
+    return f"{_updates(message.news, name_of)}{name_of(message.member)} is alive"
 
 
 @display_of(Ack).drawn_as
@@ -154,7 +153,11 @@ def _updates(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) ->
     """The membership updates that a message carries, as sentences; many are only counted."""
     if len(news) > LISTED:
         return f"I send you {len(news)} membership updates. "
-    return "".join(f"{name_of(one)} is {status_text(word)}. " for one, word in dict(news).items())
+    return "".join(f"{clause}. " for clause in _update_clauses(news, name_of))
+
+
+def _update_clauses(news: Mapping[str, MemberStatus], name_of: Callable[[str], str]) -> list[str]:
+    return [f"{name_of(one)} is {status_text(word)}" for one, word in dict(news).items()]
 
 
 def _with_updates(arrow: Arrow, news: Updates) -> Arrow:
