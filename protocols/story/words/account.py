@@ -32,7 +32,7 @@ from protocols.story.facts.faults import Incident, RunFault, Setting, is_down, r
 from protocols.story.facts.guesses import in_plural
 from protocols.story.words.causes import Parts, causes_by_number, plain
 from protocols.story.words.events import STILL_FAULTY, timer_title
-from protocols.story.words.faults import FATES, clauses, nodes_named, setting_clause, sides_named
+from protocols.story.words.faults import FATES, clause, nodes_named, setting_clause, sides_named
 from protocols.story.words.lies import lie_clause, strategy_title
 from protocols.story.words.onsets import onset_clause
 from protocols.story.words.tolerance import fault_warning, timing_warning
@@ -311,29 +311,35 @@ def _place(fault: RunFault) -> tuple[int, int]:
 def _heading(protocol: Protocol, fault: Incident, row: Row) -> str:
     at, until = fault.onset.tick, fault.until
     when = {None: f" since tick {at}", at: f", tick {at}"}.get(until, f", ticks {at}–{until}")
-    match first := fault.parts[0]:
+    first = fault.parts[0]
+    aside = _status_aside(row, getattr(first, "node", ""))
+    match first:
         case do.Drop() | do.Copy() | do.Delay() | do.Deliver() if row.hit:
             said = f"{_message(protocol, *row.hit)} was {FATES[type(first)]}"
         case do.Crash(node) if isinstance(fault.parts[-1], do.Recover):
-            said = f"{nodes_named(protocol, [node])} was down"
+            said = f"{nodes_named(protocol, [node])}{aside} was down"
         case do.Cut([one, other], False) if len(one) + len(other) == len(protocol.places):
             few = min(one, other, key=len)
             verb = (("is", "are") if until is None else ("was", "were"))[len(few) > 1]
             said = f"{nodes_named(protocol, few)} {verb} cut off"
         case _:
-            said = clauses(protocol, [fault])[0]
+            said = clause(protocol, [fault], aside)
     if isinstance(first, do.Delay):
         when = f" by {quantity(first.ticks, 'tick')} (sent at tick {at})"
     elif isinstance(first, do.Deliver):
         when = f" (to tick {first.at})"
-    held = dict(row.held)
-    if (node := getattr(first, "node", "")) in held:
-        who, (status, is_office) = nodes_named(protocol, [node]), held[node]
-        then = "" if row.still_holds else "then "
-        role = f"the {status}" if is_office else f"“{status}”"
-        named = f"{who}, {role}," if is_office and not then else f"{who} ({then}{role})"
-        said = said.replace(who, named, 1)
     return said + when + f": {TWO_COPIES}" * isinstance(first, do.Twin)
+
+
+def _status_aside(row: Row, node: str) -> str:
+    """“, the leader,” or “ (then the leader)”; empty if the node held no status."""
+    held = dict(row.held)
+    if node not in held:
+        return ""
+    status, is_office = held[node]
+    then = "" if row.still_holds else "then "
+    role = f"the {status}" if is_office else f"“{status}”"
+    return f", {role}," if is_office and not then else f" ({then}{role})"
 
 
 def _named_lies(protocol: Protocol, fault: RunFault, row: Row) -> list[tuple[int, str]]:

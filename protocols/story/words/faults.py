@@ -42,7 +42,7 @@ def clauses(protocol: Protocol, faults: Iterable[Incident]) -> list[str]:
     groups: dict[object, list[Incident]] = {}
     for one in faults:
         groups.setdefault(FATES.get(type(one.parts[0])) or _of_node(one) or one, []).append(one)
-    return list(dict.fromkeys(_clause(protocol, group) for group in groups.values()))
+    return list(dict.fromkeys(clause(protocol, group) for group in groups.values()))
 
 
 def setting_clause(scenario: Scenario, key: str) -> str:
@@ -119,7 +119,8 @@ def lag_clause(protocol: Protocol, lag: do.Lag) -> str:
     return f"{kind} messages {way} take {quantity(ticks, 'tick')}".lstrip()
 
 
-def _clause(protocol: Protocol, group: Sequence[Incident]) -> str:
+def clause(protocol: Protocol, group: Sequence[Incident], aside: str = "") -> str:
+    """For faults that are alike. `aside` follows the name of their node: “, the leader,”."""
     first = group[0].parts[0]
     if fate := FATES.get(type(first)):
         names = [str(one.parts[0][0]) for one in group]
@@ -132,8 +133,8 @@ def _clause(protocol: Protocol, group: Sequence[Incident]) -> str:
         return f"{listed(named)} {'was' if len(named) == 1 else 'were'} {fate}"
     if predicates := _of_node(group[0]):
         nodes = {str(one.parts[0][0]) for one in group}
-        return f"{nodes_named(protocol, nodes)} {predicates[len(nodes) > 1]}"
-    return _other(protocol, group[0])
+        return f"{nodes_named(protocol, nodes)}{aside} {predicates[len(nodes) > 1]}"
+    return _other(protocol, group[0], aside)
 
 
 def _of_node(fault: Incident) -> tuple[str, str] | None:
@@ -155,7 +156,7 @@ def _of_node(fault: Incident) -> tuple[str, str] | None:
     return said, said
 
 
-def _other(protocol: Protocol, fault: Incident) -> str:
+def _other(protocol: Protocol, fault: Incident, aside: str) -> str:
     def named(node: str) -> str:
         return nodes_named(protocol, [node])
 
@@ -167,11 +168,11 @@ def _other(protocol: Protocol, fault: Incident) -> str:
         case do.Clock(node):
             speeds = [one.speed for one in fault.parts if isinstance(one, do.Clock)]
             runs, speed = ("runs", speeds[-1]) if fault.until is None else ("ran", speeds[-2])
-            return f"the clock of {named(node)} {runs} at {speed} % speed"
+            return f"the clock of {named(node)}{aside} {runs} at {speed} % speed"
         case do.Fire(timer):
             return f"{timer_named(protocol, timer)} was moved"
         case do.FireRunning(node, name):
-            return f"{timer_named(protocol, f'{node}.{name}')} came early"
+            return f"{timer_named(protocol, f'{node}.{name}')}{aside} came early"
         case choice:
             return f"a random choice of {named(name_parts(str(choice[0]))[0])} was set by hand"
 

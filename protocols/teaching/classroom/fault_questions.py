@@ -316,17 +316,17 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
     label = known_label(ahead, goal)
     if len(nodes) > 1:
         verb = in_plural(label) or f"get to “{label}”"
-        said = f"Which of {ahead.named(*nodes)} {verb}?"
+        said = f"Which of {ahead.named(*nodes)} {verb}"
         yes = ALL
         noes = [SOME, NONE]
     else:
         who = "any node" if ahead.is_anyones(goal) else ahead.named(goal.node)
-        said = f"{capitalised(asked(who, label))}?"
+        said = capitalised(asked(who, label))
         yes = YES
         noes = [NO]
     earlier = (one for one in ahead.steps_since(ahead.now) if ahead.at(one) < ahead.first_tick)
     if any(one.label == goal.label for one in earlier):
-        said = f"{said.removesuffix('?')} after tick {ahead.first_tick}?"
+        said += f" after tick {ahead.first_tick}"
     early, late, late_tick = _timings(ahead, goal, yes)
     if len(taken) < len(nodes):
         rest = {*able} - firsts.keys()
@@ -352,7 +352,7 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
         is_untouched = slip <= 0 and _is_bystander(ahead, goal)
         # Beside a violation, it matters little that the request ends.
         is_obvious = is_foregone or is_untouched or ahead.word == "Broken"
-    return Draft("fate", said, [early, late, *noes], right, reason, is_obvious)
+    return Draft("fate", f"{said}?", [early, late, *noes], right, reason, is_obvious)
 
 
 def _held_back(ahead: Outlook, goal: Step) -> Draft | None:
