@@ -60,5 +60,6 @@ Texts:
 - `side_effect_texts`: how often a service has charged, reserved or shipped.
 - `verb_agreement`: names and numbers with their verbs.
 
-These modules import the kernel, and the kernel imports none of them.
+These modules import each other and the public names of the kernel, and may import no further
+private name. The kernel imports none of them.
 """
