@@ -13,7 +13,6 @@ from random import Random
 from playground.features.rooms.model.game.state import frontier_of
 from protocols import errors, playing
 from protocols.cards import NOTHING, Turn, told
-from protocols.kernel.scenario.intervention import Say
 from protocols.playing import Game
 
 
@@ -40,9 +39,8 @@ def _yet_to_lie(game: Game) -> frozenset[str]:
     unplayed = frozenset(game.traitors) - game.played
     if not unplayed:
         return unplayed
-    lies = {one.message for one in game.scenario.do if isinstance(one, Say)}
     events = frontier_of(game).run.events
-    return unplayed - {event.sender for event in events if event.message in lies}
+    return unplayed - {event.sender for event in events if event.honest is not None}
 
 
 def _lies(turn: Turn, luck: Random) -> tuple[str, ...]:
