@@ -17,6 +17,20 @@ LOST = "payment-result-lost"
 PLACES = """side => Object.fromEntries([...document.querySelectorAll(
     `#${side} .dg-tick`)].map(tick => [tick.textContent, tick.getAttribute("y")]))"""
 
+# The parts of the diagrams exist only while the picture is drawn. An arrow's start is measured from
+# the upper edge of its part.
+WATCH_PICTURE = """() => {
+    const { serializeToString } = XMLSerializer.prototype;
+    XMLSerializer.prototype.serializeToString = function (picture) {
+        window.parts = [...document.querySelectorAll(".excerpt-part")].map((part) => ({
+            ticks: [...part.querySelectorAll(".dg-tick")].map((tick) => Number(tick.textContent)),
+            starts: [...part.querySelectorAll(".dg-line")].map((line) =>
+                line.getBoundingClientRect().top - part.getBoundingClientRect().top),
+        }));
+        return serializeToString.call(this, picture);
+    };
+}"""
+
 
 def opened(page: Page, link: str) -> None:
     page.goto(link)
@@ -79,6 +93,32 @@ def test_the_same_accident_on_both_and_the_link_to_it(
     page.go_back()
     told(page, "Shipping Service", "^shipped", "^shipped")
     expect(page).to_have_url(re.compile("accident=none"))
+
+
+def test_the_picture_has_short_runs_whole_up_to_the_playhead(page: Page):
+    opened(page, "/compare/raft/paxos/?accident=leader-dies#t=30")
+    expect(page.locator("#place")).to_contain_text("Tick 30 of")
+    page.evaluate(WATCH_PICTURE)
+    scrolled = page.locator("#left .dg-scroll").evaluate("box => box.scrollTop")
+    words, _ = shared_comparison(page)
+    diagrams = words.partition("Tick 30 of")[0].split()
+    assert diagrams.count("crashes") >= 2
+    assert [part["ticks"][0] for part in page.evaluate("parts")] == [0, 0]
+    assert max(tick for part in page.evaluate("parts") for tick in part["ticks"]) == 30
+    assert page.locator("#left .dg-scroll").evaluate("box => box.scrollTop") == scrolled
+
+
+def test_the_picture_has_the_decisive_ticks_of_long_runs(page: Page):
+    opened(page, "/compare/raft/nakamoto/?accident=none&live=1&until=200&do=crash:s1@60#t=150")
+    expect(page.locator("#place")).to_contain_text(re.compile(r"Tick 1[45]\d of"))
+    page.evaluate(WATCH_PICTURE)
+    words, _ = shared_comparison(page)
+    assert "not shown" in words
+    parts = page.evaluate("parts")
+    ticks = {tick for part in parts for tick in part["ticks"]}
+    assert 60 in ticks and max(ticks) > 140 and len(ticks) < 75
+    starts = [start for part in parts for start in part["starts"]]
+    assert starts and min(starts) >= 0
 
 
 def test_it_opens_on_a_difference_and_says_where_to_look(

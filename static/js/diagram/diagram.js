@@ -126,8 +126,7 @@ export function createDiagram(root, callbacks = {}) {
   }
 
   /** @param {number} [first] the first event that is laid out */
-  function measureUp(first = firstNeeded()) {
-    const printed = isPrinted(root);
+  function measureUp(first = firstNeeded(), printed = isPrinted(root)) {
     const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
     const settings = {
       ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : first, hideQuiet: hidesQuiet(),
@@ -227,8 +226,28 @@ export function createDiagram(root, callbacks = {}) {
 
   /** Paper shows the finished run, unless the future is hidden. @param {number} at */
   function drawForPrint(at) {
-    const range = { from: 0, to: paperHeight(marks, view) };
     const shown = view.spoilers && !view.spot ? { ...view, count: marks.events.length } : view;
+    drawRange(shown, { from: 0, to: paperHeight(marks, view) }, at);
+  }
+
+  /** Copies of the elements, with one paper for each range of heights, and nothing after the playhead.
+   * @param {{from: number, to: number}[]} ranges */
+  function copyParts(ranges) {
+    const copy = (/** @type {HTMLElement} */ one, deep = true) => /** @type {HTMLElement} */ (one.cloneNode(deep));
+    measureUp(0, true);
+    const papers = ranges.map((range) => {
+      drawRange({ ...view, spoilers: false }, range, now());
+      move(now());
+      return copy(frame.paper);
+    });
+    const copies = { root: copy(root, false), heads: copy(frame.heads), papers };
+    measureUp();
+    draw();
+    return copies;
+  }
+
+  /** @param {View} shown @param {{from: number, to: number}} range @param {number} at */
+  function drawRange(shown, range, at) {
     drawPaper(frame, marks, shown, stateAt(shown.trace, shown.count));
     drawView(frame, marks, shown, range, {
       pinned: null, cause: null, hovered: null, focused: null, current: null, now: at,
@@ -359,7 +378,7 @@ export function createDiagram(root, callbacks = {}) {
   }, ended.signal);
 
   return {
-    update, addTools,
+    update, addTools, copyParts,
     move: advance,
     times: () => marks.scale.times,
     focus, anchor,

@@ -1,5 +1,6 @@
 // The compare page: two runs, one time axis, one playhead, one link.
 import { drawDifferences } from "../compare/differences.js";
+import { showExcerpts } from "../compare/excerpts.js";
 import {
   compareAddress, descriptionAddress, readTick, SIDES, withChange, withFault, withoutPiece,
 } from "../compare/link.js";
@@ -101,11 +102,8 @@ createDropDowns(document.body);
 listenToUndoButtons(browser);
 shareComparison(document.body, () => {
   if (joint.playing) joint.seek(joint.count);
-  const { width, height } = byId("left").getBoundingClientRect();
-  document.body.style.setProperty("--pane-width", `${width}px`);
-  document.body.style.setProperty("--pane-height", `${height}px`);
   return link() + (byId("diagram").hasAttribute("data-folded") ? STATE_HIDDEN : "");
-});
+}, { arrange: () => showExcerpts(document.body, panes, joint.tick) });
 listenForImports(document);
 printWhole(window, draw, link, SIDES.map((side) => byId(`${side}-picture`)));
 for (const side of SIDES) byId(`${side}-fold`).addEventListener("click", toggleViews);

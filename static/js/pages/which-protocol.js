@@ -77,7 +77,7 @@ shareComparison(
     showAndRemember();
     return location.href;
   },
-  () => (chosen.length > 0 ? "Only the ticked protocols" : ""),
+  { namePart: () => (chosen.length > 0 ? "Only the ticked protocols" : "") },
 );
 
 window.addEventListener("popstate", followAddress);

@@ -16,8 +16,9 @@ import { asPng, dataAddress } from "./svg-to-png.js";
 
 /** @param {HTMLElement} root the part of the page that the picture shows, with the heading
  * @param {() => string} prepare stops what moves, and returns the link to what is shown then
- * @param {() => string} namePart the label of a part that the picture can be limited to, or "" */
-export function shareComparison(root, prepare, namePart = () => "") {
+ * @param {{namePart?: () => string, arrange?: () => () => void}} [options] `namePart`: the label of a part that the
+ *   picture can be limited to, or ""; `arrange` adds what only the picture has, and returns what takes it away */
+export function shareComparison(root, prepare, { namePart = () => "", arrange } = {}) {
   const opener = byId("share");
   opener.addEventListener("click", async () => {
     const link = publicLink(prepare());
@@ -25,16 +26,17 @@ export function shareComparison(root, prepare, namePart = () => "") {
     if (root.ownerDocument.querySelector(".share-comparison")) return; // a double click
     const title = root.querySelector("h1")?.textContent ?? "";
     const comparison = { title, link, fileName: opener.dataset.fileName ?? "" };
-    openDialog(comparison, (isPart) => pictureOf(root, comparison, isPart), namePart(), isCopied);
+    openDialog(comparison, (isPart) => pictureOf(root, comparison, isPart, arrange), namePart(), isCopied);
   });
 }
 
 /** While `root` has `data-picture`, style sheets hide its controls. The browser never paints that state.
- * @param {HTMLElement} root @param {Comparison} comparison @param {boolean} isPart */
-function pictureOf(root, comparison, isPart) {
+ * @param {HTMLElement} root @param {Comparison} comparison @param {boolean} isPart @param {() => () => void} [arrange] */
+function pictureOf(root, comparison, isPart, arrange) {
   const scrolled = [...root.ownerDocument.querySelectorAll("*")]
     .filter((one) => one.scrollTop > 0)
     .map((one) => ({ one, px: one.scrollTop }));
+  const restore = arrange?.();
   const source = root.appendChild(el("p", { class: "picture-source" }, `Parley · ${comparison.link}`));
   root.setAttribute("data-picture", isPart ? "part" : "");
   try {
@@ -42,6 +44,7 @@ function pictureOf(root, comparison, isPart) {
   } finally {
     root.removeAttribute("data-picture");
     source.remove();
+    restore?.();
     for (const { one, px } of scrolled) one.scrollTop = px;
   }
 }

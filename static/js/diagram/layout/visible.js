@@ -36,7 +36,9 @@ export function visibleMarks(marks, from, to, view, eyes) {
   const arrows = shown.filter(isArrow);
   const small = captionsAt(marks, shown.filter(isMark).filter((mark) => appliesAt(mark, view.count)), view.count, view.spoilers);
   const most = eyes.jumping && arrows.length > WHILE_JUMPING.dense ? WHILE_JUMPING.drawn : ARROWS;
-  if (arrows.length <= most || marks.settings.printed) return { arrows, small, crowd: [], beyond: 0 };
+  // Paper does not scroll, so nobody could find out where an arrow from beyond its upper edge began.
+  if (marks.settings.printed) return { arrows: arrows.filter(({ y0 }) => y0 >= from), small, crowd: [], beyond: 0 };
+  if (arrows.length <= most) return { arrows, small, crowd: [], beyond: 0 };
   return { ...thinned(arrows, from, to, kept, most), small };
 }
 
