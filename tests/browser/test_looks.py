@@ -103,8 +103,8 @@ def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
     assert ink[0][0] == 0
     assert ink[-1][1] == whole
     assert all(one[1] == after[0] for one, after in pairwise(ink))
-    expect(page.locator("#print-properties dt")).to_have_count(3)
-    expect(page.locator("#print-changes")).to_contain_text("from Lieutenant 2 to Lieutenant 1")
+    expect(page.locator("#print-words .property")).to_have_count(3)
+    expect(page.locator("#print-words")).to_contain_text("from Lieutenant 2 to Lieutenant 1")
     expect(page.locator("#print-link")).to_contain_text("#e=")
     assert page.pdf(format="A4", landscape=landscape).count(b"/Type /Page\n") <= 3
     page.evaluate("window.dispatchEvent(new Event('afterprint'))")

@@ -1,8 +1,8 @@
 // Prints a run on pages: the diagram is cut where a round ends, each page repeats the names of the
-// lifelines, and below stand the outcome, the properties, the changes and the link.
-import { shownProperties } from "../run/unreached-liveness.js";
+// lifelines, and around it stand the page's own words and the link.
 import { pagesOf } from "./layout/page-breaks.js";
 import { printWhole } from "./before-and-after-print.js";
+import { openingWords, wordsAtPlayhead } from "./print-words.js";
 import { byId, el, fill, set } from "../ui/dom.js";
 import { svg } from "../ui/svg.js";
 
@@ -10,19 +10,18 @@ const HEADS = 20;
 /** What is printed, from bottom to top: the children of all layers but those of the pointer. */
 const DRAWN = ".dg-sheet:not(.dg-hold) > g:not(.dg-highlights) > *, .dg-ticks > *";
 
-/** @typedef {import("../store.js").State} State */
-
 /** @param {EventTarget} page @param {() => void} redraw the diagram, in its present size
- * @param {() => string} link @param {() => State} now */
-export function printPages(page, redraw, link, now) {
+ * @param {() => string} link */
+export function printPages(page, redraw, link) {
   const root = byId("diagram");
   printWhole(page, redraw, link, [root], () => {
     fill(byId("print-sheet"), heads(root), ...slices(root), ...unlabelled(root));
     set(byId("print-sheet"), { "data-spoilers": root.getAttribute("data-spoilers") });
-    fill(byId("print-properties"), ...properties(now()));
-    fill(byId("print-changes"), ...changes(now()));
-    fill(byId("print-outcome"), el("strong", {}, byId("place").textContent), " · ", byId("situation").textContent);
-  }, () => fill(byId("print-sheet")));
+    fill(byId("print-opening"), ...openingWords());
+    fill(byId("print-words"), ...wordsAtPlayhead());
+  }, () => {
+    for (const id of ["print-opening", "print-sheet", "print-words"]) fill(byId(id));
+  });
 }
 
 /** @param {Element} root @param {string} what @param {string} name */
@@ -94,14 +93,4 @@ function word(x, text, room) {
     textLength: wide ? room - 6 : null, lengthAdjust: "spacingAndGlyphs" });
   node.append(text);
   return node;
-}
-
-/** @param {State} state */
-const properties = ({ trace }) => shownProperties(trace).flatMap(({ title, status, reason }) =>
-  [el("dt", {}, title), el("dd", {}, status, reason && `: ${reason}`)]);
-
-/** @param {State} state */
-function changes({ trace }) {
-  const rows = (trace.header?.do ?? []).map(({ sentence }) => sentence);
-  return (rows.length ? rows : ["None."]).map((text) => el("li", {}, text));
 }

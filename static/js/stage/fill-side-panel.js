@@ -55,7 +55,7 @@ export function fillSidePanel(parts, { actions, explain }, loadWholeView) {
   connectViews(store, diagram, loadWholeView);
   createPrintedParameters(store);
   actions.beforeNewParameters(createLostChangesNotice(store));
-  printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link, store.get);
+  printPages(window, () => diagram.update({ trace: store.get().trace }), parts.link);
   connectSees(parts);
   connectGuilt(parts, selection.take);
   connectFocus(parts, selection, actions);

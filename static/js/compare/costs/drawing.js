@@ -29,6 +29,9 @@ const HUES = [1, 2, 0, 3, 5, 4];
 export function drawRun(box, picture) {
   const { run, stops } = picture;
   const at = placesOf(picture, box.clientWidth, box.clientHeight);
+  // Printing changes the layout, and leaves no time to draw again.
+  box.style.setProperty("--drawn-width", `${box.clientWidth}px`);
+  box.style.setProperty("--drawn-height", `${box.clientHeight}px`);
   const sheet = (/** @type {SVGElement[]} */ shapes) => svg("svg", { width: at.width, height: at.height }, shapes);
   const arrows = sheet(run.arrows.map((_, index) => arrow(run, index, at)));
   arrows.classList.toggle("pair-dense", run.arrows.length > DENSE_ARROWS);
