@@ -22,16 +22,17 @@ def csv_file_name(code: str) -> str:
 def csv_table(results: Iterable[Result | TaskResult]) -> str:
     """One row for each option: the votes of both rounds, and how voters changed their choice.
 
-    A task has one row, with the option “solved”.
+    A task has one row, with the option “solved”. Empty cells make each row as long as the header.
     """
     some = list(results)
     wide = max((len(one.moves) for one in some if isinstance(one, Result)), default=0)
     moved = [f"then option {number}" for number in range(1, wide + 1)]
     text = StringIO()
     writer = csv.writer(text)
-    writer.writerow([*HEAD, *moved])
+    header = [*HEAD, *moved]
+    writer.writerow(header)
     for one in some:
-        writer.writerows(_rows(one))
+        writer.writerows(row + [""] * (len(header) - len(row)) for row in _rows(one))
     return text.getvalue()
 
 

@@ -13,6 +13,7 @@ from playground.features.rooms.model.commands import Request, decide
 from playground.features.rooms.model.frames import PlayheadSet, RoomCommand, RoomShow, read_command
 from playground.features.rooms.model.polls import RoomAsk, RoomPhase, RoomVote, check_vote
 from playground.features.rooms.model.state import RoomChange, RoomState, Seated, fold
+from playground.features.rooms.storage.lessons import TaskResult
 from playground.features.rooms.storage.votes import Result
 from playground.features.rooms.storage.votes_csv import HEAD, csv_table
 from protocols import errors
@@ -171,6 +172,16 @@ def test_the_table_of_results():
         ["Who, then?", "9", "hand", "Node 5", "", "2", "3", "0", "2"],
     ]
     assert list(csv.reader(StringIO(csv_table([])))) == [list(HEAD)]
+
+
+def test_every_row_is_as_long_as_the_header():
+    two = result("Who?", "A", "B")._replace(moves=[[1, 1], [0, 2]])
+    three = result("When?", "1", "2", "3")
+    task = TaskResult(8, label="Break it", solved=4)
+    rows = list(csv.reader(StringIO(csv_table([two, task, three]))))
+    assert {len(row) for row in rows} == {len(HEAD) + 3}
+    assert rows[1][len(HEAD) :] == ["1", "1", ""]
+    assert rows[3] == ["Break it", "", "lesson", "solved", "yes", "4", "", "", "", ""]
 
 
 @settings(max_examples=50)
