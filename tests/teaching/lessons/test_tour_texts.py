@@ -717,3 +717,8 @@ def test_no_answer_stops_at_the_opening_tick_of_a_scenario(tour):
         if outcome and outcome["count"] is None:
             presets = protocols.describe(protocols.parse(outcome["scenario"]).slug)["presets"]
             assert outcome["scenario"] not in {one["query"] for one in presets if one["at"]}
+
+
+def test_no_tour_asks_for_the_play_button():
+    """In a class, students read the same text, and only the host has that button."""
+    assert [tour for tour, text in SOURCES.items() if re.search(r"(?i:press)\s+“?Play", text)] == []

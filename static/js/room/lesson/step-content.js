@@ -24,16 +24,12 @@ export function taskProgress({ task, exercise, position }, { told: { poll }, cro
   return { done, of, text: `${done} of ${of} solved it` };
 }
 
-/** Only the host has a Play button. @param {import("../../wire.js").LessonSpan} span */
-const forAudience = (span) =>
-  ({ ...span, text: span.text.replace("Press Play, and watch", "Watch").replace("Press Play.", "Watch the diagram.") });
-
 /** @param {Page} page */
 export function stepText(page) {
   const open = !page.position.explained;
   const faults = Object.entries(page.task?.allowed ?? {}).map(([kind, count]) => countFaults(kind, count));
   return el("div", { class: "lesson-text", dir: "auto" },
-    ...drawParagraphs(page.teaching ? page.text : page.text.map((spans) => spans.map(forAudience))),
+    ...drawParagraphs(page.text),
     open && faults.length > 0 && el("p", { class: "muted" }, `Allowed in the run: ${faults.join(", ")}.`),
     ...(open ? page.hints : []).map((spans) => drawLabelled("Hint:", spans)),
     ...drawParagraphs(page.explanation));
