@@ -14,8 +14,9 @@ const PIECE_BYTES = 1024;
 const ESCAPED = "+/Z";
 const ESCAPES = "abc";
 
-const LIMIT = `A link can carry at most ${SOURCE_BYTES_MAX / 1000} kB of code`;
-const DAMAGED = "The code in this link is incomplete or damaged. Some programs cut long links: "
+const LIMIT = `A link can carry at most ${SOURCE_BYTES_MAX / 1000} kB`;
+/** @param {string} noun */
+const damaged = (noun) => `The ${noun} in this link is incomplete or damaged. Some programs cut long links: `
   + "ask for the whole link, for example in a text file.";
 
 /** The value of `src`; empty if there is none. @param {string} fragment with its # */
@@ -26,7 +27,7 @@ export const encodedSourceIn = (fragment) => new URLSearchParams(fragment.slice(
 export async function encodeSource(json) {
   const plain = new Blob([JSON.stringify(json)]);
   if (plain.size > SOURCE_BYTES_MAX) {
-    throw new RangeError(`${LIMIT}. This code has ${Math.ceil(plain.size / 1000)} kB.`);
+    throw new RangeError(`${LIMIT} of code. This code has ${Math.ceil(plain.size / 1000)} kB.`);
   }
   const deflated = plain.stream().pipeThrough(compressor("deflate-raw"));
   const bytes = new Uint8Array(await new Response(deflated).arrayBuffer());
@@ -37,19 +38,19 @@ export async function encodeSource(json) {
 
 /** The JSON that `encodeSource` was given. Anybody can write a link, so the caller checks its shape.
  * Rejects with an Error whose message is for the reader.
- * @param {string} text @returns {Promise<any>} */
-export async function decodeSource(text) {
+ * @param {string} text @param {string} [noun] what the link carries @returns {Promise<any>} */
+export async function decodeSource(text, noun = "code") {
   if (/^[2-9]/.test(text)) {
-    throw new Error(`The code in this link has format ${text[0]}, and this Parley reads format `
+    throw new Error(`The ${noun} in this link has format ${text[0]}, and this Parley reads format `
       + `${VERSION}. Open the link in a newer Parley.`);
   }
-  if (!text.startsWith(VERSION)) throw new Error(DAMAGED);
+  if (!text.startsWith(VERSION)) throw new Error(damaged(noun));
   const base64 = text.slice(1).replace(/Z([abc])/g, (_, letter) => ESCAPED[ESCAPES.indexOf(letter)]);
   try {
     const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
     return JSON.parse(await inflate(bytes));
   } catch (cause) {
-    throw cause instanceof RangeError ? cause : new Error(DAMAGED, { cause });
+    throw cause instanceof RangeError ? cause : new Error(damaged(noun), { cause });
   }
 }
 

@@ -32,9 +32,7 @@ export function readPath(path) {
 
 /** Rejects with an Error whose message is for the reader. @param {string} fragment @returns {Promise<string>} */
 export async function markdownIn(fragment) {
-  const markdown = await decodeSource(/lesson(?:=|%3D)([a-z\d]*)/i.exec(fragment)?.[1] ?? "").catch(({ message }) => {
-    throw new Error(message.replace("The code", "The tour").replace(" of code", ""));
-  });
+  const markdown = await decodeSource(/lesson(?:=|%3D)([a-z\d]*)/i.exec(fragment)?.[1] ?? "", "tour");
   if (typeof markdown !== "string") throw new Error("This link contains no tour. Ask its author for a new link.");
   return markdown;
 }

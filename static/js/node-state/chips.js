@@ -47,17 +47,21 @@ function repeatsBar({ status, state = {}, at }, name) {
   return isPhase(name, state[name]) || state[name] === status.name || status.name.split(" ").includes(name);
 }
 
-/** @typedef {{full: string, long: string, short: string[]}} Said */
+/** @typedef {{full: string, long: string, short: string[], isEmpty: boolean}} Said */
 
 /** Where there is no room for all, what came last says more. @param {string[]} parts */
 const endsOf = (parts) => parts.map((_, at) => `… ${parts.slice(at).join(", ")}`).slice(1);
+
+/** Also a record of counters that are all 0. @param {any} value @returns {boolean} */
+const isZero = (value) => value === 0 || (value?.constructor === Object && Object.values(value).every(isZero));
 
 /** @param {Chip} chip @param {any} value @returns {Said} */
 function plainly({ name }, value) {
   const title = name.replaceAll("_", " ");
   const text = labelValue(value) || NONE;
   const long = text === NONE ? `no ${title}` : `${title}: ${text}`;
-  return { full: long, long: isPhase(name, value) ? text : long, short: [text, ...endsOf(text.split(", "))] };
+  const isEmpty = text === NONE || isZero(value);
+  return { full: long, long: isPhase(name, value) ? text : long, short: [text, ...endsOf(text.split(", "))], isEmpty };
 }
 
 /** @param {Chip} chip @param {any} value @returns {Said} */
@@ -68,14 +72,14 @@ function inCells({ name, columns }, value) {
   const count = own ? `${has.size} of ${columns.length}` : String(has.size);
   const cells = columns.map((item) => (has.has(item) ? "■" : "□")).join("");
   const short = own && columns.length <= CELLS ? [cells, count] : [count];
-  return { full: `${title}: ${count} (${labelValue([...has.keys()])})`, long: `${title} ${short[0]}`, short };
+  return { full: `${title}: ${count} (${labelValue([...has.keys()])})`, long: `${title} ${short[0]}`, short, isEmpty: has.size + columns.length === 0 };
 }
 
 /** @param {Chip} chip @param {any} value @returns {Said} */
 function counted({ name }, value) {
   const title = name.replaceAll("_", " ");
   const count = String(entriesOf(value).length);
-  return { full: `${title}: ${count}`, long: `${title}: ${count}`, short: [count] };
+  return { full: `${title}: ${count}`, long: `${title}: ${count}`, short: [count], isEmpty: count === "0" };
 }
 
 /** All are named; where there is no room the last of a list, and of a record their number.
@@ -84,10 +88,10 @@ function inOrder({ name }, value) {
   const title = name.replaceAll("_", " ");
   const listed = Array.isArray(value);
   const entries = entriesOf(value).map((entry) => (listed ? labelValue(entry) : entry[0]));
-  if (entries.length === 0) return { full: `no ${title}`, long: `no ${title}`, short: [NONE] };
+  if (entries.length === 0) return { full: `no ${title}`, long: `no ${title}`, short: [NONE], isEmpty: true };
   const text = entries.join(", ");
   const short = listed ? [text, ...endsOf(entries)] : [`${title}: ${entries.length}`];
-  return { full: `${title}: ${text}`, long: `${title}: ${text}`, short };
+  return { full: `${title}: ${text}`, long: `${title}: ${text}`, short, isEmpty: false };
 }
 
 /** @type {{[hint: string]: (chip: Chip, value: any) => Said}} */
@@ -120,6 +124,6 @@ export const chipTitle = (event, fields) =>
  * @param {string} id @param {{[field: string]: any} | undefined} state @param {Chips} fields */
 export function chipOf(id, state, fields) {
   const now = /** @type {any} */ ({ kind: "", node: id, state });
-  const each = (fields.get(id) ?? []).map((one) => saidBy(now, new Map([[id, [one]]]))[0]?.long ?? "");
-  return each.find((text) => text && !/^no |^none$|: 0$| 0$/.test(text)) ?? "";
+  const each = (fields.get(id) ?? []).map((one) => saidBy(now, new Map([[id, [one]]]))[0]);
+  return each.find((said) => said && !said.isEmpty)?.long ?? "";
 }

@@ -35,6 +35,11 @@ test("a link that is cut anywhere is called incomplete", async () => {
   }
 });
 
+test("an error names what the link was to carry", async () => {
+  await assert.rejects(decodeSource("2abc", "tour"), /The tour in this link has format 2/);
+  await assert.rejects(decodeSource("1abc", "tour"), /The tour in this link is incomplete/);
+});
+
 test("a later format is named", () => assert.rejects(decodeSource("2abc"), /format 2.*format 1/));
 
 test("too much code is refused in both directions", async () => {

@@ -72,6 +72,8 @@ test("a node stands on the map with the first field that says anything", () => {
     ({ name, hint: "", columns: [] }))]]);
   assert.equal(chipOf("1", { sums: {}, leader: null, money: 90 }, fields), "money: 90");
   assert.equal(chipOf("1", { sums: { a: [20] }, money: 90 }, fields), "sums: a [20]");
+  assert.equal(chipOf("1", { leader: "Node 0", money: 90 }, fields), "leader: Node 0");
+  assert.equal(chipOf("1", { leader: 0, money: 90 }, fields), "money: 90");
   assert.equal(chipOf("1", undefined, fields), "");
 });
 

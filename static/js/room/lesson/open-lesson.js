@@ -77,7 +77,7 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
   /** Does nothing until the host has a seat, and nothing a second time. */
   function openFromAddress() {
     if (!inAddress || !place.me) return;
-    void upload(decodeSource(inAddress));
+    void upload(decodeSource(inAddress, "tour"));
     inAddress = undefined;
   }
 
