@@ -4,6 +4,7 @@ import { button, byId, el, fill, icon, show } from "../ui/dom.js";
 import { copyText } from "../ui/clipboard.js";
 import { CLOSE_CODES } from "../wire.js";
 import { localSource } from "./local-source.js";
+import { writeText } from "../ui/written.js";
 
 /** @typedef {import("../ui/toast.js").Toast} Toast */
 
@@ -46,7 +47,7 @@ export function createConnectionBanner(banner, retry, patience = 1_200) {
 
   function count() {
     const left = due - Date.now();
-    seconds.textContent = left > 0 ? ` Trying again ${inSeconds(left)}.` : " Trying again…";
+    writeText(seconds, left > 0 ? ` Trying again ${inSeconds(left)}.` : " Trying again…");
   }
 
   function appear() {

@@ -13,6 +13,7 @@ import { byId, el, fill, focused, inputById, set, setText, show } from "../ui/do
 import { publicLink } from "../ui/public-link.js";
 import { currentPath, siteOrigin } from "../ui/site.js";
 import { createToasts } from "../ui/toast.js";
+import { writtenText } from "../ui/written.js";
 
 const TYPING_PAUSE_MS = 300;
 
@@ -85,7 +86,7 @@ function writeAddress(text) {
 function drawSituation({ tone, title, sentence, second, action = "" }) {
   set(byId("situation-box"), { "data-tone": tone });
   const first = title ? `${title}: ` : "";
-  if (byId("situation").textContent !== first + sentence) {
+  if (writtenText(byId("situation")) !== first + sentence) {
     fill(byId("situation"), el("span", { class: `tone-${tone ?? "good"}` }, first), sentence);
   }
   setText(byId("narrated"), second);

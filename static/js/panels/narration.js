@@ -7,6 +7,7 @@ import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
 import { button, byId, fill, set, setText, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
+import { writtenText } from "../ui/written.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {import("../store.js").Store} Store */
@@ -167,7 +168,7 @@ function drawLiveStop(state, startNewRun) {
     : limit === "recording" ? "The recording ends here. You can play it again."
     : limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
     : "This run has reached the limit of what a link can hold. ";
-  if (notice.hidden || notice.textContent?.startsWith(text)) return;
+  if (notice.hidden || writtenText(notice).startsWith(text)) return;
   fill(notice, text, startNewRun && !state.pausedIdle && !lacks("python") && button({ class: "button button-small" }, startNewRun, "Start a new run"));
 }
 

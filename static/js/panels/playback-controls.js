@@ -7,6 +7,7 @@ import { isComplete } from "../run/trace.js";
 import { positionText } from "../text/format.js";
 import { byId, el, fill, inputById, set, setText } from "../ui/dom.js";
 import { LONG_TICKS } from "../wire.js";
+import { writtenText } from "../ui/written.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("../store.js").State} State */
@@ -79,7 +80,7 @@ export function drawPosition({ count, length }, text, spoken, unseen = "") {
   scrubber.value = String(count);
   scrubber.parentElement?.style.setProperty("--done", String(length ? count / length : 0));
   scrubber.setAttribute("aria-valuetext", spoken);
-  if (byId("place").textContent !== text + unseen) fill(byId("place"), text, el("span", { class: "visually-hidden" }, unseen));
+  if (writtenText(byId("place")) !== text + unseen) fill(byId("place"), text, el("span", { class: "visually-hidden" }, unseen));
   byId("step-back").toggleAttribute("disabled", count === 0);
   byId("step-on").toggleAttribute("disabled", count >= length);
   byId("to-end").toggleAttribute("disabled", count >= length);

@@ -1,6 +1,7 @@
 // Draws the situation: the large sentence that says how things stand, with its tone and its icon.
 import { button, el, fill, set } from "../ui/dom.js";
 import { withFaultNumbers } from "./account/number.js";
+import { writtenText } from "../ui/written.js";
 
 /** @typedef {{word: string, text: string, causes?: string, causeParts?: (string | number)[], tone?: string}} Sentence
  * `tone` colours the word, but not the box */
@@ -23,7 +24,7 @@ export const plainText = ({ word, text, causes }) => `${word && `${word}: `}${te
 /** @param {Element} line @param {Sentence} sentence */
 export function writeSentence(line, sentence) {
   const { word, text, causes, causeParts = [causes ?? ""], tone = LOOKS[word]?.[0] } = sentence;
-  if (line.textContent === plainText({ word, text, causes: causeParts.join("") })) return;
+  if (writtenText(line) === plainText({ word, text, causes: causeParts.join("") })) return;
   const lead = word ? el("strong", { class: `tone tone-${tone}` }, `${word}:`) : null;
   const said = [lead, ...withNumbersKept(word ? ` ${text}` : text)];
   fill(

@@ -6,6 +6,7 @@ import { countAt, fractionAt } from "../player/playback.js";
 import { diagramScale } from "../present/scaling.js";
 import { ALL_FOLDS } from "../run/folds.js";
 import { el, fill, set } from "../ui/dom.js";
+import { writeText } from "../ui/written.js";
 
 /** @typedef {import("./seen-run.js").SeenRun} SeenRun */
 /** @typedef {{seek: (count: number) => void, choose: (node: string) => void}} Hands */
@@ -63,7 +64,7 @@ export function createPanes(root, number, hands) {
   /** @param {string[]} faults of each run */
   function describe(faults) {
     panes.forEach(({ caption }, side) => {
-      caption.textContent = faults[side] && `: ${faults[side]}`;
+      writeText(caption, faults[side] && `: ${faults[side]}`);
       caption.title = faults[side];
     });
   }

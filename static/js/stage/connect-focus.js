@@ -2,6 +2,7 @@
 import { openMessageChooser } from "../panels/message-chooser.js";
 import { button, byId, el, focused, inputById, set, show } from "../ui/dom.js";
 import { focusFirstUsable, keepFocusOnPage } from "../ui/focus.js";
+import { writeText, writtenText } from "../ui/written.js";
 
 /** Between the heads and a focused element below them. */
 const BELOW_HEADS_PX = 8;
@@ -72,7 +73,7 @@ function wayOutLink() {
   const link = skipLink("way-out", "");
   function draw() {
     show(link, !wayOut.hidden);
-    link.textContent = `Skip to “${wayOut.textContent}”`;
+    writeText(link, `Skip to “${writtenText(wayOut)}”`);
     set(wayOut, { "aria-keyshortcuts": singleKeys.checked && "H" });
   }
   new MutationObserver(draw).observe(wayOut, { childList: true, attributeFilter: ["hidden"] });

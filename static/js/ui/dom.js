@@ -1,6 +1,7 @@
 // Creates and changes the elements of the panels. Texts become text nodes only, so no protocol,
 // link or message can put markup on the page.
 import { addressOfPath, currentPath } from "./site.js";
+import { writeChildren, writeText } from "./written.js";
 
 /** @typedef {Node | string | number | null | undefined | false} Child */
 /** @typedef {{[name: string]: string | number | boolean | null | undefined}} Attributes */
@@ -117,7 +118,7 @@ export function fill(root, ...children) {
   waiting.delete(root);
   const active = document.activeElement;
   const held = active && root.contains(active) ? active.getAttribute("data-key") : null;
-  root.replaceChildren(...present(children));
+  writeChildren(root, present(children));
   finish(root);
   if (held !== null) focusKey(root, held);
 }
@@ -133,9 +134,7 @@ function focusKey(root, key) {
 /** Writes only what changed, so that a live region does not repeat itself.
  * @param {Element} node @param {string} text */
 export function setText(node, text) {
-  if (node.textContent === text) return;
-  node.textContent = text;
-  finish(node);
+  if (writeText(node, text)) finish(node);
 }
 
 /** @param {Element} node @param {boolean} shown */

@@ -1,6 +1,7 @@
 // Redraws a part of a panel without replacing its controls. A new button would lose a click that has begun, and a
 // screen reader would read it again.
 import { el, fill, set } from "./dom.js";
+import { keepTranslations, writtenText } from "./written.js";
 
 /** Copies, because the glossary changes the elements on the page. @type {WeakMap<Element, Node>} */
 const drawn = new WeakMap();
@@ -29,10 +30,12 @@ export function refill(root, ...children) {
       const index = unused.findIndex((old) => kindOf(old) === kindOf(fresh));
       return index < 0 ? fresh : updated(unused.splice(index, 1)[0], fresh);
     });
-  for (const old of unused) old.remove();
-  for (const [index, element] of wanted.entries()) {
-    if (root.children[index] !== element) root.insertBefore(element, root.children[index] ?? null);
-  }
+  keepTranslations(root, () => {
+    for (const old of unused) old.remove();
+    for (const [index, element] of wanted.entries()) {
+      if (root.children[index] !== element) root.insertBefore(element, root.children[index] ?? null);
+    }
+  });
 }
 
 /** @param {Element} old @param {Element} fresh */
@@ -40,6 +43,6 @@ function updated(old, fresh) {
   const names = [...old.getAttributeNames(), ...fresh.getAttributeNames()];
   set(old, Object.fromEntries(names.map((name) => [name, fresh.getAttribute(name)])));
   if (fresh.querySelector("[data-key]")) refill(old, ...fresh.children);
-  else if (old.textContent !== fresh.textContent) fill(old, ...fresh.childNodes);
+  else if (writtenText(old) !== writtenText(fresh)) fill(old, ...fresh.childNodes);
   return old;
 }

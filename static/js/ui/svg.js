@@ -4,6 +4,7 @@
  *
  * @typedef {{[name: string]: string|number|boolean|null|undefined}} Attributes
  */
+import { writeText } from "./written.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -39,7 +40,7 @@ export function html(tag, attributes = {}, children = []) {
 
 /** @param {Element} element @param {string} text */
 export function write(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  writeText(element, text);
 }
 
 /** @type {WeakMap<Element, Map<string, Element>>} */

@@ -18,6 +18,7 @@ import { linkEnds, sidesOf, wallsOf } from "../layout/walls.js";
 import { partitionsAt } from "../../run/cut-links.js";
 import { realNodes } from "../../run/twins.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
+import { writeChildren } from "../../ui/written.js";
 
 /** More than any screen has below the playhead. */
 const AHEAD_PX = 2_000;
@@ -46,11 +47,14 @@ export function drawWalls(frame, marks, view, arrows, eyes) {
   const open = marks.settings.printed ? [] : partitionsAt(story, count);
   if (!isDrawn(frame.gaps, marks.lanes, JSON.stringify(open))) {
     drawGaps(frame.gaps, marks, open);
-    layers.heads.replaceChildren(...open.flatMap((one) => linkEnds(marks.lanes, one)).map(makeLink));
+    writeChildren(layers.heads, open.flatMap((one) => linkEnds(marks.lanes, one)).map(makeLink));
   }
   const continued = typeof view.curtain === "number" && !view.spoilers ? open : [];
   if (!isDrawn(layers.ahead, marks.lanes, JSON.stringify(continued))) {
-    layers.ahead.replaceChildren(...continued.flatMap((one) => makeContinuation(marks, one)));
+    writeChildren(
+      layers.ahead,
+      continued.flatMap((one) => makeContinuation(marks, one)),
+    );
   }
   drawReceivers(layers.receivers, arrows, eyes);
 }

@@ -15,6 +15,7 @@ import { joinUntil } from "../../text/live-text.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
 import { fillChanged } from "../../ui/refill.js";
 import { removePanel } from "../remove-panel.js";
+import { writtenText } from "../../ui/written.js";
 
 /** @typedef {import("../../wire.js").RoomPage} Page */
 
@@ -81,7 +82,7 @@ export function createLesson(parts, fragment) {
 
   /** The stage's large sentence. */
   function narration() {
-    return stage.store.get().count > 0 ? byId("situation").textContent ?? "" : "";
+    return stage.store.get().count > 0 ? writtenText(byId("situation")) : "";
   }
 
   /** The step's node, while its run is on the stage. In between, everybody may choose another view.

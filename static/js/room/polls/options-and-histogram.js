@@ -5,6 +5,7 @@ import {
 } from "./status-texts.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
 import { removePanel } from "../remove-panel.js";
+import { writtenText } from "../../ui/written.js";
 
 /** @typedef {import("./status-texts.js").Question} Question */
 
@@ -78,7 +79,7 @@ export function createPollPanel(page, choose, reveal, footOf) {
     if (newPhase) {
       phase = `${question.number} ${question.phase}`;
       fill(parts.foot, ...footOf(question));
-      if (parts.text.textContent !== question.text) fill(parts.text, ...questionWords(question));
+      if (writtenText(parts.text) !== question.text) fill(parts.text, ...questionWords(question));
       reveal();
     }
     fill(parts.head, phaseTitle(question.phase), asked.clock);

@@ -5,6 +5,7 @@ import { crowdWords, NOBODY } from "../audience-texts.js";
 import { nodesFit } from "../../present/scaling.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 import { fitText } from "../../ui/fit-text.js";
+import { writeChildren } from "../../ui/written.js";
 
 /** @typedef {import("./slide.js").Slide} Slide */
 /** @typedef {import("../types.js").Place} Place */
@@ -90,5 +91,5 @@ function placeStateView(body) {
  * @param {HTMLElement} box @param {Slide["headline"]} content */
 function setContent(box, content) {
   if (content && content === box.firstChild) return;
-  box.replaceChildren(...[content].flat().filter(Boolean).map((child) => (child instanceof Node ? child : String(child))));
+  writeChildren(box, [content].flat().filter(Boolean).map((child) => (child instanceof Node ? child : String(child))));
 }
