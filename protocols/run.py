@@ -33,6 +33,7 @@ SNAPSHOT_EVERY: Final = 64
 Snapshot = tuple[int, World]
 BIRTHS: Final = frozenset({"message-sent", "message-withheld"})
 ENDS: Final = frozenset({"message-delivered", "message-dropped"})
+PROPERTY_KINDS: Final = frozenset({"property-violated", "property-pending", "property-satisfied"})
 
 
 class Run:
@@ -135,10 +136,8 @@ class Run:
         event, scenario = self.events[number], self.scenario
         if event.node:
             return self._narrator.tell(event, scenario.do)
-        if is_only_pending(scenario.protocol, event, is_live=scenario.live):
-            event = event._replace(kind="property-pending")
-        if reason := why_unjudged(self, number):
-            return self._narrator.not_judged(_of(event), reason)
+        if event.kind in PROPERTY_KINDS:
+            return "".join(_verdict(self, number))
         if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
             violated = (_of(one) for one in self.events if one.kind == "property-violated")
             if name := next(violated, ""):
@@ -331,6 +330,20 @@ def why_unjudged(run: Run, number: int) -> str:
     if event.kind != "property-satisfied":
         return ""
     return run._unjudged_after(number % len(run.events) + 1).get(_of(event), "")
+
+
+def _verdict(run: Run, number: int) -> tuple[str, str]:
+    event, scenario = run.events[number], run.scenario
+    if is_only_pending(scenario.protocol, event, is_live=scenario.live):
+        event = event._replace(kind="property-pending")
+    return run._narrator.verdict(event, why_unjudged(run, number))
+
+
+def with_untagged(run: Run, number: int, beside: dict[str, Any]) -> dict[str, Any]:
+    """For the page, which has tags of its own: adds a verdict's sentence without its tag."""
+    if run.events[number].kind not in PROPERTY_KINDS:
+        return beside
+    return {**beside, "untagged": _verdict(run, number)[1]}
 
 
 def count_after_tick(run: Run, tick: int) -> int:

@@ -513,7 +513,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * One event. Its seq is its place in the list, from 0.
  *
  * `unjudged` has the reason for each property that has nothing to judge from here on. An event that
- * satisfies a property repeats it.
+ * satisfies a property repeats it. `untagged`: the `text` of a property's verdict without the tag that
+ * it begins with, such as “Violated:”. Older recordings lack it.
  *
  * `fault`: what a crash or restart does to the disk; `speed`: of the node's clock from now on, in
  * percent; `dues`: the new ticks of the timers that this speed moves.
@@ -611,6 +612,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} [loud]
  * @property {number} [times]
  * @property {number} [whole_from]
+ * @property {string} [untagged]
  * @property {string} text
  */
 

@@ -19,7 +19,7 @@ export const EVENTS = [
   { at: 6, kind: "round-started", node: "1", round: 2 },
   { ...arrive("2~1.Order", 7), state: { decision: "retreat" } },
   { at: 7, kind: "property-violated", node: null, property: "agree", reason: "1 retreats.",
-    text: "Violated: IC1. 1 retreats." },
+    text: "Violated: IC1. 1 retreats.", untagged: "IC1. 1 retreats." },
   { at: 7, kind: "run-ended", node: null, reason: "quiescence" },
 ];
 

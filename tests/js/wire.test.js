@@ -23,7 +23,7 @@ function sorted(value) {
 /** @param {import("../../static/js/wire.js").WireEvent[]} events */
 function digestOf(events) {
   const sentences = new Set(["text", "status", "recalls", "waits", "between", "arrow", "views", "marks", "button", "countdown",
-    "further_buttons", "ignored", "situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt", "unjudged",
+    "further_buttons", "ignored", "situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt", "unjudged", "untagged",
     "withheld", "why", "rule", "reason"]);
   const lines = events.map((event) => JSON.stringify(sorted(Object.fromEntries(
     Object.entries(event).filter(([key]) => !sentences.has(key))))));

@@ -115,6 +115,16 @@ def test_no_text_says_that_it_holds():
     assert {one["status"] for one in run_example(IDLE)["properties"]} == {"unjudged"}
 
 
+def test_the_page_gets_a_verdict_also_without_its_tag():
+    load("sum(one.inside for one in view.honest(Worker)) > 1", "is_inside(self, view)")
+    runs = [finished(link) for link in ("own/", ENTERS)]
+    diffs = [RunDiff(None, run).entries(0, len(run.events))[0] for run in runs]
+    sent = [json.loads(entry) for entries in diffs for entry in entries]
+    tags = {one["text"].removesuffix(one["untagged"]) for one in sent if "untagged" in one}
+    assert tags >= {"Not judged: ", "Violated: ", "Satisfied: "}
+    assert all(("untagged" in one) == ("property" in one) for one in sent)
+
+
 def test_without_a_premise_liveness_needs_a_running_node():
     load(", premise=has_asked")
     link = f"{ENTERS}&do=crash:a@4&do=crash:b@4"

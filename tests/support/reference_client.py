@@ -12,7 +12,7 @@ from playground.features.stage_socket.session import Session, attempt
 from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
 from protocols.frontends.stage import KeptLinks
-from protocols.run import account_of
+from protocols.run import account_of, with_untagged
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason", "withheld"}
 BESIDE |= {
@@ -26,7 +26,7 @@ BESIDE |= {
     "unjudged",
 }
 BESIDE |= {"situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt"}
-BESIDE |= {"fitting_lie", "could_lie", "honest_label", "presses"}
+BESIDE |= {"fitting_lie", "could_lie", "honest_label", "presses", "untagged"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
@@ -34,7 +34,7 @@ def wire_events(run: Run) -> list[dict[str, Any]]:
     """The whole run as a client must end up with it."""
     pairs = zip(run.lines, run.texts, strict=True)
     return [
-        {**json.loads(line), **run.beside(seq), "text": text}
+        {**json.loads(line), **with_untagged(run, seq, run.beside(seq)), "text": text}
         for seq, (line, text) in enumerate(pairs)
     ]
 

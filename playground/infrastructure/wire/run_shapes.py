@@ -135,13 +135,15 @@ WireEvent = TypedDict(
         "loud": NotRequired[int],
         "times": NotRequired[int],
         "whole_from": NotRequired[int],
+        "untagged": NotRequired[str],
         "text": str,
     },
 )
 WireEvent.__doc__ = """One event. Its seq is its place in the list, from 0.
 
 `unjudged` has the reason for each property that has nothing to judge from here on. An event that
-satisfies a property repeats it.
+satisfies a property repeats it. `untagged`: the `text` of a property's verdict without the tag that
+it begins with, such as “Violated:”. Older recordings lack it.
 
 `fault`: what a crash or restart does to the disk; `speed`: of the node's clock from now on, in
 percent; `dues`: the new ticks of the timers that this speed moves.

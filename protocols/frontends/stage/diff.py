@@ -12,7 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.common.values import json_writer
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.run import Run
+from protocols.run import Run, with_untagged
 from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 
@@ -102,7 +102,8 @@ class RunDiff:
                 return entries, seq
             place = self._place(seq, line) if self.base else None
             if place is None:
-                entries.append(entry := line[:-1] + self._asides(beside(seq), run.tell(seq)))
+                shown = with_untagged(run, seq, beside(seq))
+                entries.append(entry := line[:-1] + self._asides(shown, run.tell(seq)))
                 size += len(entry)
             elif entries and isinstance(last := entries[-1], list) and sum(last) == place:
                 last[1] += 1

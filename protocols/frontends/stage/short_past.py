@@ -17,7 +17,7 @@ from protocols.frontends.stage.diff import FRAME_BYTES
 from protocols.frontends.stage.view_windows import whole_views
 from protocols.kernel.common.values import json_writer
 from protocols.kernel.simulation.event import Event
-from protocols.run import Run
+from protocols.run import Run, with_untagged
 from protocols.story.facts.folds import Fold, folds, round_starts
 from protocols.story.readers.quiet import ROUND_MAX_DELAYS
 
@@ -186,7 +186,7 @@ def _period(key: str, node: str | None, value: Mapping[str, Any] | None) -> tupl
 
 def _event(run: Run, seq: int, left_out: set[str]) -> Json:
     beside = {key: one for key, one in run.beside(seq).items() if key not in left_out}
-    return {**json.loads(run.lines[seq]), **beside, "text": run.tell(seq)}
+    return {**json.loads(run.lines[seq]), **with_untagged(run, seq, beside), "text": run.tell(seq)}
 
 
 def _values(run: Run, seq: int) -> Json:

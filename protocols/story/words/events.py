@@ -86,7 +86,7 @@ class EventNarrator:
                 partial = sum(map(len, groups)) < len(self._places)
                 return _network(event.kind, groups, more.get("oneway", False), partial)
             case "property":
-                return _property(event.kind, self._properties[more["property"]], more)
+                return "".join(self.verdict(event))
             case "request":
                 label = request_label(self._places, event.node or "", more["request"])
                 return f"{node} receives the request “{label}”."
@@ -104,9 +104,16 @@ class EventNarrator:
         """For a run that ends at its goal: to say so would suggest that all went well."""
         return f"The run ends. It has violated “{self._properties[name].title}”."
 
-    def not_judged(self, name: str, reason: str) -> str:
-        """For a property that is satisfied only because it has nothing to judge."""
-        return f"Not judged: {self._properties[name].title}. {reason}"
+    def verdict(self, event: Event, why_unjudged: str = "") -> tuple[str, str]:
+        """The tag that the sentence about a property begins with, and its rest.
+
+        `why_unjudged`: if the property is satisfied only because it has nothing to judge.
+        """
+        more = dict(event.more)
+        one = self._properties[more["property"]]
+        if why_unjudged:
+            return "Not judged: ", f"{one.title}. {why_unjudged}"
+        return _property(event.kind, one, more)
 
     def _authors(self, event: Event) -> str:
         """An author writes one sentence for all restarts, so it does not mention an empty disk."""
@@ -209,17 +216,17 @@ def _network(kind: str, groups: list[list[str]], oneway: bool, partial: bool) ->
     return f"The network delays messages {_between(groups, oneway)} until it heals."
 
 
-def _property(kind: str, one: Property, more: dict[str, Any]) -> str:
+def _property(kind: str, one: Property, more: dict[str, Any]) -> tuple[str, str]:
     reason = more.get("reason", "")
     match kind:
         case "property-violated":
-            return f"Violated: {one.title}. {reason}"
+            return "Violated: ", f"{one.title}. {reason}"
         case "property-pending":
-            return f"Not satisfied yet: {one.title}. {reason}"
+            return "Not satisfied yet: ", f"{one.title}. {reason}"
         case _ if one.nature is Nature.WITNESS:
-            return f"Situation reached: {one.title}. {reason}".rstrip()
+            return "", f"Situation reached: {one.title}. {reason}".rstrip()
         case _:
-            return f"Satisfied: {one.title}. {one.sentence}."
+            return "Satisfied: ", f"{one.title}. {one.sentence}."
 
 
 def intervention_sentence(  # noqa: C901

@@ -77,8 +77,7 @@ function followStepping(store) {
 }
 
 /** What happened, without the word that its tag already says. @param {WireEvent} event */
-export const withoutTag = ({ text, kind }) =>
-  (text ?? kind).replace(/^(Violated|Satisfied|Not satisfied yet|Not judged): /, "");
+export const withoutTag = ({ untagged, text, kind }) => untagged ?? text ?? kind;
 
 /** In the narration a violation is its reason: the property's own sentence stands in the panel.
  * @param {WireEvent} event */

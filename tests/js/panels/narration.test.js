@@ -72,3 +72,9 @@ test("only a step tells its event beside the situation", () => {
   const small = (stepping) => sentencesAt({ trace: { events, accounts: [] }, count: 1, stepping, ...UNCHANGED })[1].text;
   assert.deepEqual([small(true), small(false)], ["Node 3 crashes.", ""]);
 });
+
+test("the server says where a tag ends, and a recording without that shows its whole sentence", () => {
+  assert.equal(withoutTag({ kind: "property-pending", text: "Open: Ends.", untagged: "Ends." }), "Ends.");
+  assert.equal(withoutTag({ kind: "message-delivered", text: "Satisfied: the client leaves." }), "Satisfied: the client leaves.");
+  assert.equal(withoutTag({ kind: "property-satisfied", text: "Satisfied: Ends." }), "Satisfied: Ends.");
+});

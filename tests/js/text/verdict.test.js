@@ -14,7 +14,7 @@ test("“not judged” replaces only “holds”, and only while the events say 
 });
 
 test("an event that satisfies a property with nothing to judge is not good news", () => {
-  const event = { kind: "property-satisfied", property: "p", text: "Not judged: P. Why.", unjudged: { p: "Why." } };
+  const event = { kind: "property-satisfied", property: "p", text: "Not judged: P. Why.", untagged: "P. Why.", unjudged: { p: "Why." } };
   assert.deepEqual(sentenceOf(event), { tone: "plain", word: "Not judged", text: "P. Why." });
   assert.equal(sentenceOf({ ...event, property: "q" }).word, "Satisfied");
 });
