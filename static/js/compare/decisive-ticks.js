@@ -1,5 +1,5 @@
 // Chooses the ticks that the picture of a comparison shows. Both runs get the same ones, so they stay aligned.
-import { stopsAt } from "../run/account.js";
+import { isFault, stopsAt } from "../run/account.js";
 import { ticksUntil } from "./shared-playhead.js";
 
 /** @typedef {import("../diagram/layout/scale-types.js").Ruler} Ruler */
@@ -8,7 +8,8 @@ import { ticksUntil } from "./shared-playhead.js";
 
 /** Runs are drawn whole up to this height, about two pages of a document. */
 const SHORT_PX = 2000;
-const KEY_TICKS_MAX = 10;
+/** Of each run. */
+const KEY_TICKS_MAX = 5;
 /** So many ticks with events are kept around a key tick. */
 const CONTEXT_TICKS = { before: 3, after: 4 };
 /** Fewer take hardly more room than the band that replaces them. */
@@ -16,15 +17,17 @@ const OMITTED_MIN_TICKS = 3;
 /** Room for the labels of a part's first tick and the marks of its last one, and for the sentence that ends a run. */
 const MARGIN_PX = { above: 20, below: 12, last: 44 };
 
-/** The ticks of the faults and of what they have led to, or else of the decisive steps.
- * The account may still be on its way, so the story is read too.
+/** The latest ticks of the faults and of what they have led to, or else of the decisive steps. The first fault always
+ * counts, because it is usually the one that is being compared. The account may still be on its way, so the story is
+ * read too.
  * @param {{trace: import("../types.js").Trace, story: import("../types.js").Story, count: number}} side */
 export function keyTicksOf({ trace, story, count }) {
-  return [
-    ...stopsAt(trace, count, new Map()).map(({ tick }) => tick),
-    ...[...story.spans, ...story.partitions].flatMap(({ fromAt, toAt }) => [fromAt, toAt ?? fromAt]),
-    ...story.violations.map(({ at }) => at),
-  ];
+  const stops = stopsAt(trace, count, new Map());
+  const lasting = [...story.spans, ...story.partitions].filter(({ fromSeq }) => fromSeq < count);
+  const faults = [...stops.filter(isFault).map(({ tick }) => tick), ...lasting.map(({ fromAt }) => fromAt)];
+  const repairs = lasting.flatMap(({ toSeq, toAt }) => (toSeq !== null && toSeq < count ? (toAt ?? []) : []));
+  const all = [...new Set([...faults, ...repairs, ...stops.map(({ tick }) => tick)])].sort((a, b) => a - b);
+  return [...(faults.length > 0 ? [Math.min(...faults)] : []), ...all.slice(-KEY_TICKS_MAX)];
 }
 
 /** @param {Ruler} ruler @param {number[]} keys @param {number} tick of the playhead @returns {Part[]} */
@@ -35,8 +38,6 @@ export function partsUpTo(ruler, keys, tick) {
   if (end <= SHORT_PX) return [{ from: 0, to: end, omitted: null }];
   const places = [...new Set([...keys, tick].filter((key) => key <= tick).map((key) => ticksUntil(ruler, key) - 1))];
   places.sort((a, b) => a - b);
-  // The first one stays, because it is usually the fault that is being compared.
-  places.splice(1, places.length - KEY_TICKS_MAX);
   return stretchesAround(places, last).map(({ first, final }, index, all) => ({
     from: first === 0 ? 0 : starts[first] - MARGIN_PX.above,
     to: final === last ? end : ends[final] + MARGIN_PX.below,
