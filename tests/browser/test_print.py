@@ -131,6 +131,8 @@ def test_paper_states_what_is_chosen_and_has_no_controls(
     link: str, stated: str, absent: list[str], page: Page
 ):
     page.goto(link, wait_until="networkidle")
+    if "#t=" in link:  # its runs come through sockets
+        expect(page.locator("#place")).to_contain_text(stated)
     words = paper(page)
     assert not missing(words, stated)
     assert missing(words, *absent) == absent
