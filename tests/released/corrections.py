@@ -98,7 +98,7 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "abd-register/preset/two-writers/random-network",
         ],
     },
-    UNRELEASED: {
+    "1.1.0": {
         "An elected Sentinel selects again if no replica that it may promote has answered.": [
             "sentinel/preset/min-replicas/random-network",
             "sentinel/preset/no-majority/random-network",
@@ -168,4 +168,5 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "kafka/free-play/f84c88df/some-faults",
         ],
     },
+    UNRELEASED: {},
 }

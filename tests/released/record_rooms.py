@@ -4,7 +4,7 @@
 
 CHECKOUT is a folder with the release. Its own migrations and server write the database; the people
 in the rooms are clients of that server. `rooms/` then has the database as SQL, and as JSON what the
-release told these people. Both are named after the release's commit.
+release told these people. Both are named after the release's version.
 """
 
 from __future__ import annotations
@@ -231,7 +231,7 @@ async def rooms(url: str) -> Entries:
 
 def main() -> None:
     root = Path(sys.argv[1]).resolve()
-    command = ["git", "rev-parse", "--short=7", "HEAD"]
+    command = [sys.executable, "-c", "import protocols; print(protocols.__version__)"]
     name = subprocess.run(command, cwd=root, check=True, capture_output=True, text=True)
     target = HERE / "rooms" / f"{name.stdout.strip()}.sql"
     target.parent.mkdir(exist_ok=True)

@@ -30,6 +30,10 @@ TYPED = {  # as people write them, for what the presets do not use
     "raft/typed/lag": "raft/?n=3&until=40&do=lag:s1~s2:3&do=lag:s3/s2,s1:4",
     "raft/typed/running-timer": "raft/?n=3&until=40&do=fire:s3.election.running@25",
     "raft/typed/twin": "raft/?n=3&until=40&do=twin:s2:s1/s3@0&do=fire:s2_b.election.running@3",
+    "raft/typed/named-lie": "raft/?n=3&live=1&until=40&do=traitor:s2:other_command@24"
+    "&do=request:s2:submit:command=a@25&do=traitor:s2:person@30",
+    "raft/typed/single-lie": "raft/?n=3&live=1&until=40&do=traitor:s2:person@24"
+    "&do=request:s2:submit:command=a@25&do=say:s2~s1.AppendEntries.2:other_command",
     "pbft/typed/opposite-twins": "pbft/?do=twin:0:2,client/3@0&do=twin:1:3/2,client@0",
     "paxos/typed/accepted": "paxos/?accepted=1x-1x-0&do=request:p2:propose:value=y@0",
     "paxos/typed/promised": "paxos/?accepted=1x.3-0.3-0&do=request:p2:propose:value=y@0",
