@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{Gb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{Kb as o}from"./shared-72bdcfc6.content-hash.js";o(document);

@@ -1,5 +1,5 @@
 //# allFunctionsCalledOnLoad
-import{b as f}from"./shared-42a7c8d3.content-hash.js";import{S as w,T as s}from"./shared-72bdcfc6.content-hash.js";var o="# The answer begins below this line.",u=/^\s*# Answer to the Parley exercise: (.*)\n# Name: (.*?)( \(without hints\))? *\n/,a=n=>n.replace(/\s+/g," ").trim(),c=n=>`parley.opened-answer.${n}`,l=null;function m({key:n,title:t,hints:e,answer:i},r){return`${`# Answer to the Parley exercise: ${a(t)}
+import{b as f}from"./shared-42a7c8d3.content-hash.js";import{W as w,X as s}from"./shared-72bdcfc6.content-hash.js";var o="# The answer begins below this line.",u=/^\s*# Answer to the Parley exercise: (.*)\n# Name: (.*?)( \(without hints\))? *\n/,a=n=>n.replace(/\s+/g," ").trim(),c=n=>`parley.opened-answer.${n}`,l=null;function m({key:n,title:t,hints:e,answer:i},r){return`${`# Answer to the Parley exercise: ${a(t)}
 # Name: ${a(n)}${e?"":" (without hints)"}`}
 
 ${r.trimEnd()}
