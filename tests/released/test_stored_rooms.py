@@ -168,7 +168,8 @@ async def test_the_votes_count_and_the_open_vote_goes_on(changed_url: str, rooms
     chosen = room["chosen"][str(question)]
     async with people(host, *students):
         table = (await host.do(results=True))["results"]["text"]
-        now, then = (list(csv.DictReader(StringIO(text))) for text in (table, room["results"]))
+        texts = (table, room["results"])  # earlier releases left out a row's last empty cells
+        now, then = (list(csv.DictReader(StringIO(text), restval="")) for text in texts)
         assert not [lost(*pair) for pair in zip(then, now, strict=True) if lost(*pair)]
         columns = [[int(row[name]) for row in now] for name in ("vote 1", "vote 2")]
         answered = counts(next(some for some in room["chosen"].values() if some != chosen), 3)
