@@ -48,6 +48,7 @@ def test_a_student_and_the_teacher_read_why_they_wait(profile: Profile, site: Si
         expect(phone.page.get_by_text(NOTICE)).to_be_in_viewport()
     expect(asked(phone)).to_contain_text("choice is in")
     expect(phone.page.get_by_text(NOTICE)).to_have_count(0)
+    expect(asked(host)).to_contain_text("Everybody has voted")  # or else Reveal asks first
     with full_disk(site):
         press(lesson, "Reveal")
         expect(host.page.get_by_text(NOTICE)).to_be_in_viewport()
