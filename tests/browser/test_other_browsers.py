@@ -5,6 +5,7 @@ import re
 import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from shutil import which
@@ -240,10 +241,20 @@ def crash_and_undo(visitor: Visitor) -> None:
 
 
 def check_the_sandbox(visitor: Visitor, server: FileServer) -> None:
+    from selenium.common import NoSuchWindowException
+
     driver = visitor.driver
-    driver.switch_to.frame(visitor.find("iframe[title=Sandbox]"))
-    script = f"({ATTEMPTS})(arguments[0]).then(arguments[1])"
-    assert driver.execute_async_script(script, server.url) == []
+
+    def attempts() -> dict | None:
+        driver.switch_to.default_content()
+        driver.switch_to.frame(visitor.find("iframe[title=Sandbox]"))
+        script = f"({ATTEMPTS})(arguments[0]).then(arguments[1])"
+        # WebKit's driver loses the frame whenever the playing page rewrites its address.
+        with suppress(NoSuchWindowException):
+            return {"reached": driver.execute_async_script(script, server.url)}
+        return None
+
+    assert visitor.until(attempts, "the driver could not enter the sandbox") == {"reached": []}
     assert not [path for path in server.asked if "healthz" in path or "/ws/" in path]
 
 
