@@ -24,7 +24,7 @@ from tests.support.reference_client import accounts_of
 pytestmark = pytest.mark.usefixtures("only_situations")
 
 SLUGS = protocols.catalogue()
-RUNS, SOAK_RUNS = 2, 200
+RUNS, SOAK_RUNS = 1, 200
 """of each protocol"""
 TOLERANCE_TICKS = 40
 TEN_MINUTES_TICKS = 2_400

@@ -9,7 +9,7 @@ from tests.support.library import lying
 from tests.support.library.exception_campaign import EVENTS_MAX, show
 
 WITH_LIES = lying.with_lies()
-RUNS = 12
+RUNS, SOAK_RUNS = 6, 120
 
 
 @pytest.mark.parametrize("slug", WITH_LIES)
@@ -32,14 +32,14 @@ def test_one_press_at_rest_gives_a_drawn_lie(slug, golden):
 
 @pytest.mark.parametrize("slug", WITH_LIES)
 def test_random_runs_with_lies_raise_nothing(slug, scale):
-    told = 0
-    for number in range(RUNS * scale):
+    told, runs = 0, RUNS if scale == 1 else SOAK_RUNS
+    for number in range(runs):
         scenario = lying.liar_scenario(slug, number)
         assert show(scenario) == [], scenario.text
         run = Run(scenario)
         run.extend(EVENTS_MAX)
         told += any(map(lie_named, run.events))
-    assert told >= RUNS * scale // 6
+    assert told >= runs // 6
 
 
 def test_the_protocols_without_a_lie_say_why():

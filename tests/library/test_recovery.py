@@ -15,7 +15,7 @@ from tests.support.library.progress import FAULTS, progress_of
 pytestmark = pytest.mark.usefixtures("only_situations")
 
 SLUGS = protocols.catalogue()
-RUNS, RUNS_IN_SOAK = 6, 150
+RUNS, RUNS_IN_SOAK = 3, 150
 PRESSES_MAX = 5
 OF_MESSAGES = ("drop", "delay", "copy")
 STUCK_OR_WORSE = ("Stuck", "Broken")

@@ -18,6 +18,7 @@ from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated_presets
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
+from tests.support.variants import sampled
 
 UNLIKE = ("payments", "two-phase-commit", "byzantine-generals", "bully", "token-ring", "lease")
 FAULT_KINDS = {"node-crashed", "node-paused", "clock-changed", "message-duplicated"}
@@ -157,7 +158,7 @@ def test_a_backoff_shows_an_error_and_a_wait():
 
 
 @pytest.mark.parametrize("count", [1, pytest.param(20, marks=pytest.mark.soak)])
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_no_text_overlaps_or_leaves_the_picture(slug, count):
     unfinished = [protocols.Run(harsh_scenario(slug, number)) for number in range(count)]
     for run in (*annotated_presets(slug)[-count:], *unfinished):

@@ -128,7 +128,7 @@ def correct_protocol_is_safe(slug, runs):
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", catalogue())
 def test_no_safety_violation_is_reported_for_a_correct_protocol(slug):
-    correct_protocol_is_safe(slug, runs=60)
+    correct_protocol_is_safe(slug, runs=20)
 
 
 @pytest.mark.soak

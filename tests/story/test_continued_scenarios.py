@@ -5,6 +5,7 @@ import pytest
 from protocols import Run, describe, header, parse
 from protocols.pictures.story import account_after
 from tests.support.selection import SLUGS
+from tests.support.variants import sampled
 
 
 def continued(scenario, until):
@@ -31,7 +32,7 @@ def faults_at(run, tick):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", sorted(SLUGS))
+@pytest.mark.parametrize("slug", sampled(sorted(SLUGS)))
 def test_a_scenario_keeps_its_events_and_a_fault_at_its_opening_gets_a_row(slug):
     for preset in describe(slug)["presets"]:
         run = Run(parse(preset["query"])).finish()

@@ -17,5 +17,6 @@ def in_soak(*values: object) -> list[object]:
 
 
 def sampled(slugs: Iterable[str]) -> list[object]:
-    """For the parameter `slug`: only the soak runs the protocols outside SAMPLE."""
-    return [*SAMPLE, *in_soak(*(one for one in slugs if one not in SAMPLE))]
+    """For the parameter `slug`: only the soak and `--protocol` run those outside SAMPLE."""
+    later = pytest.mark.soak_or_protocol
+    return [one if one in SAMPLE else pytest.param(one, marks=later) for one in slugs]

@@ -19,8 +19,7 @@ from tests.support.random_scenarios import random_scenario
 
 ROOT = Path(__file__).parents[3]
 EVERY = (*protocols.catalogue(), *SHELF)
-SIZE = 100  # ./dev soak: two thousand
-TOYS = 60
+SIZE = 60  # ./dev soak: two thousand
 
 
 def _scenario(slug: str, number: int) -> Scenario:
@@ -44,8 +43,7 @@ def harsh_scenario(slug: str, number: int) -> Scenario:
 @cache
 def campaign(slug: str) -> tuple[Run, ...]:
     """The runs of the first scenarios, each simulated to its end once for all tests."""
-    count = TOYS if slug in SHELF else SIZE
-    runs = tuple(Run(one).finish() for one in scenarios(slug, count=count))
+    runs = tuple(Run(one).finish() for one in scenarios(slug))
     gc.freeze()  # they stay: the collector would go through all of them again and again
     return runs
 

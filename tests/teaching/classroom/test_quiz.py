@@ -25,6 +25,7 @@ from tests.library.test_recovery import random_fault
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
+from tests.support.variants import sampled
 
 RAFT = "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=130&do=request:s5:submit:command=a@10"
 KINDS = ("crash", "cut", "drop", "delay", "copy", "pause", "traitor")
@@ -290,7 +291,7 @@ def test_a_step_under_another_label_is_not_called_missing():
     assert "None of them" not in map(right, questions(run, count_after_tick(run, tick)))
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_an_answer_after_overlapping_faults_stays_true_when_the_run_goes_on(slug, scale):
     for seed in range(scale):
         rng, player = Random(f"overlap {slug} {seed}"), Player(slug)
@@ -351,7 +352,7 @@ def assert_events_agree(run: Run, count: int, question: Question) -> None:
         assert (answer == "No") == any(dict(e.more)["property"] == rest for e in violated)
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_the_run_itself_answers(slug: str, scale: int):
     rng, asked = Random(f"quiz {slug}"), 0
     for number in range(RUNS * scale):
