@@ -65,8 +65,8 @@ export function createTranscript(store, seek, fold) {
     Object.assign(shown, { page, trace });
     fill(root, ...shown.rows);
     const next = listed?.[first + size] ?? trace.events.length;
-    const span = hits ? { what: "Matches", from: first + 1, to: first + size, of: length() }
-      : { what: "Events", from: (shown.seqs[0] ?? 0) + 1, to: next, of: trace.events.length };
+    const span = hits ? { what: "Matches", none: "No event matches", from: first + 1, to: first + size, of: length() }
+      : { what: "Events", none: "No events", from: (shown.seqs[0] ?? 0) + 1, to: next, of: trace.events.length };
     ends(page, length(), span);
     mark(shown, count);
   }
@@ -128,10 +128,9 @@ function line(event, seq, seek, band) {
 
 /** Events that a folded row stands for are counted too; of a search its hits are.
  * @param {number} page @param {number} length of the list in rows
- * @param {{what: string, from: number, to: number, of: number}} span */
-function ends(page, length, { what, from, to, of }) {
+ * @param {{what: string, none: string, from: number, to: number, of: number}} span */
+function ends(page, length, { what, none, from, to, of }) {
   const last = Math.min((page + 1) * PAGE, length);
-  const none = what === "Matches" ? "No event matches" : "No events";
   setText(byId("transcript-range"), length ? `${what} ${from} to ${to} of ${of}` : none);
   show(byId("transcript-earlier"), length > PAGE);
   show(byId("transcript-later"), length > PAGE);
