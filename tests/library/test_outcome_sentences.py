@@ -169,3 +169,15 @@ def test_a_fold_with_a_baristas_heartbeats_names_no_timeouts():
     sends = (seq for seq, one in enumerate(run.events) if one.kind == "message-sent")
     folded = [run.beside(seq).get("quiet") for seq in sends if run.events[seq].at >= 34]
     assert "repeated messages" in folded
+
+
+@pytest.mark.parametrize(
+    ("fault", "said"),
+    [("cut:s1/c1,s2,s3,m@10", "The Master has removed S1,"), ("crash:s1@10", "only in memory")],
+)
+def test_a_chain_without_the_history_names_a_removed_server_that_has_it(fault, said):
+    player = Player(
+        "chain-replication/?n=3&rejoin=1&live=1&until=60&do=request:c1:update:value=a@0"
+        f"&do={fault}&do=crash:s2@50&do=crash:s3@50"
+    )
+    assert said in player.situation["text"]

@@ -32,6 +32,10 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
         if view.in_flight(State) and protocol.is_transferring(view):
             return "The only copy of the history is on its way to a restarted server."
         said = "No server of the chain has the history any more: the history was only in memory."
+        outside = (one for one in view.up(Server) if one.id not in master.latest[1])
+        if removed := [one.title for one in outside if one.history]:
+            said = f"The Master has removed {listed(removed)}, "
+            said += "and no server of the chain has the history."
         return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no history")
     chain = _chain(protocol, view, master)
     return (
