@@ -173,11 +173,13 @@ def test_a_fold_with_a_baristas_heartbeats_names_no_timeouts():
 
 @pytest.mark.parametrize(
     ("fault", "said"),
-    [("cut:s1/c1,s2,s3,m@10", "The Master has removed S1,"), ("crash:s1@10", "only in memory")],
+    [
+        ("request:c1:update:value=a@0&do=cut:s1/c1,s2,s3,m@10", "The Master has removed S1,"),
+        ("crash:s1@10", "the history was only in memory"),
+    ],
 )
 def test_a_chain_without_the_history_names_a_removed_server_that_has_it(fault, said):
     player = Player(
-        "chain-replication/?n=3&rejoin=1&live=1&until=60&do=request:c1:update:value=a@0"
-        f"&do={fault}&do=crash:s2@50&do=crash:s3@50"
+        f"chain-replication/?n=3&rejoin=1&live=1&until=60&do={fault}&do=crash:s2@50&do=crash:s3@50"
     )
     assert said in player.situation["text"]
