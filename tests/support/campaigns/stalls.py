@@ -247,6 +247,15 @@ STALLS = [
         lambda run: run.scenario.protocol.mode == "pull" and was_asked(run, "write"),
     ),
     Stall(
+        ("gossip",),
+        ("everybody",),
+        "With the schedule “by-hand”, people make only the calls that the user asks for.",
+        lambda run: (
+            run.scenario.values["mode"] == "telephone"
+            and run.scenario.values["schedule"] == "by-hand"
+        ),
+    ),
+    Stall(
         ("hotstuff", "tendermint", "streamlet", "casper-ffg", "mysticeti"),
         ("progress", "decided", NEW_REQUEST),
         "Late messages can make every view, round or epoch fail up to the last one of the run.",
