@@ -28,6 +28,11 @@ def is_invented(update: str) -> bool:
     return value_of(update) == INVENTED
 
 
+def _count_invented(log: Sequence[str]) -> int:
+    """By one search in a text, because the page asks this of every log after every event."""
+    return " ".join(("", *log)).count(f" {INVENTED}@")
+
+
 def ignores_invented_reply(client: Node[Any]) -> str:
     return f"{client.title} ignores the reply: it has sent no update {INVENTED}."
 
@@ -43,7 +48,7 @@ def rows_with_invented(
     """As `update_rows`, with one more column for the updates that no client has sent."""
     rows = update_rows(updates, logs, (one for one in confirmed if not is_invented(one)))
     for row, entries in {**logs, CONFIRMED: confirmed}.items():
-        if count := sum(map(is_invented, entries)):
+        if count := _count_invented(entries):
             text = f"{INVENTED} ×{count}" if count > 1 else INVENTED
             rows[row][INVENTED_COLUMN] = Cell(text, colour_of(INVENTED))
     return rows
@@ -51,7 +56,7 @@ def rows_with_invented(
 
 def invented_update(logs: Iterable[tuple[Node[Any], Sequence[str]]], noun: str) -> Problem | None:
     """The problem if the log of one of these servers has an invented update or write."""
-    holders = [server.title for server, log in logs if any(map(is_invented, log))]
+    holders = [server.title for server, log in logs if _count_invented(log)]
     if not holders:
         return None
     said = f"{with_verb(holders)} applied {noun} {INVENTED}, which no client has sent."

@@ -301,7 +301,7 @@ class Gossip(Protocol, parts=(display, lies, situation)):
         pairs = ((node, item) for node in knows for item in sorted(lost & knows[node], key=age))
         for node, item in pairs:
             title, writer = view.nodes[node].title, view.nodes[str(age(item)[1])].title
-            if is_invented(item, knows[node]):
+            if is_invented(item, knows[node], self.n):
                 version = f"version {age(item)[0]} by {writer}"
                 return f"{title} accepts {version}, which {writer} never wrote."
             return f"{title} knows {named([item])}, but {writer} does not."

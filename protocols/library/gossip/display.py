@@ -132,7 +132,7 @@ def peer_shown_as(me: Peer) -> Status:
 
 
 def _holds_invented(peer: Peer) -> bool:
-    return peer.holds is not None and is_invented(peer.holds, peer.known)
+    return peer.holds is not None and is_invented(peer.holds, peer.known, peer.protocol.n)
 
 
 def _held_name(peer: Peer) -> str:

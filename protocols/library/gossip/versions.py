@@ -1,6 +1,6 @@
 """Gossip: the order of versions and secrets, by which a peer finds the newest version."""
 
-from collections.abc import Iterable
+from collections.abc import Container
 
 
 def age(item: str) -> tuple[int, int]:
@@ -9,7 +9,7 @@ def age(item: str) -> tuple[int, int]:
     return int(version[1:] or 0), int(source)
 
 
-def is_invented(item: str, known: Iterable[str]) -> bool:
+def is_invented(item: str, known: Container[str], peer_count: int) -> bool:
     """A real version follows one with the previous number, and the two spread together."""
     number = age(item)[0]
-    return number > 1 and all(age(one)[0] != number - 1 for one in known)
+    return number > 1 and all(f"v{number - 1}-{peer}" not in known for peer in range(peer_count))
