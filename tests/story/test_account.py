@@ -336,3 +336,13 @@ def test_a_violation_that_a_request_only_hides_is_told_once():
     assert player.request()
     assert player.wait(30).word == "Broken"
     assert [one["word"] for one in last_lines(player) if one["sort"] == "violation"] == [line]
+
+
+def test_a_harmless_fault_gets_a_verdict_although_no_safety_property_is_judged():
+    """Sentinel's safety properties are all about failovers."""
+    player = Player(
+        "sentinel/?live=1&until=60&do=request:c1:write:value=a@1"
+        "&do=crash:s1@16&do=request:c1:write:value=b@17"
+    )
+    verdicts = [one["text"] for one in last_lines(player) if one["sort"] == "verdict"]
+    assert verdicts == ["No problem so far."]

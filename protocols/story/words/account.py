@@ -123,16 +123,17 @@ def _verdicts(account: Account, group: Group) -> Iterator[str]:
     # A twin can leave a node behind in ways that the protocol does not report as a problem.
     has_twin = any(isinstance(p, do.Twin) for n in group.acting for p in account.faults[n].parts)
     pending = None if has_twin else group.pending
-    is_well = group.is_uneventful and not (group.blockers or pending)
+    is_newest = group is account.groups[-1]
+    needs_verdict = not group.is_harmless or (is_newest and not group.is_stalled)
+    is_well = needs_verdict and group.is_uneventful and not (group.blockers or pending)
     if group.saved and all(one.end is not None for one in group.episodes):
         yield group.saved
-    elif group.is_harmless:
-        if group.is_safe:
-            yield "No safety property is violated."
+    elif group.is_safe:
+        yield "No safety property is violated."
     elif group.is_stalled and is_well and not group.is_finished:
         yield "The nodes get no further, but that violates no property."
     elif is_well:
-        is_open = group is account.groups[-1] and not group.is_finished
+        is_open = is_newest and not group.is_finished
         yield f"No {'violation' if has_twin else 'problem'} {'so far' if is_open else 'followed'}."
     if pending:
         yield capitalised(pending)
