@@ -53,7 +53,9 @@ function screen(trace, count) {
       latestAnnotation(events, key, count),
     ),
     account: linesAt(trace, count).map(({ text, detail, word }) => [word, text, detail]),
-    views: [...viewsAt(events, count).values()].map(({ id, size, groups }) => [id, size, Object.fromEntries(groups)]),
+    views: [...viewsAt(events, count).values()]
+      .filter(({ size, stopped }) => size[1] > 0 || stopped)
+      .map(({ id, size, groups }) => [id, size, Object.fromEntries(groups)]),
   };
 }
 
