@@ -147,6 +147,7 @@ def test_a_run_that_broke_is_not_kept(text: str, monkeypatch: pytest.MonkeyPatch
         run.events.append(run.events[-1])
         raise ZeroDivisionError
 
+    gc.collect()  # an earlier test's run is shared until it is collected
     links = kept_links()
     first = visitor(links, text)
     first.pump(5)
