@@ -1,6 +1,6 @@
 // Every action shows its consequence. A paused run plays on, and pauses again once the account has settled.
 // If a fault meets an idle system in free play, the main button is pressed once. A named lie gets the requests that
-// it needs, and the run pauses at its first violation.
+// it needs. A new harm ends all this early; see pause-at-harm.js.
 import { afterPaint } from "../ui/draw-order.js";
 import { countWhile } from "../run/binary-search.js";
 import { latestAnnotation, situationAt } from "../run/latest-annotation.js";
@@ -104,15 +104,11 @@ function settledTick({ events, accounts, report, done, partial }, tick, lastTick
   return Math.max(step, quietFrom - 1, told);
 }
 
-/** A lie repeats, and its first violation would scroll out of sight.
- * @param {Trace} trace @param {number} tick of the lie */
-const violationTick = ({ events }, tick) =>
-  eventsFrom(events, tick).find(({ kind }) => kind === "property-violated")?.at ?? Infinity;
-
 /** @param {{store: import("../store.js").Store, playback: ReturnType<typeof import("./playback.js").createPlayback>}} parts
- * @param {{isShown: () => boolean, extend: (until: number) => void, request: (texts: string[]) => void}} session
- *   `isShown`: every change has come, and the playhead is at its place */
-export function createConsequence({ store, playback }, { isShown, extend, request }) {
+ * @param {{isShown: () => boolean, harmCount: () => number, extend: (until: number) => void,
+ *   request: (texts: string[]) => void}} session
+ *   `isShown`: every change has come, and the playhead is at its place. `harmCount`: where a new harm pauses the run */
+export function createConsequence({ store, playback }, { isShown, harmCount, extend, request }) {
   /** @type {Awaited | null} */
   let awaited = null;
   /** The playhead waits at this count, so it never has to come back to a request or to the pause. */
@@ -150,8 +146,7 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     const hasEvents = trace.done && !isShort;
     if (!mayRequest && !(awaited.plays && awaited.pauses)) return cancel();
     const turn = added.findLast((one) => isNamedLie(one, description));
-    const latest = turn ? violationTick(trace, tick) : Infinity;
-    stop = countAfter(trace.events, mayRequest ? last : Math.min(settledTick(trace, last, lastTick), latest));
+    stop = Math.min(countAfter(trace.events, mayRequest ? last : settledTick(trace, last, lastTick)), harmCount());
     if (trace.done && isShort) extend(lastTick);
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);
     if (!hasEvents) return;
@@ -175,7 +170,7 @@ export function createConsequence({ store, playback }, { isShown, extend, reques
     }
   }
 
-  playback.waitAt(() => stop);
+  playback.waitAt(() => Math.min(stop, harmCount()));
   // A drag or a menu also pauses, and the run must then stay paused.
   store.watch(["playing"], ({ playing }) => playing || cancel());
   // The playback must finish its move before it is paused.

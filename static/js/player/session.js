@@ -8,17 +8,20 @@ import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, limitOf, playbackOptions, sameSettings, untilNeeded } from "./live.js";
 import { createLongRun, isFarFromWanted } from "./long-run.js";
+import { createPauseAtHarm } from "./pause-at-harm.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
   AFTER_START, countAfterChange, countToShow, countWhenUntouched, isAmong, presetTick, readAim, readFragment,
   sameMomentIn,
 } from "./opening-position.js";
+import { situationAt } from "../run/latest-annotation.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { isFreePlay, PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
 import { commonCount, isComplete, linkDigest, wholeFrom } from "../run/trace.js";
+import { roleOf } from "../text/intervention-text.js";
 import { asFreePlay, hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
@@ -63,12 +66,19 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {(held: import("../wire.js").RoomHold | null) => void} take that of the room
  */
 /**
+ * @typedef {object} Written what the address was last written for
+ * @property {string | null} problem see `problemShown`; null if the address is out of date in any case
+ * @property {number} at the time in milliseconds
+ * @property {ReturnType<typeof setTimeout>} [timer] of the next write while the run plays
+ */
+/**
  * @typedef {object} Stand
  * @property {Parts} parts
  * @property {Wanted | null} wanted where the playhead is to go as the events arrive
  * @property {boolean} untouched nobody has moved the playhead yet
  * @property {string} digest what the link promised; empty once it was compared
  * @property {ReturnType<typeof setTimeout> | undefined} timer
+ * @property {Written} written
  * @property {boolean} follows the run comes by another way than the stage's own socket
  * @property {string} ignoresUntil the command until whose answer nothing the server says is meant for us
  * @property {SentChange[]} sent
@@ -76,6 +86,7 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {boolean} [needsPast] a newcomer's copy of a class's run is to be replaced by all events
  * @property {boolean} stepped the last move of the playhead was a step
  * @property {ReturnType<typeof createConsequence>} consequence
+ * @property {ReturnType<typeof createPauseAtHarm>} harm
  * @property {number} extendsAfter the time in milliseconds before which no extension is asked for
  * @property {ReturnType<typeof createLongRun>} long
  * @property {Hold} [hold] halts a teacher's run at a fault
@@ -88,16 +99,27 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
 /** @param {Parts} parts @param {string} fragment */
 export function createSession(parts, fragment) {
   const { wanted, digest } = readFragment(fragment);
+  const isShown = () => session.sent.length === 0 && session.wanted === null;
+  const harm = createPauseAtHarm(parts.store, {
+    isShown,
+    pause: () => {
+      session.consequence.abandon();
+      parts.playback.pause();
+    },
+  });
   /** @type {Session} */
   const session = {
-    parts, wanted, untouched: wanted === "best", digest, timer: undefined,
+    parts, wanted, untouched: wanted === "best", digest, timer: undefined, written: { problem: "", at: -Infinity },
     trace: parts.store.get().trace, cost: 0, soon: undefined,
     sent: [], plays: false, extendsAfter: 0, long: createLongRun(parts, () => session),
-    stepped: false,
+    stepped: false, harm,
     consequence: createConsequence(parts, {
-      isShown: () => session.sent.length === 0 && session.wanted === null,
+      isShown, harmCount: harm.stop,
       extend: (until) => extend(session, until),
-      request: (texts) => send(session, { added: texts, removed: [], sameUndo: true }),
+      request: (texts) => {
+        harm.expectRequest();
+        send(session, { added: texts, removed: [], sameUndo: true });
+      },
     }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
     drawRest: afterPaint(() => session.draw()),
@@ -120,6 +142,7 @@ export function createSession(parts, fragment) {
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by, true),
     playTo: (/** @type {number} */ count) => {
       seek(session, Math.min(parts.store.get().count, count));
+      harm.cancel();
       session.consequence.playTo(count);
     },
     stopLoading: () => stopLoading(session),
@@ -146,6 +169,8 @@ export function createSession(parts, fragment) {
     redraw: session.draw,
     holdWith: (/** @type {Hold} */ hold) => (session.hold = hold),
     showConsequence: (/** @type {string[]} */ added) => {
+      harm.expect({ isFault: true, isHeld: true });
+      harm.update();
       session.consequence.expect(added, true);
       session.consequence.follow();
     },
@@ -210,6 +235,7 @@ function stopLoading(session) {
  * @param {Session} session @param {Trace} trace @param {Beginning | null} beginning */
 function showRoomsRun(session, trace, beginning) {
   Object.assign(session, { follows: true, ignoresUntil: "", sent: [], needsPast: false });
+  session.harm.cancel();
   session.wanted ??= session.parts.store.get().count;
   const begin = beginning && (() => startRun(session, trace, beginning));
   takeTrace(session, trace, begin, () => showEverywhere(session, session.trace));
@@ -268,6 +294,7 @@ function showTrace(session, trace) {
   const displaced = tick !== undefined && tick !== tickNow(trace, playback.count, playback.fraction);
   if (moves || displaced) playback.seek(count, fraction);
   else if (count !== playback.count) playheadMoved(session, playback.count);
+  session.harm.update();
   if (session.plays && session.wanted === null) {
     session.plays = false;
     if (!prefersLessMotion() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
@@ -309,6 +336,7 @@ function startRun(session, next, { keep }, changes = []) {
     if (changes[0]?.sameUndo && texts.length > 1) history.settle(texts[0]);
     for (const one of texts) history.push(one, count, entry);
   } else history.settle(text);
+  if (changes.some((change) => change.sameUndo)) session.written.problem = null;
   store.set({ ...runOf(next), canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
 
@@ -443,12 +471,22 @@ function act(session, { add, remove, also = [], plays = false, notice }) {
   const added = held ?? asked;
   session.digest = "";
   session.parts.store.set({ fresh: false });
+  if (held) session.harm.cancel();
+  else expectHarm(session, added);
   if (held || session.hold?.staysPaused(added)) session.consequence.abandon();
   else if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped);
   else if (plays && isFreePlay(viewOf(session.parts.store))) session.plays = true;
   send(session, { added, removed: remove });
   if (notice) session.parts.toast?.(notice);
   session.parts.acted?.();
+}
+
+/** Lets the run pause at the harm that a change may do. A lesson decides itself where its run stops.
+ * @param {Session} session @param {string[]} added */
+function expectHarm({ harm, parts: { store, hasTask } }, added) {
+  const { aim, scenario } = store.get();
+  const all = [...interventionsOf(scenario), ...added];
+  if (aim || !hasTask?.()) harm.expect({ isFault: added.some((text) => roleOf(text, all) === "fault") });
 }
 
 /** @param {Session} session @param {Pick<SentChange, "added" | "removed" | "sameUndo">} asked */
@@ -505,6 +543,7 @@ function open(session, text, atResult) {
   const { store, playback } = session.parts;
   playback.pause();
   session.hold?.open(text);
+  session.harm.cancel();
   if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
   if (atResult) store.set({ fresh: true, selection: null });
   request(session, text);
@@ -520,6 +559,7 @@ function replay(session, text, tick) {
   store.set({ fresh: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
   request(session, lasting(session, text, until));
+  if (!isHeld) expectHarm(session, interventionsOf(text));
   if (pausesAgain && !isHeld) session.consequence.expect([], true);
 }
 
@@ -572,6 +612,7 @@ function back(session, state, hash) {
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
   session.hold?.change(text);
   session.parts.returning?.(target.scenario);
+  session.written.problem = null;
   showRun(session, keepsTime ? joinUntil({ ...target, until }) : text, isLive(trace));
 }
 
@@ -663,14 +704,26 @@ export function refused(session, refusal, command) {
 }
 
 const WRITE_MS = 250;
+/** Between two writes while a run plays. Safari allows 100 in 30 seconds, and the user's actions need some. */
+const PLAYING_WRITE_GAP_MS = 500;
+
+/** Names the problem at the playhead, together with its run; empty if there is none.
+ * @param {import("../store.js").State} state */
+function problemShown({ trace, count, scenario }) {
+  const situation = situationAt(trace.events, count);
+  return situation?.word ? JSON.stringify([scenario, situation.word, situation.kind, situation.broken]) : "";
+}
 
 /** The address follows the playhead once that has stopped: a browser lists each address as a visited page.
+ * While a run plays, it follows only as far as a reload needs it to show the same problem.
  * @param {Session} session */
 function writeAddressSoon(session) {
-  const { playback, store } = session.parts;
+  const { written, parts: { playback, store } } = session;
+  const write = () => writeAddress(session);
   clearTimeout(session.timer);
-  if (playback.playing && !isAtEnd(store.get())) return;
-  session.timer = setTimeout(() => writeAddress(session), WRITE_MS);
+  if (!playback.playing || isAtEnd(store.get())) session.timer = setTimeout(write, WRITE_MS);
+  if (!playback.playing || written.problem === problemShown(store.get())) return;
+  written.timer ??= setTimeout(write, written.at + PLAYING_WRITE_GAP_MS - performance.now());
 }
 
 /** @param {Session} session */
@@ -678,9 +731,12 @@ function writeAddress(session) {
   const { history, store } = session.parts;
   const { trace, count, whatif, aim, title, notes, sees } = store.get();
   clearTimeout(session.timer);
+  clearTimeout(session.written.timer);
+  session.written.timer = undefined;
   if (!trace.header || !sameRun(trace.header.text, history.current()) || isFarFromWanted(session)) return;
   history.settle(joinUntil(runOf(trace)));
   const digest = linkDigest(trace);
   const written = history.write(session.untouched ? null : count, digest, whatif.other, aim, { title, notes, sees });
+  session.written = { problem: written ? problemShown(store.get()) : null, at: performance.now() };
   if (!written) writeAddressSoon(session);
 }
