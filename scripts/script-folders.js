@@ -40,7 +40,7 @@ export const FOLDERS = {
   standalone: ["ui", "connection", "sandbox", "text"],
   share: ["ui", "connection", "editor", "player", "panels", "standalone", "text", "run"],
   exercises: ["ui", "editor", "text"],
-  lesson: ["ui", "connection", "editor"],
+  lesson: ["ui", "connection", "editor", "text"],
   "lesson-editor": ["ui", "lesson", "player", "panels", "text", "run"],
   import: ["ui", "connection", "editor", "exercises", "lesson"],
   watch: ["ui", "interventions", "player", "panels", ...READING],

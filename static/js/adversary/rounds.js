@@ -1,4 +1,5 @@
 // Finds the shown run and the playhead in the adversary's report. See protocols/search/undecided/report.py.
+import { parseIntervention } from "../text/intervention-text.js";
 import { hasEnd } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
@@ -9,8 +10,11 @@ import { interventionsOf } from "../text/run-names.js";
 /** Whether it is worth asking Python about this run. The adversary's links have no mark of their own, so they are
  * recognised however they were shared. @param {string} scenario */
 export function mayBeOfAdversary(scenario) {
-  const changes = interventionsOf(scenario).filter((one) => !/^request:.*@0$/.test(one));
-  const onlyReorders = changes.every((one) => /^deliver:|^fire:.*\.running@/.test(one));
+  const all = interventionsOf(scenario).map(parseIntervention);
+  const changes = all.filter(({ kind, tick }) => kind !== "request" || tick !== 0);
+  const onlyReorders = changes.every(
+    ({ kind, occurrence }) => kind === "deliver" || (kind === "fire" && occurrence.split(".")[2] === "running"),
+  );
   return changes.length > 0 && onlyReorders && hasEnd(scenario);
 }
 

@@ -1,8 +1,8 @@
 // Decides whether a run solves a challenge.
 import { reachesGoal } from "./goal.js";
-import { isRequest } from "./link.js";
 import { isSecondCopy } from "../run/twins.js";
 import { countFaults } from "../text/fault-counts.js";
+import { isRequest, parseIntervention } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
@@ -10,9 +10,9 @@ import { interventionsOf } from "../text/run-names.js";
 
 /** What each node is asked for, in its order, whenever that is. @param {string} text */
 const asked = (text) => interventionsOf(text).filter(isRequest)
-  .map((one) => ({ one, node: one.split(":")[1], what: one.split("@")[0], at: Number(one.split("@")[1]) }))
-  .sort((a, b) => compare(a.node, b.node) || a.at - b.at || compare(a.one, b.one))
-  .map(({ what }) => what);
+  .map(parseIntervention)
+  .sort((a, b) => compare(a.node, b.node) || Number(a.tick) - Number(b.tick) || compare(a.text, b.text))
+  .map(({ withoutTick }) => withoutTick);
 
 /** @param {string} a @param {string} b */
 const compare = (a, b) => (a < b ? -1 : Number(a > b));

@@ -1,6 +1,6 @@
 // Decides whether a run solves a task of a lesson, as `solves` in protocols/teaching/lessons/tasks.py does.
 import { challengeResult, countedFaults } from "./check-solution.js";
-import { isRequest } from "./link.js";
+import { isRequest, parseIntervention } from "../text/intervention-text.js";
 import { splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
@@ -8,7 +8,7 @@ import { interventionsOf } from "../text/run-names.js";
 const queryOf = (text) => new URLSearchParams(text.split("?")[1]);
 
 /** @param {string} intervention */
-const withoutTick = (intervention) => intervention.split("@")[0];
+const withoutTick = (intervention) => parseIntervention(intervention).withoutTick;
 
 /** The interventions of a run that the other lacks. @param {string} text @param {string} other */
 export const extraInterventions = (text, other) => interventionsOf(text).filter((one) => !interventionsOf(other).includes(one));

@@ -10,6 +10,7 @@
  * @property {boolean} locked neither parameters nor the search's help
  */
 
+import { isRequest } from "../text/intervention-text.js";
 import { comparableStart } from "../text/run-names.js";
 
 /** A bound in a link is one digit. */
@@ -28,9 +29,6 @@ export function writeChallenge({ goal, allowed, locked }) {
 /** The run before anything was done to it: what is asked of the nodes stays. @param {string} text */
 export const withoutFaults = (text) => text.split("&")
   .filter((part) => !part.startsWith("do=") || isRequest(part.slice(3))).join("&");
-
-/** @param {string} doing */
-export const isRequest = (doing) => doing.startsWith("request:");
 
 /** What tells a challenge from others, whatever has been done to its run: by its link.
  * @param {string} link with or without the slash in front */

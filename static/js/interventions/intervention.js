@@ -1,7 +1,9 @@
 // What all interventions share: the form of an action, the change that it makes to the scenario,
 // and the reasons why it is impossible now.
 import { isFreePlay } from "../run/permissions.js";
+import { parseIntervention } from "../text/intervention-text.js";
 
+/** @typedef {import("../text/intervention-text.js").Intervention} Intervention */
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").Story} Story */
 /** @typedef {import("../types.js").Selection} Selection */
@@ -85,7 +87,8 @@ export const firstValues = ({ fields = [] }) => Object.fromEntries(fields.map(({
  * @param {Action} action @param {View} view @returns {Action} */
 export function withinLimit(action, view) {
   if (action.reason || !isPastLimit(view)) return action;
-  const isNow = action.change(firstValues(action)).add?.includes(`@${view.next}`);
+  const { add } = action.change(firstValues(action));
+  const isNow = add && parseIntervention(add).tick === view.next;
   return isNow ? { ...action, reason: "the run has reached its limit" } : action;
 }
 
@@ -148,12 +151,25 @@ export function isDuring({ fromSeq, toSeq }, count) {
   return fromSeq < count && (toSeq === null || toSeq >= count);
 }
 
-/** The interventions in force that begin so.
- * @param {Trace} trace @param {string} start @returns {string[]} */
-export function inForce(trace, start) {
-  const texts = (trace.header?.do ?? []).map((/** @type {{text: string}} */ one) => one.text);
-  return texts.filter((/** @type {string} */ text) => text.startsWith(start));
+/** Every control asks for these at every playhead, and a long free play has hundreds of requests.
+ * @type {WeakMap<object, Intervention[]>} */
+const parsedLists = new WeakMap();
+
+/** Finds the interventions in force that have all the wanted parts.
+ * @param {Trace} trace @param {Partial<Omit<Intervention, "args" | "groups">>} wanted @returns {Intervention[]} */
+export function parsedInForce(trace, wanted) {
+  const list = trace.header?.do ?? [];
+  let found = parsedLists.get(list) ?? list.map(({ text }) => parseIntervention(text));
+  parsedLists.set(list, found);
+  for (const [part, value] of Object.entries(wanted)) {
+    found = found.filter((intervention) => intervention[/** @type {keyof Intervention} */ (part)] === value);
+  }
+  return [...found];
 }
+
+/** Finds the texts of the same interventions.
+ * @param {Trace} trace @param {Parameters<typeof parsedInForce>[1]} [wanted] */
+export const inForce = (trace, wanted = {}) => parsedInForce(trace, wanted).map(({ text }) => text);
 
 /** @param {string} text @returns {() => Change} */
 export const additionOf = (text) => () => ({ add: text, remove: [] });

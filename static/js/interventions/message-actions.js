@@ -1,6 +1,6 @@
 // What can be done to a message. The server decides what is allowed; the reasons given here only
 // spare the person a refusal.
-import { additionOf, inForce, undoAction, whyFixed, whyNoSuchFault, withUndo } from "./intervention.js";
+import { additionOf, inForce, parsedInForce, undoAction, whyFixed, whyNoSuchFault, withUndo } from "./intervention.js";
 import { drop, gone, NEVER } from "./one-click-actions.js";
 import { cutLink } from "./partition-actions.js";
 import { offersLies, singleLie } from "./traitor/named-lies.js";
@@ -27,8 +27,10 @@ export function messageActions(message, view) {
  * @param {StoryMessage} message @param {View} view @returns {Action[]} */
 function delay(message, view) {
   const { trace, description } = view;
-  const [own, link] = [`delay:${message.name}:`, `lag:${identity(message.from)}~${identity(message.to)}:`];
-  const [held, lags] = [inForce(trace, own), inForce(trace, link)];
+  const link = `${identity(message.from)}~${identity(message.to)}`;
+  const delays = parsedInForce(trace, { kind: "delay", message: message.name });
+  const slowLinks = parsedInForce(trace, { kind: "lag", oneway: true }).filter(({ groups }) => groups.join("~") === link);
+  const [held, lags] = [delays.map(({ text }) => text), slowLinks.map(({ text }) => text)];
   const choices = [{ value: "message", label: "this message" }, { value: "link", label: "this link" }]
     .slice(whyNoArrival(message, view) ? 1 : 0);
   const every = `Ticks for every message from ${nodeTitle(trace, message.from)} to ${nodeTitle(trace, message.to)}`;
@@ -37,13 +39,13 @@ function delay(message, view) {
     id: "delay", label: "Delay", key: "L", reason: whyNoSuchFault(description, "delay"),
     fields: [
       { name: "what", label: "Delay", type: "switch", value: choices[0].value, choices },
-      { name: "ticks", only: "message", label: "Extra delay in ticks", type: "ticks", value: held[0]?.slice(own.length) ?? "5" },
+      { name: "ticks", only: "message", label: "Extra delay in ticks", type: "ticks", value: String(delays[0]?.ticks ?? 5) },
       { name: "at", only: "message", label: "Or arrives at tick", type: "ticks", value: "", least: message.sentAt + 1, optional: true },
-      { name: "every", only: "link", label: every, type: "ticks", value: lags[0]?.slice(link.length).split(":")[0] ?? "3" },
+      { name: "every", only: "link", label: every, type: "ticks", value: String(slowLinks[0]?.ticks ?? 3) },
     ],
     change: (values) => {
-      if (values.what === "link") return { add: link + values.every, remove: lags };
-      return values.at ? arrivalAt(message, Number(values.at), view) : { add: own + values.ticks, remove: held };
+      if (values.what === "link") return { add: `lag:${link}:${values.every}`, remove: lags };
+      return values.at ? arrivalAt(message, Number(values.at), view) : { add: `delay:${message.name}:${values.ticks}`, remove: held };
     },
   };
   return [...withUndo(action, "Undo delay", held), ...lags.length ? [undoAction("lag", "Undo the link's delay", lags)] : []];
@@ -52,7 +54,7 @@ function delay(message, view) {
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
 function copy(message, { trace, description }) {
   const text = `copy:${message.base}`;
-  const held = inForce(trace, text).filter((one) => /^(:\d)?$/.test(one.slice(text.length)));
+  const held = inForce(trace, { kind: "copy", message: message.base });
   if (held.length) return [{ ...undoAction("copy", "Undo duplicate", held), key: "C" }];
   const silent = message.fate === "withheld" ? NEVER : undefined;
   const reason = whyNoSuchFault(description, "duplicate") ?? silent;
@@ -61,7 +63,7 @@ function copy(message, { trace, description }) {
 
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
 function deliver(message, { trace, description, now, next }) {
-  const held = inForce(trace, `deliver:${message.name}@`);
+  const held = inForce(trace, { kind: "deliver", message: message.name });
   if (held.length) return [undoAction("deliver", "Undo deliver", held)];
   return [{
     id: "deliver", label: "Deliver now", key: "Enter", help: `at tick ${next}`,
@@ -92,8 +94,7 @@ function byTraitor(message, { spans }) {
 function lie(message, view) {
   const { trace, story, description } = view;
   if (description.lies && whyNoSuchFault(description, "traitor")) return offersLies(view) ? singleLie(message, view) : [];
-  const start = `say:${message.base}:`;
-  const held = inForce(trace, start);
+  const held = inForce(trace, { kind: "say", message: message.base });
   const isCopy = story.spans.some(({ type, node, fromSeq }) => type === "twins" && node === identity(message.from) && fromSeq < message.sent);
   const loyal = isCopy ? "each of the two copies follows the rules" : `only a traitor lies, and ${nodeTitle(trace, message.from)} is honest`;
   const reason = whyNoSuchFault(description, "traitor") ?? (byTraitor(message, story) ? undefined : loyal);
@@ -102,7 +103,7 @@ function lie(message, view) {
   const action = {
     id: "say", label: "Change what it says", reason,
     fields: [...words, silence(words)],
-    change: (values) => ({ add: start + lieText(words, values), remove: held }),
+    change: (values) => ({ add: `say:${message.base}:${lieText(words, values)}`, remove: held }),
   };
   return withUndo(action, "Undo this lie", held);
 }
@@ -136,13 +137,13 @@ function lieText(words, values) {
 function crashSender(message, { trace, description }) {
   const text = `crash:${identity(message.from)}@${message.base}`;
   if (whyNoSuchFault(description, "crash") || message.copy) return [];
-  if (inForce(trace, text).includes(text)) return [undoAction("crash", "Undo this crash", [text])];
+  if (inForce(trace, { text }).length > 0) return [undoAction("crash", "Undo this crash", [text])];
   const help = `${nodeTitle(trace, message.from)} crashes right after sending this`;
   return [{ id: "crash-after", label: "Crash the sender", help, change: additionOf(text) }];
 }
 
 /** The interventions that change when it arrives. @param {string} name @param {View} view */
-const arrivalChanges = (name, { trace }) => [...inForce(trace, `delay:${name}:`), ...inForce(trace, `deliver:${name}@`)];
+const arrivalChanges = (name, { trace }) => ["delay", "deliver"].flatMap((kind) => inForce(trace, { kind, message: name }));
 
 /** Why it cannot arrive at another tick. @param {StoryMessage} message @param {View} view */
 export const whyNoArrival = (message, view) =>
@@ -153,8 +154,8 @@ export const whyNoArrival = (message, view) =>
 function arrivalAt({ name, endAt }, at, view) {
   const held = arrivalChanges(name, view);
   if (at === endAt) return { add: null, remove: [] };
-  const delays = held.filter((text) => text.startsWith("delay:"));
-  const before = Number(delays[0]?.split(":").at(-1) ?? 0);
+  const delays = parsedInForce(view.trace, { kind: "delay", message: name });
+  const before = delays[0]?.ticks ?? 0;
   const byHand = held.length > delays.length;
   const ticks = endAt === null || byHand ? -1 : before + at - endAt;
   if (ticks === 0) return { add: null, remove: held };

@@ -1,15 +1,16 @@
 // What can be done to a node.
 import {
-  additionOf, faultTick, fittingLie, inForce, lateHelp, liesStartNow, undoAction, whyNoSuchFault, withUndo,
+  additionOf, faultTick, fittingLie, inForce, lateHelp, liesStartNow, parsedInForce, undoAction, whyNoSuchFault,
+  withUndo,
 } from "./intervention.js";
 import { crash, recover, since } from "./one-click-actions.js";
 import { sideActions } from "./partition-actions.js";
 import { hasLies } from "./traitor/named-lies.js";
 import { isSwitchedOn, stopLying, turnsOf, turnTo, undoLies } from "./traitor/switch.js";
 import { twinActions, whenField } from "./traitor/twin-actions.js";
-import { REAL_SPEED } from "../run/hardware-faults.js";
 import { identity } from "../run/twins.js";
 import { formatValue, nodeTitle } from "../text/format.js";
+import { REAL_SPEED } from "../text/intervention-text.js";
 import { timerTitle } from "../text/titles.js";
 
 /** @typedef {import("./intervention.js").Action} Action */
@@ -43,7 +44,7 @@ function powerLoss(id, view) {
   if (!view.description.menu.includes("powerloss")) return [];
   const action = { id: "powerloss", label: "Cut the power", key: "O", reason: since(id, view, "down"),
     help: lateHelp(view), change: additionOf(`powerloss:${id}@${view.next}`) };
-  return withUndo(action, "Undo power loss", inForce(view.trace, `powerloss:${id}@`));
+  return withUndo(action, "Undo power loss", inForce(view.trace, { kind: "powerloss", node: id }));
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -51,14 +52,14 @@ function wipe(id, view) {
   if (!view.description.menu.includes("wipe")) return [];
   const action = { id: "wipe", label: "Restart with an empty disk", key: "E", help: lateHelp(view),
     change: additionOf(`wipe:${id}@${view.next}`) };
-  return withUndo(action, "Undo empty disk", inForce(view.trace, `wipe:${id}@`));
+  return withUndo(action, "Undo empty disk", inForce(view.trace, { kind: "wipe", node: id }));
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 function clock(id, view) {
   const { trace, description, now, next } = view;
   if (!description.menu.includes("clock")) return [];
-  const held = inForce(trace, `clock:${id}:`);
+  const held = inForce(trace, { kind: "clock", node: id });
   const current = now.nodes[id]?.clockSpeed ?? REAL_SPEED;
   const choices = CLOCK_SPEEDS.filter((speed) => speed !== current).map((speed) => ({
     value: String(speed),
@@ -68,7 +69,7 @@ function clock(id, view) {
   const action = {
     id: "clock", label: "Change clock speed", key: "W", help: lateHelp(view),
     fields: [{ name: "speed", label: "Speed", type: "choice", value: String(current === REAL_SPEED ? 25 : REAL_SPEED), choices }],
-    change: ({ speed }) => ({ add: `clock:${id}:${speed}@${next}`, remove: held.filter((text) => text.endsWith(`@${next}`)) }),
+    change: ({ speed }) => ({ add: `clock:${id}:${speed}@${next}`, remove: inForce(trace, { kind: "clock", node: id, tick: next }) }),
   };
   return withUndo(action, "Undo clock change", held);
 }
@@ -86,17 +87,20 @@ function pause(id, view) {
     fields: [{ name: "ticks", label: "For how many ticks", type: "ticks", value: "10" }],
     change: ({ ticks }) => mergedPause(trace, id, from, from + Number(ticks)),
   };
-  return withUndo(action, "Undo pause", inForce(trace, `pause:${id}@`));
+  return withUndo(action, "Undo pause", inForce(trace, { kind: "pause", node: id }));
 }
 
 /** The pauses of a node must not overlap, so a new pause is merged with those that it overlaps.
  * @param {View["trace"]} trace @param {string} id @param {number} from @param {number} to */
 function mergedPause(trace, id, from, to) {
-  const start = `pause:${id}@`;
-  const ticksOf = (/** @type {string} */ text) => text.slice(start.length).split("-").map(Number);
-  const remove = inForce(trace, start).filter((text) => ticksOf(text)[0] < to && from < ticksOf(text)[1]);
-  const ticks = [from, to, ...remove.flatMap(ticksOf)];
-  return { add: `${start}${Math.min(...ticks)}-${Math.max(...ticks)}`, remove };
+  const remove = [];
+  const ticks = [from, to];
+  for (const { text, tick, until } of parsedInForce(trace, { kind: "pause", node: id })) {
+    if (tick === null || until === null || tick >= to || until <= from) continue;
+    remove.push(text);
+    ticks.push(tick, until);
+  }
+  return { add: `pause:${id}@${Math.min(...ticks)}-${Math.max(...ticks)}`, remove };
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -131,8 +135,8 @@ function tellLie(id, view) {
 
 /** @param {string} id @param {View} view @returns {Action[]} */
 function desk(id, { trace, description }) {
-  if (whyNoSuchFault(description, "traitor") || inForce(trace, `twin:${id}:`).length > 0) return [];
-  const key = inForce(trace, `traitor:${id}:`).length ? "T" : undefined;
+  if (whyNoSuchFault(description, "traitor") || inForce(trace, { kind: "twin", node: id }).length > 0) return [];
+  const key = inForce(trace, { kind: "traitor", node: id }).length ? "T" : undefined;
   return [{
     id: "desk", label: "Edit what it sends", key, help: "each message to each receiver",
     opens: "desk", change: () => ({ add: null, remove: [] }),
@@ -205,7 +209,7 @@ function timers(id, { trace, description, now, next }) {
   return (now.nodes[id]?.timers ?? []).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
     help: `(otherwise at tick ${due})`,
-    change: () => ({ add: `fire:${name}@${next}`, remove: inForce(trace, `fire:${name}@`) }),
+    change: () => ({ add: `fire:${name}@${next}`, remove: inForce(trace, { kind: "fire", occurrence: name }) }),
   }));
 }
 
@@ -220,7 +224,7 @@ function coins(id, { trace, count }) {
 /** Where there is one other side there is nothing to choose.
  * @param {WireEvent} event @param {View["trace"]} trace @returns {Action[]} */
 function turn({ at, coin = "", outcome, options = [] }, trace) {
-  const held = inForce(trace, `choose:${coin}:`);
+  const held = inForce(trace, { kind: "choose", occurrence: coin });
   if (held.length) return [undoAction(coin, `Undo the changed ${word(coin)} of tick ${at}`, held)];
   const others = options.filter((one) => one !== outcome);
   const [first = ""] = others;

@@ -32,7 +32,7 @@ export function gone(message) {
 /** @param {StoryMessage} message @param {View} view @returns {Action[]} */
 export function drop(message, { trace, description }) {
   const text = `drop:${message.name}`;
-  if (inForce(trace, text).includes(text)) {
+  if (inForce(trace, { text }).length > 0) {
     return [{ ...undoAction("drop", "Undo drop", [text]), key: "D" }];
   }
   const reason = whyNoSuchFault(description, "drop") ?? gone(message);
@@ -51,12 +51,12 @@ export function since(id, { trace, story, count }, type) {
 export function crash(id, view) {
   const tick = faultTick(view);
   const replaced = tick < view.next ? ["crash", "recover"] : [];
-  const remove = replaced.flatMap((kind) => inForce(view.trace, `${kind}:${id}@`));
+  const remove = replaced.flatMap((kind) => inForce(view.trace, { kind, node: id }));
   const change = () => ({ add: `crash:${id}@${tick}`, remove });
   const reason = whyNoSuchFault(view.description, "crash") ?? since(id, view, "down");
   const key = since(id, view, "down") ? undefined : "X";
   const action = { id: "crash", label: "Crash", key, reason, help: lateHelp(view), change };
-  return withUndo(action, "Undo crash", inForce(view.trace, `crash:${id}@`));
+  return withUndo(action, "Undo crash", inForce(view.trace, { kind: "crash", node: id }));
 }
 
 /** @param {string} id @param {View} view @returns {Action[]} */
@@ -67,7 +67,7 @@ export function recover(id, view) {
   const text = `recover:${id}@${view.next}`;
   const key = isDown ? "X" : undefined;
   const action = { id: "recover", label: "Restart", key, reason, change: additionOf(text) };
-  return withUndo(action, "Undo restart", inForce(view.trace, `recover:${id}@`));
+  return withUndo(action, "Undo restart", inForce(view.trace, { kind: "recover", node: id }));
 }
 
 /** @param {View} view @returns {Action[]} */
@@ -77,5 +77,5 @@ export function heal(view) {
   const reason = open ? undefined : "the network is not partitioned at this tick";
   const change = additionOf(`heal@${view.next}`);
   const action = { id: "heal", label: "Heal the network", reason, change };
-  return withUndo(action, "Undo heal", inForce(view.trace, "heal@"));
+  return withUndo(action, "Undo heal", inForce(view.trace, { kind: "heal" }));
 }

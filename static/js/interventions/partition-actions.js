@@ -1,5 +1,5 @@
 // What can be done to the network: partition it, heal it, or change a partition.
-import { faultTick, inForce, lateHelp, undoAction, whyNoSuchFault, withUndo } from "./intervention.js";
+import { faultTick, inForce, lateHelp, parsedInForce, undoAction, whyNoSuchFault, withUndo } from "./intervention.js";
 import { heal } from "./one-click-actions.js";
 import { identity, realNodes } from "../run/twins.js";
 import { nodeTitle } from "../text/format.js";
@@ -82,7 +82,7 @@ export const partitionAt = ({ story }, seq) =>
  * @param {Partition} band @param {View} view @returns {Action[]} */
 export function bandActions(band, view) {
   const { fromAt, toAt, fromSeq } = band;
-  const healed = inForce(view.trace, "heal@").filter((one) => one === `heal@${toAt}`);
+  const healed = inForce(view.trace, { kind: "heal", tick: toAt });
   const began = textOf(view, fromSeq);
   /** @type {Action} */
   const move = {
@@ -104,10 +104,6 @@ function textOf({ trace }, seq) {
   const { kind, at, groups = [] } = trace.events[seq] ?? {};
   const sign = (/** @type {string[]} */ ids) => [...ids].sort().join();
   const wanted = groups.map(sign).sort().join("/");
-  const start = kind === "network-held" ? "hold:" : "cut:";
-  return inForce(trace, start).find((text) => {
-    const [sides = "", tick] = text.slice(start.length).split("@");
-    const named = sides.split(/[/~]/).map((side) => sign(side.split(",")));
-    return tick === String(at) && [...named].sort().join("/") === wanted;
-  });
+  const partitions = parsedInForce(trace, { kind: kind === "network-held" ? "hold" : "cut", tick: at });
+  return partitions.find((partition) => partition.groups.map(sign).sort().join("/") === wanted)?.text;
 }

@@ -2,6 +2,7 @@
 // traitor violates a safety property.
 import { createLabSocket } from "../connection/lab-socket.js";
 import { plural } from "../text/format.js";
+import { parseIntervention } from "../text/intervention-text.js";
 import { joinUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
@@ -12,7 +13,9 @@ const SECONDS = 15;
 /** Whether a fault of the user's is missing in the found run. `changed` tells about the twins.
  * @param {string} given @param {string} found */
 const lacksFaults = (given, found) =>
-  interventionsOf(given).some((one) => !/^(request|twin):/.test(one) && !interventionsOf(found).includes(one));
+  interventionsOf(given)
+    .map(parseIntervention)
+    .some(({ kind, text }) => kind !== "request" && kind !== "twin" && !interventionsOf(found).includes(text));
 
 /**
  * @param {object} stage

@@ -1,5 +1,6 @@
 // What the stage shows during a step, apart from its run: one state view, and perhaps no quiet messages.
 import { namesIn, plainText } from "./spans.js";
+import { parseIntervention } from "../text/intervention-text.js";
 
 /** @typedef {import("../wire.js").LessonStep} Step */
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -46,7 +47,7 @@ export function hidesQuiet(step, events, messages) {
   const names = new Set([
     ...namesIn(paragraphs.flat()),
     events[(moment.count ?? 0) - 1]?.message,
-    ...(task?.interventions ?? []).flatMap((one) => one.split(/[:@]/)),
+    ...(task?.interventions ?? []).map((text) => parseIntervention(text).message),
   ]);
   const isMeant = (/** @type {import("../types.js").StoryMessage} */ { name, kind, look }) =>
     look?.weight === "quiet" &&
@@ -69,4 +70,4 @@ export const answersQuiet = ({ messages, events, causes, byName }) =>
 export const hasNoSolution = ({ button, interventions }) => !button && interventions.length === 0;
 
 /** @param {string} intervention */
-const isCut = (intervention) => /^(cut|hold):/.test(intervention);
+const isCut = (intervention) => ["cut", "hold"].includes(parseIntervention(intervention).kind);

@@ -5,6 +5,7 @@ import { plainText } from "./situation.js";
 import { afterPaint } from "../ui/draw-order.js";
 import { sameSettings } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { isRequest } from "../text/intervention-text.js";
 import { sameRun } from "../text/live-text.js";
 import { byId, el } from "../ui/dom.js";
 
@@ -106,7 +107,7 @@ function changeSentences(before, after, addedRequest) {
   if (changes.length > CHANGES_NAMED_MAX) return [`${prefix || "Added: "}${changes.length} faults and requests.`];
   const sentences = changes.map(({ text, sentence }) => {
     if (!prefix && addedRequest?.do.includes(text)) return addedRequest.note;
-    return `${prefix}${text.startsWith("request:") ? "Request to " : ""}${sentence}.`;
+    return `${prefix}${isRequest(text) ? "Request to " : ""}${sentence}.`;
   });
   return [...new Set(sentences)];
 }

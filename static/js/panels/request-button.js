@@ -4,6 +4,7 @@ import { isPastLimit } from "../interventions/intervention.js";
 import { viewOf } from "../player/session.js";
 import { latestAnnotation } from "../run/latest-annotation.js";
 import { isFreePlay, PERMISSION_KEYS } from "../run/permissions.js";
+import { parseIntervention } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { button, byId, el, set, setText, show } from "../ui/dom.js";
 
@@ -30,7 +31,7 @@ function buttonsAt(view) {
  * @param {string[]} clicked since they were offered @param {string[]} inLink @returns {string} */
 export function nextRequest(offered, tick, clicked, inLink) {
   const unused = offered.find(
-    (one) => !inLink.includes(`${one}@${tick}`) && !clicked.some((old) => old.startsWith(`${one}@`)),
+    (one) => !inLink.includes(`${one}@${tick}`) && !clicked.some((old) => parseIntervention(old).withoutTick === one),
   );
   if (unused) return `${unused}@${tick}`;
   let free = tick;

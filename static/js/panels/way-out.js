@@ -31,7 +31,7 @@ function offerOf(store) {
   if (!wayOut) return null;
   const view = viewOf(store);
   if (wayOut.do.length > 0 && isPastLimit(view)) return null;
-  const remove = [...wayOut.remove, ...withoutTheirCopy(inForce(state.trace, ""), wayOut.remove)];
+  const remove = [...wayOut.remove, ...withoutTheirCopy(inForce(state.trace), wayOut.remove)];
   return { ...wayOut, remove, add: wayOut.do.map((one) => `${one}@${view.next}`), fromStart: false };
 }
 

@@ -2,6 +2,7 @@
 import { sameValue, skipVerdicts } from "../branches/diff/align.js";
 import { firstComparable } from "../run/trace.js";
 import { isSecondCopy } from "../run/twins.js";
+import { parseIntervention } from "../text/intervention-text.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {{events: WireEvent[], count: number, tick: number}} Position in the run before the change */
@@ -47,14 +48,15 @@ export const continuesStep = (event) =>
   event && (SAME_STEP.test(event.kind) || (isSecondCopy(event.node ?? "") && /^(node|clock)-/.test(event.kind)));
 
 /** @param {string} intervention @returns {number} -1 if it names no tick */
-export const tickOf = (intervention) => Number(/@(\d+)(?![^:+-]*~)/.exec(intervention)?.[1] ?? -1);
+export const tickOf = (intervention) => parseIntervention(intervention).tick ?? -1;
 
 /** @param {WireEvent} event @param {string} intervention */
 export function shows({ kind, at, node, message, timer }, intervention) {
-  const [name, subject] = intervention.split(/[:@]/);
+  const change = parseIntervention(intervention);
+  const subject = change.occurrence || change.node || change.message;
   return (
-    kind === EFFECTS[name] &&
-    [-1, at].includes(tickOf(intervention)) &&
+    kind === EFFECTS[change.kind] &&
+    (change.tick === null || change.tick === at) &&
     (kind.startsWith("network-") || [node, message, timer].includes(subject))
   );
 }

@@ -1,6 +1,7 @@
 // What “Clear faults” makes of a run: it loses its faults and their repairs, and keeps its requests.
 import { withoutTheirCopy } from "../interventions/traitor/twins.js";
 import { plural } from "../text/format.js";
+import { isRequest, parseIntervention } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { sameSettings } from "./live.js";
 import { withChanges } from "./undo-history.js";
@@ -12,7 +13,6 @@ import { withChanges } from "./undo-history.js";
  * @property {string} after the run after the last of them
  */
 
-const isRequest = (/** @type {string} */ one) => one.startsWith("request:");
 const isRepair = (/** @type {string} */ one) => /^(recover:|heal\b)/.test(one);
 
 /** The repair, unless the user has chosen other parameters since. @param {string} text @param {Repair | null} repair */
@@ -33,7 +33,7 @@ export function withoutFaults(text, start, lastRepair) {
   const toCopies = withoutTheirCopy(interventionsOf(text), removed);
   // A way out may have added nodes. The earlier parameters cannot have their requests.
   const orphans = interventionsOf(text).filter(
-    (one) => repair && isRequest(one) && !toCopies.includes(one) && !repair.nodes.includes(one.split(":")[1]),
+    (one) => repair && isRequest(one) && !toCopies.includes(one) && !repair.nodes.includes(parseIntervention(one).node),
   );
   const kept = interventionsOf(withChanges(text, [...removed, ...toCopies, ...orphans], null));
   const settings = repair?.before ?? text;

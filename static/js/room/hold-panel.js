@@ -3,13 +3,15 @@ import { accountAt } from "../run/account.js";
 import { plural } from "../text/format.js";
 import { button, byId, el, icon, set, show } from "../ui/dom.js";
 import { causesFault } from "./hold-position.js";
+import { parseIntervention } from "../text/intervention-text.js";
 
 /** What fits into the two lines of the situation. */
 const PREMISE_MAX_CHARACTERS = 120;
 const NOTE = "The verdict is held back.";
 
 /** Some protocols have no restart. @param {import("../wire.js").AccountLine} line */
-const lasts = ({ repair, changes }) => repair !== null || (changes.length === 1 && changes[0].startsWith("crash:"));
+const lasts = ({ repair, changes }) =>
+  repair !== null || (changes.length === 1 && parseIntervention(changes[0]).kind === "crash");
 
 /** Names the earlier faults that still last and the held changes, as many as fit.
  * @param {import("../store.js").State} state */

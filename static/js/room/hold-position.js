@@ -2,19 +2,22 @@
 import { commonPast, continuesStep, shows, tickOf } from "../player/after-change.js";
 import { countWhile } from "../run/binary-search.js";
 import { countAfterStart } from "./class-positions.js";
+import { canRepair, parseIntervention } from "../text/intervention-text.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 /** @typedef {import("../wire.js").RoomHold} RoomHold */
 
-/** Requests and repairs. The strategy `person` tells no lie by itself. */
-const NO_FAULT = /^(request:|recover:|heal@|clock:[^:]+:100@|traitor:[^:]+:person\b)/;
 /** These faults take effect before anything else in their tick. */
-const OPENS_TICK = /^(crash|powerloss|pause|clock|cut|hold|traitor|twin):/;
+const OPENS_TICK = new Set(["crash", "powerloss", "pause", "clock", "cut", "hold", "traitor", "twin"]);
 /** These have no event of their own before their consequence, so the sending of their message stands for them. */
-const AT_SENDING = /^(delay|deliver|say|copy):/;
+const AT_SENDING = new Set(["delay", "deliver", "say", "copy"]);
 
-/** @param {string} intervention */
-export const causesFault = (intervention) => !NO_FAULT.test(intervention);
+/** Tells whether there is something to predict after it. An empty disk does harm even where it ends a crash.
+ * @param {string} intervention */
+export function causesFault(intervention) {
+  const { kind } = parseIntervention(intervention);
+  return kind === "wipe" || (kind !== "request" && !canRepair(intervention));
+}
 
 /** @param {RoomHold | null} [one] @param {RoomHold | null} [other] */
 export const sameHold = (one, other) =>
@@ -26,9 +29,9 @@ const isVerdict = (event) => /^(property-|run-ended)/.test(event?.kind ?? "");
 /** The seq of the event that shows an intervention; -1 if there is none.
  * @param {WireEvent[]} events @param {string} intervention */
 function seqOf(events, intervention) {
-  const subject = intervention.split(/[:@]/)[1];
+  const { kind, message } = parseIntervention(intervention);
   return events.findIndex((event) =>
-    AT_SENDING.test(intervention) ? [event.message, event.replaces].includes(subject) : shows(event, intervention),
+    AT_SENDING.has(kind) ? [event.message, event.replaces].includes(message) : shows(event, intervention),
   );
 }
 
@@ -74,6 +77,6 @@ export function heldPart(whole, { count, changes }) {
     countWhile(whole.accounts, (one) => one.tick <= tick),
   );
   const inTick = changes.filter((one) => tickOf(one) === tick);
-  const isAtStart = inTick.length > 0 && inTick.every((one) => OPENS_TICK.test(one));
+  const isAtStart = inTick.length > 0 && inTick.every((one) => OPENS_TICK.has(parseIntervention(one).kind));
   return { ...whole, events, accounts, done: false, report: null, whole, ...(isAtStart && { faultTick: tick }) };
 }

@@ -1,4 +1,5 @@
 // What the account says at a playhead, with the sender's notes among its lines, and the stops that follow from it.
+import { parseIntervention } from "../text/intervention-text.js";
 import { tickOfKey } from "../text/link-notes.js";
 import { indexAt } from "./account-changes.js";
 import { countWhile } from "./binary-search.js";
@@ -97,5 +98,5 @@ export function stopsAt(trace, count, notes) {
 /** What a row's × removes. One `heal` may end several faults. @param {Line} row @param {Line[]} lines */
 export function changesOnlyOf({ key, changes }, lines) {
   const others = lines.flatMap((line) => (line.key === key ? [] : line.changes));
-  return changes.filter((change) => !(change.startsWith("heal") && others.includes(change)));
+  return changes.filter((change) => !(parseIntervention(change).kind === "heal" && others.includes(change)));
 }

@@ -1,7 +1,5 @@
 // Tells the faults of disks and clocks apart from ordinary crashes and restarts.
-
-/** The speed of a correct clock, in percent. */
-export const REAL_SPEED = 100;
+import { REAL_SPEED } from "../text/intervention-text.js";
 
 /** The event's kind; a crash or restart that loses something on the disk has a kind of its own.
  * @param {{kind: string, fault?: string}} event */

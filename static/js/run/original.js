@@ -1,4 +1,5 @@
 // How the run on the stage relates to the original, the run that was opened.
+import { parseIntervention } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {Pick<import("../store.js").State, "description" | "branches" | "aim">} State */
@@ -25,7 +26,10 @@ export const preparedChanges = (state) =>
 function subjectsOf(text, changed) {
   const [old, next] = [text, changed].map((one) => one.split(/[?&]/).filter((part) => !part.startsWith("until=")));
   const differing = [...old, ...next].filter((part) => old.includes(part) !== next.includes(part));
-  return [...new Set(differing.map((part) => part.split(part.startsWith("do=") ? "@" : "=")[0]))].sort().join("&");
+  const subjects = differing.map((part) =>
+    part.startsWith("do=") ? `do=${parseIntervention(part.slice(3)).withoutTick}` : part.split("=")[0],
+  );
+  return [...new Set(subjects)].sort().join("&");
 }
 
 /** Whether a user would take two changes of a run for the same one. A text may leave out a default value.

@@ -20,7 +20,7 @@
  * @property {number} at
  */
 
-import { REAL_SPEED } from "./hardware-faults.js";
+import { REAL_SPEED, stopsLying } from "../text/intervention-text.js";
 import { originOf } from "./trace.js";
 import { identity, partnersOf } from "./twins.js";
 
@@ -181,10 +181,6 @@ function turn({ nodes }, { strategy = "", sides }, node) {
     one.talksTo = partnersOf(id, twins, Object.keys(nodes));
   }
 }
-
-/** Whether this change of strategy switches a traitor off.
- * @param {string|null|undefined} before @param {string|undefined} after */
-export const stopsLying = (before, after) => after === "person" && Boolean(before) && before !== after;
 
 /** @type {{[kind: string]: Step}} */
 const STEPS = {

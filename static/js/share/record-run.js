@@ -1,5 +1,6 @@
 // Records a run from the frames of a stage's connection, as protocols/frontends/stage/recording.py does from the simulation.
 // The lengths are those of playground/features/web_page/recorded_runs.py.
+import { parseIntervention } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("../types.js").FrameTrace} FrameTrace */
@@ -14,7 +15,7 @@ const LOST = "The connection was lost while the run was recorded. Try again.";
 
 /** A live run is recorded for a minute after its last intervention. @param {Recording} recording */
 function lastTick({ header, ends }) {
-  const ticks = interventionsOf(header.text).map((one) => Number(/@(\d+)(?:-\d+)?$/.exec(one)?.[1] ?? 0));
+  const ticks = interventionsOf(header.text).map((text) => parseIntervention(text).tick ?? 0);
   return Math.min(Math.max(0, ...ticks) + MINUTE_TICKS, ends[0].until + BEYOND_LINK_MAX_TICKS);
 }
 

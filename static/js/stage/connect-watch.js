@@ -4,6 +4,7 @@ import { accountedTrace, toldCount } from "../panels/account/follow.js";
 import { readFragment } from "../player/opening-position.js";
 import { accountAt } from "../run/account.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
+import { isRequest } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, el, set, show } from "../ui/dom.js";
 import { loadSheet } from "../ui/style-sheet.js";
@@ -21,7 +22,7 @@ const NARROW_STAGE = "(max-width: 54rem)";
 function readSender({ scenario, description, aim }, { isOpened, hasWords }, fragment) {
   const hasPosition = readFragment(fragment).wanted !== "best";
   const isPreset = description.presets.some(({ query }) => query === scenario);
-  const hasFaults = interventionsOf(scenario).some((one) => !one.startsWith("request:"));
+  const hasFaults = !interventionsOf(scenario).every(isRequest);
   const hasStory = isOpened && !aim && (hasWords || (hasFaults && (hasPosition || !isPreset)));
   return { hasStory, isShared: hasStory || (isOpened && !aim && hasPosition) };
 }

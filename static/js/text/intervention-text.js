@@ -27,7 +27,7 @@
 /** The strategy that tells no lie by itself. */
 export const PERSON = "person";
 /** The speed of a correct clock, in percent. */
-const REAL_SPEED = 100;
+export const REAL_SPEED = 100;
 
 /** @param {string} text */
 const readNumber = (text) => (text === "" ? null : Number(text));
@@ -120,6 +120,10 @@ export function parseIntervention(text) {
 /** Tells whether an intervention is a request. @param {string} text */
 export const isRequest = (text) => parseIntervention(text).kind === "request";
 
+/** Tells whether a traitor's change of strategy switches it off.
+ * @param {string | null | undefined} before @param {string | undefined} after */
+export const stopsLying = (before, after) => after === PERSON && Boolean(before) && before !== after;
+
 /** Tells whether an intervention would end a fault that came before it. `roleOf` also looks for that fault.
  * @param {string} text */
 export function canRepair(text) {
@@ -152,7 +156,7 @@ export function roleOf(text, all) {
   if (!canRepair(text)) return "fault";
   if (intervention.kind === "traitor") {
     const before = lastBefore(intervention, ["traitor"], all);
-    return before && before.strategy !== PERSON ? "repair" : "fault";
+    return stopsLying(before?.strategy, intervention.strategy) ? "repair" : "fault";
   }
   if (intervention.kind === "wipe") {
     const before = lastBefore(intervention, ["crash", "powerloss", "recover", "wipe"], all);

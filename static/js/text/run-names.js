@@ -1,13 +1,15 @@
 /**
  * Names a run by its differences from the run that it was made from: "drop Order 1→3", "crash 2
- * at tick 5". Reads the grammar of links; the server decides what it means.
+ * at tick 5". The server decides what an intervention means.
  */
 import { FAULT_WORDS } from "./fault-words.js";
 
 import { plural } from "./format.js";
+import { parseIntervention, roleOf } from "./intervention-text.js";
 import { hasEnd } from "./live-text.js";
 import { readName } from "./message-names.js";
 
+/** @typedef {import("./intervention-text.js").Intervention} Intervention */
 /** @typedef {Partial<Pick<import("../store.js").Description, "strategies" | "lies" | "roles">>} Titles of a protocol */
 
 /** The interventions in a scenario's text. @param {string} text @returns {string[]} */
@@ -22,72 +24,71 @@ export function comparableStart(text) {
 }
 
 /** @param {string} text */
-const message = (text) => {
+const shortMessage = (text) => {
   const { from, to, kind } = readName(text);
   const [, nth = ""] = /\.(\d+)(?:\*|$)/.exec(text) ?? [];
   return `${kind}${nth && ` ${nth}`} ${from}→${to}`;
 };
 
-/** `group~group` or `group/group`. @param {string} groups */
-const sides = (groups) => groups.replace("~", "→").replaceAll("/", "|");
+/** @param {Intervention} intervention */
+const sides = ({ groups, oneway }) => groups.join(oneway ? "→" : "|");
 
 /** The node, and the title of what follows its id; that name itself if it has no title.
- * @param {string} rest `node:name`, or more @param {(name: string) => string | undefined} titleOf */
-function titled(rest, titleOf) {
-  const [node, name] = rest.split(/[:.]/);
-  const title = titleOf(name);
-  return title ? `${node} “${title}”` : `${node} ${name ?? ""}`.trim();
+ * @param {string} node @param {string} name @param {string | undefined} title */
+const titled = (node, name, title) => (title ? `${node} “${title}”` : `${node} ${name}`.trim());
+
+/** @param {Intervention} crash */
+const whenCrashed = ({ message, tick }) => (message ? `after ${shortMessage(message)}` : `at tick ${tick}`);
+
+/** @param {Intervention} say */
+function saying({ args, strategy }) {
+  if (args.length > 0) return `says ${args.map(([, value]) => value).join(", ")}`;
+  return strategy === "nothing" ? "says nothing" : "is a lie";
 }
 
-/** @type {{[kind: string]: (rest: string, at: string, titles: Titles) => string}} */
+/** @type {{[kind: string]: (intervention: Intervention, titles: Titles) => string}} */
 const SHORT = {
-  drop: (rest) => `drop ${message(rest)}`,
-  delay: (rest) => `delay ${message(rest.split(":")[0])} by ${rest.split(":")[1]}`,
-  deliver: (rest, at) => `deliver ${message(rest)} at tick ${at}`,
-  lag: (rest) => `link ${sides(rest).replace(":", " takes ").replace(":", " for ")}`,
-  copy: (rest) => `duplicate ${message(rest.split(":")[0])}`,
-  say: (rest) => `${message(rest.split(":")[0])} ${/:(nothing$|.*=)/.test(rest) ? `says ${saying(rest.split(":")[1])}` : "is a lie"}`,
-  crash: (rest, at) => `crash ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
-  powerloss: (rest, at) => `${FAULT_WORDS.powerloss.noun} of ${rest} ${at.includes("~") ? `after ${message(at)}` : `at tick ${at}`}`,
-  wipe: (rest, at) => `empty the disk of ${rest} at tick ${at}`,
-  clock: (rest, at) => `clock of ${rest.replace(":", " at ")} % from tick ${at}`,
-  recover: (rest, at) => `restart ${rest} at tick ${at}`,
-  pause: (rest, at) => `pause ${rest} at tick ${at}`,
-  traitor: (rest, at, { strategies = [], lies = [] }) =>
-    `traitor ${titled(rest, (name) => [...strategies, ...lies].find((one) => one.name === name)?.title)}${at && ` at tick ${at}`}`,
-  twin: (rest, at) => `twins ${sides(rest).replace(":", " for ")} at tick ${at || 0}`,
-  cut: (rest, at) => `partition ${sides(rest)} at tick ${at}`,
-  hold: (rest, at) => `delay across ${sides(rest)} at tick ${at}`,
-  heal: (_, at) => `heal at tick ${at}`,
-  fire: (rest, at, { roles = [] }) =>
-    `fire ${titled(rest, (name) => roles.map((role) => role.timer_titles[name]).find(Boolean))} at tick ${at}`,
-  choose: (rest) => `choose ${rest.replace(":", " ")}`,
-  request: (rest, at, { roles = [] }) => {
-    const requests = roles.flatMap((role) => role.requests);
-    return `ask ${titled(rest, (name) => requests.find((one) => one.name === name)?.label)} at tick ${at}`;
+  drop: ({ message }) => `drop ${shortMessage(message)}`,
+  delay: ({ message, ticks }) => `delay ${shortMessage(message)} by ${ticks}`,
+  deliver: ({ message, tick }) => `deliver ${shortMessage(message)} at tick ${tick}`,
+  lag: (lag) => `link ${sides(lag)} takes ${lag.ticks}${lag.messageKind && ` for ${lag.messageKind}`}`,
+  copy: ({ message }) => `duplicate ${shortMessage(message)}`,
+  say: (say) => `${shortMessage(say.message)} ${saying(say)}`,
+  crash: (crash) => `crash ${crash.node} ${whenCrashed(crash)}`,
+  powerloss: (loss) => `${FAULT_WORDS.powerloss.noun} of ${loss.node} ${whenCrashed(loss)}`,
+  wipe: ({ node, tick }) => `empty the disk of ${node} at tick ${tick}`,
+  clock: ({ node, speed, tick }) => `clock of ${node} at ${speed} % from tick ${tick}`,
+  recover: ({ node, tick }) => `restart ${node} at tick ${tick}`,
+  pause: ({ node, tick, until }) => `pause ${node} at tick ${tick}-${until}`,
+  traitor: ({ node, strategy, tick }, { strategies = [], lies = [] }) => {
+    const title = [...strategies, ...lies].find(({ name }) => name === strategy)?.title;
+    return `traitor ${titled(node, strategy, title)}${tick === null ? "" : ` at tick ${tick}`}`;
+  },
+  twin: (twin) => `twins ${twin.node} for ${sides(twin)} at tick ${twin.tick ?? 0}`,
+  cut: (cut) => `partition ${sides(cut)} at tick ${cut.tick}`,
+  hold: (hold) => `delay across ${sides(hold)} at tick ${hold.tick}`,
+  heal: ({ tick }) => `heal at tick ${tick}`,
+  fire: ({ node, name, tick }, { roles = [] }) =>
+    `fire ${titled(node, name, roles.map((role) => role.timer_titles[name]).find(Boolean))} at tick ${tick}`,
+  choose: ({ occurrence, outcome }) => `choose ${occurrence} ${outcome}`,
+  request: ({ node, name, tick }, { roles = [] }) => {
+    const label = roles.flatMap((role) => role.requests).find((request) => request.name === name)?.label;
+    return `ask ${titled(node, name, label)} at tick ${tick}`;
   },
 };
 
-/** @param {string} args */
-const saying = (args) => args.split(",").map((one) => one.split("=").at(-1)).join(", ");
-
 /** An intervention in a few words. @param {string} text @param {Titles} [titles] */
 export function shortIntervention(text, titles = {}) {
-  const [, kind = "", rest = "", at = ""] = /^(\w+):?([^@]*)@?(.*)$/.exec(text) ?? [];
-  return SHORT[kind]?.(rest, at, titles) ?? text;
+  const intervention = parseIntervention(text);
+  return SHORT[intervention.kind]?.(intervention, titles) ?? text;
 }
 
 /** The same among the interventions of its run, where a traitor's new strategy may be a repair.
  * @param {string} text @param {string[]} all @param {Titles} [titles] */
 function shortAmong(text, all, titles) {
-  const [kind, node, strategy, at = "0"] = text.split(/[:@]/);
-  const [before] = (kind === "traitor" ? all : [])
-    .filter((one) => one.startsWith(`traitor:${node}:`))
-    .map((one) => ({ strategy: one.split(/[:@]/)[2], tick: Number(one.split("@")[1] ?? 0) }))
-    .filter(({ tick }) => tick < Number(at))
-    .sort((a, b) => b.tick - a.tick);
-  const isRepair = strategy === "person" && before && before.strategy !== strategy;
-  return isRepair ? `${node} ${FAULT_WORDS.truthful.verb} at tick ${at}` : shortIntervention(text, titles);
+  const { kind, node, tick } = parseIntervention(text);
+  const switchesOff = kind === "traitor" && roleOf(text, all) === "repair";
+  return switchesOff ? `${node} ${FAULT_WORDS.truthful.verb} at tick ${tick}` : shortIntervention(text, titles);
 }
 
 /** All that a run has otherwise than the one it began from.

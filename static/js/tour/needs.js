@@ -2,6 +2,7 @@
 import { namesIn, plainText } from "../lesson/spans.js";
 import { hasNoSolution, paragraphsOf } from "../lesson/step-look.js";
 import { explainedAt, latestAnnotation } from "../run/latest-annotation.js";
+import { parseIntervention } from "../text/intervention-text.js";
 
 /** @typedef {import("../wire.js").LessonTask} Task */
 
@@ -30,8 +31,10 @@ const SELECTABLE_MAX_NODES = 6;
 export function actionsOfTask(task) {
   // `allowed` also has the faults that the run starts with.
   const named = new URLSearchParams(task.link.split("#")[1]).get("with")?.split(",") ?? [];
-  const changes = hasNoSolution(task) ? [...Object.keys(task.allowed), ...SCHEDULING] : task.interventions;
-  const kinds = [...named, ...changes].map((one) => one.split(/[.:@]/)[0]);
+  const used = hasNoSolution(task)
+    ? [...Object.keys(task.allowed), ...SCHEDULING]
+    : task.interventions.map((text) => parseIntervention(text).kind);
+  const kinds = [...named.map((bound) => bound.split(".")[0]), ...used];
   return [...new Set(kinds.flatMap((kind) => ACTIONS[kind] ?? kind))];
 }
 
@@ -47,8 +50,10 @@ export function unneededNodes(step, nodes) {
  * @param {Task} task @param {string[]} nodes from left to right */
 export function gapsOfTask(task, nodes) {
   if (hasNoSolution(task)) return "partition" in task.allowed ? nodes : [];
-  const partitions = task.interventions.filter((one) => /^(cut|hold):.*,/.test(one));
-  const sides = partitions.map((one) => one.split(/[:/>]/)[1].split(","));
+  const partitions = task.interventions.map(parseIntervention).filter(({ kind }) => kind === "cut" || kind === "hold");
+  const sides = partitions
+    .filter(({ groups }) => groups.some((side) => side.length > 1))
+    .map(({ groups }) => groups[0]);
   return nodes
     .slice(0, -1)
     .filter((node, at) => sides.some((side) => side.includes(node) !== side.includes(nodes[at + 1])));

@@ -1,7 +1,6 @@
 // Leads one reader through a lesson: the step in the address, Next and Back, questions and tasks.
 import { extraInterventions, taskResult } from "../challenges/check-task.js";
 import { goalCount } from "../challenges/goal.js";
-import { isRequest } from "../challenges/link.js";
 import { isSolved } from "../exercises/progress.js";
 import { OWN, protocolOf, readPath, stepAddress } from "../lesson/link.js";
 import { createMarks } from "../lesson/marks.js";
@@ -9,6 +8,7 @@ import { buttonSettings, hasSettings, withSettings } from "../lesson/settings.js
 import { countAfterAction } from "../player/after-change.js";
 import { isLive } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { isRequest } from "../text/intervention-text.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, focused, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";

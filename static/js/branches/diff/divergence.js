@@ -13,9 +13,9 @@
 import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { exactKind } from "../../run/hardware-faults.js";
-import { stopsLying } from "../../run/state.js";
 import { firstDifference, sameEvent, sameValue } from "./align.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
+import { stopsLying } from "../../text/intervention-text.js";
 
 /** @param {Past} now @param {Past} before @returns {Divergence | null} */
 export function divergenceOf(now, before) {

@@ -34,6 +34,7 @@ import { sentBefore, settledBefore } from "../../run/messages-and-faults.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
 import { identity, realNodes } from "../../run/twins.js";
+import { parseIntervention } from "../../text/intervention-text.js";
 
 export { nowAt } from "./time-scale.js";
 
@@ -71,7 +72,8 @@ export function layout(trace, story, view, previous) {
   const fields = shownChips(settings.description, trace.header, settings.rawFields);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
   marks.done = trace.done;
-  marks.delayed = new Set(trace.header?.do?.flatMap(({ text }) => /^delay:([^:]+)/.exec(text)?.[1] ?? []));
+  const delays = trace.header?.do?.filter(({ kind }) => kind === "delay") ?? [];
+  marks.delayed = new Set(delays.map(({ text }) => parseIntervention(text).message));
   marks.height = bottom(marks.scale);
   reserveBandTexts(marks, story, marks.marked);
   // A room sends no events beyond its curtain, so even messages in flight get their labels now.

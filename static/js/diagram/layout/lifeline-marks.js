@@ -6,7 +6,6 @@
  * @typedef {import("./layout-types.js").Mark} Mark
  * @typedef {import("../../types.js").WireEvent} WireEvent
  */
-import { stopsLying } from "../../run/state.js";
 import { FAULT_WORDS } from "../../text/fault-words.js";
 
 import { box } from "./boxes.js";
@@ -21,6 +20,7 @@ import { chipTexts, chipTitle } from "../../node-state/chips.js";
 import { clockText, exactKind } from "../../run/hardware-faults.js";
 import { isQuietTimer } from "../../run/quiet-messages.js";
 import { shorten } from "../../text/format.js";
+import { stopsLying } from "../../text/intervention-text.js";
 import { timerTitle } from "../../text/titles.js";
 
 /** @param {string} text of one line or two */

@@ -10,7 +10,7 @@
  * @typedef {{[field: string]: string}} Words as a link writes them
  */
 
-import { PERSON } from "./switch.js";
+import { parseIntervention, PERSON } from "../../text/intervention-text.js";
 
 /** One change out of several: what is taken away, and what is added in its place.
  * @param {string[]} remove @param {string[]} adds @returns {Change} */
@@ -98,7 +98,7 @@ export function makeHonest(desk) {
 
 /** @param {string[]} turned @param {string} id @param {string} strategy */
 const follow = (turned, id, strategy) => {
-  const since = turned[0]?.split("@")[1];
+  const since = turned.length > 0 ? parseIntervention(turned[0]).tick : null;
   return `traitor:${id}:${strategy}${since ? `@${since}` : ""}`;
 };
 

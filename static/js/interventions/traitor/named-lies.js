@@ -1,7 +1,8 @@
 // The lies that a protocol declares: which one a node tells, and how one message becomes a lie.
 import { inForce, undoAction } from "../intervention.js";
-import { PERSON, strategyOf, tickOfTurn, turnsOf } from "./switch.js";
-import { identity } from "../../run/twins.js";
+import { saysOf, strategyOf, tickOfTurn, turnsOf } from "./switch.js";
+import { identity, secondCopy } from "../../run/twins.js";
+import { PERSON } from "../../text/intervention-text.js";
 
 /** @typedef {import("../intervention.js").Action} Action */
 /** @typedef {import("../intervention.js").View} View */
@@ -31,17 +32,21 @@ export const lieHint = ({ title }) => `As a traitor, this node ${title[0].toLowe
 export function singleLie(message, view) {
   const { trace, story, description } = view;
   const sent = trace.events[(story.byName.get(message.base) ?? message).sent];
-  const [id, say] = [identity(message.from), `say:${sent.replaces ?? sent.follows ?? message.base}:`];
-  const [held, turns] = [inForce(trace, say), turnsOf(id, trace)];
+  const [id, honest] = [identity(message.from), sent.replaces ?? sent.follows ?? message.base];
+  const [held, turns] = [inForce(trace, { kind: "say", message: honest }), turnsOf(id, trace)];
   const idleTurns = turns.every((one) => strategyOf(one) === PERSON) ? turns : [];
   if (held.length > 0) {
-    const isLast = inForce(trace, "say:").filter((one) => identity(one.split(/[:~]/)[1]) === id).length === 1;
+    const isLast = saysOf(id, trace).length + saysOf(secondCopy(id), trace).length === 1;
     return [undoAction("say", "Undo this lie", [...held, ...(isLast ? idleTurns : [])])];
   }
   const lie = description.lies?.find(({ name }) => name === sent.could_lie);
   if (!lie) return [];
   const isTraitor = turns.some((one) => tickOfTurn(one) <= message.sentAt);
   const turn = `traitor:${id}:${PERSON}${message.sentAt > 0 ? `@${message.sentAt}` : ""}`;
-  const change = { add: say + lie.name, also: isTraitor ? [] : [turn], remove: isTraitor ? [] : idleTurns };
+  const change = {
+    add: `say:${honest}:${lie.name}`,
+    also: isTraitor ? [] : [turn],
+    remove: isTraitor ? [] : idleTurns,
+  };
   return [{ id: "say", label: "Lie in this message only", key: "T", help: lie.title, change: () => change }];
 }

@@ -30,9 +30,10 @@
  * @property {boolean} choosable whether any message has words to choose
  */
 
-import { PERSON, strategyOf, turnsOf } from "./switch.js";
+import { saysOf, strategyOf, turnsOf } from "./switch.js";
 import { inForce, whyFixed, whyNoSuchFault } from "../intervention.js";
 import { formatValue, labelOf, linkValue, nodeTitle } from "../../text/format.js";
+import { PERSON } from "../../text/intervention-text.js";
 
 const MOST = 80;
 
@@ -47,7 +48,7 @@ export function sentMessages(id, view) {
   return {
     id, title: nodeTitle(trace, id), turned,
     strategy: strategies.findLast((one) => one !== PERSON) ?? strategies[0] ?? null,
-    says: inForce(trace, `say:${id}~`),
+    says: saysOf(id, trace),
     receivers: nodes.filter((node) => mine.some((one) => one.to === node.id)),
     rows: rows.slice(0, MOST), more: Math.max(rows.length - MOST, 0),
     choosable: description.messages.some(({ fields }) => fields.some((field) => field.domain)),
@@ -107,7 +108,7 @@ function cellOf(message, id, view) {
   return {
     name: message.base, to: message.to, words, silent, lie: message.lie,
     said: silent ? "nothing" : told(message.body), honest: told(honest),
-    held: inForce(view.trace, `say:${message.base}:`), reason: reasonOf(message, view),
+    held: inForce(view.trace, { kind: "say", message: message.base }), reason: reasonOf(message, view),
     fixed: fields.map((field) => whyFixed(field, honest, id) ?? "").filter(Boolean),
   };
 }

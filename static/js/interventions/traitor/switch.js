@@ -1,22 +1,28 @@
 // When a node begins and stops to lie.
-import { inForce, liesStartNow, whyFixed } from "../intervention.js";
+import { inForce, liesStartNow, parsedInForce, whyFixed } from "../intervention.js";
 import { secondCopy } from "../../run/twins.js";
+import { parseIntervention, PERSON } from "../../text/intervention-text.js";
+import { readName } from "../../text/message-names.js";
 
 /** @typedef {import("../intervention.js").Change} Change */
 /** @typedef {import("../intervention.js").View} View */
 
-/** The strategy that sends the honest message, unless the user has changed it. */
-export const PERSON = "person";
-
 /** @param {string} text */
-export const tickOfTurn = (text) => Number(text.split("@")[1] ?? 0);
+export const tickOfTurn = (text) => parseIntervention(text).tick ?? 0;
 /** @param {string} text */
-export const strategyOf = (text) => text.split(":")[2].split("@")[0];
+export const strategyOf = (text) => parseIntervention(text).strategy;
 
 /** The interventions that give the node a strategy, the earliest first.
  * @param {string} id @param {View["trace"]} trace */
 export const turnsOf = (id, trace) =>
-  inForce(trace, `traitor:${id}:`).sort((one, two) => tickOfTurn(one) - tickOfTurn(two));
+  inForce(trace, { kind: "traitor", node: id }).sort((one, two) => tickOfTurn(one) - tickOfTurn(two));
+
+/** Finds the lies that the user has put into single messages of this sender.
+ * @param {string} sender a node or its second copy @param {View["trace"]} trace */
+export const saysOf = (sender, trace) =>
+  parsedInForce(trace, { kind: "say" })
+    .filter(({ message }) => readName(message).from === sender)
+    .map(({ text }) => text);
 
 /** Whether the node is a traitor and has not stopped lying. @param {string} id @param {View} view */
 export function isSwitchedOn(id, view) {
@@ -54,5 +60,5 @@ export function stopLying(id, view) {
 /** The run in which the node has never lied. @param {string} id @param {View} view @returns {Change} */
 export const undoLies = (id, { trace }) => ({
   add: null,
-  remove: [...turnsOf(id, trace), ...inForce(trace, `say:${id}~`), ...inForce(trace, `say:${secondCopy(id)}~`)],
+  remove: [...turnsOf(id, trace), ...saysOf(id, trace), ...saysOf(secondCopy(id), trace)],
 });

@@ -1,6 +1,8 @@
 // Turns a node into twins, and back.
-import { inForce, liesStartNow } from "../intervention.js";
+import { inForce, liesStartNow, parsedInForce } from "../intervention.js";
 import { identity, realNodes, secondCopy } from "../../run/twins.js";
+import { parseIntervention } from "../../text/intervention-text.js";
+import { readName } from "../../text/message-names.js";
 
 /** @typedef {import("../intervention.js").Change} Change */
 /** @typedef {import("../intervention.js").View} View */
@@ -9,16 +11,10 @@ import { identity, realNodes, secondCopy } from "../../run/twins.js";
 /** In so many of the latest events, a node's partners are looked for. */
 const PARTNER_EVENTS = 1_000;
 
-/** @param {string} text such as `twin:s2:s1/s3@0` */
-function readTwin(text) {
-  const [, node, , second, at] = text.split(/[:/@]/);
-  return { text, node, second: second.split(","), at: Number(at ?? 0) };
-}
-
 /** The earliest first. @param {View["trace"]} trace */
 const allTwins = (trace) =>
-  inForce(trace, "twin:")
-    .map(readTwin)
+  parsedInForce(trace, { kind: "twin" })
+    .map(({ text, node, groups, tick }) => ({ text, node, second: groups[1], at: tick ?? 0 }))
     .sort((a, b) => a.at - b.at);
 
 /** @param {string} id @param {View["trace"]} trace */
@@ -84,16 +80,20 @@ export function makeTwin(id, view, sides = usualSides(id, view), from = liesStar
 
 /** Whether an intervention is about a copy, or about one of its messages, timers or random choices.
  * @param {string} text @param {string} copy */
-const names = (text, copy) => text.split(/[:.]/)[1] === copy || /(\w+)~(\w+)/.exec(text)?.includes(copy);
+function names(text, copy) {
+  const { node, message, groups, oneway } = parseIntervention(text);
+  const { from, to } = readName(message);
+  return [node, from, to].includes(copy) || (oneway && groups.flat().includes(copy));
+}
+
+/** Lists the nodes that these interventions double. @param {string[]} texts */
+const doubledBy = (texts) => texts.map(parseIntervention).flatMap(({ kind, node }) => (kind === "twin" ? node : []));
 
 /** The interventions that name a second copy which no longer exists after a removal.
  * @param {string[]} all @param {string[]} removed */
 export function withoutTheirCopy(all, removed) {
   const kept = all.filter((text) => !removed.includes(text));
-  const gone = removed
-    .filter((text) => text.startsWith("twin:"))
-    .map((text) => readTwin(text).node)
-    .filter((node) => !kept.some((text) => text.startsWith(`twin:${node}:`)));
+  const gone = doubledBy(removed).filter((node) => !doubledBy(kept).includes(node));
   return kept.filter((text) => gone.some((node) => names(text, secondCopy(node))));
 }
 
@@ -103,7 +103,7 @@ export const UNDO_TWIN_HELP = "Switching it off replays the run without this tra
  * contradict what the other one has sent.
  * @param {string} id @param {View} view @returns {Change} */
 export function undoTwin(id, { trace }) {
-  const own = inForce(trace, `twin:${id}:`);
+  const own = inForce(trace, { kind: "twin", node: id });
   const notice = "Parley replays the run as if this node had never been a traitor.";
-  return { add: null, remove: [...own, ...withoutTheirCopy(inForce(trace, ""), own)], notice };
+  return { add: null, remove: [...own, ...withoutTheirCopy(inForce(trace), own)], notice };
 }

@@ -5,6 +5,7 @@ import { accountAt, isFault, lastCount, linesAt } from "../../run/account.js";
 import { preparedChanges } from "../../run/original.js";
 import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
 import { isDrawn } from "../../ui/skip-unchanged.js";
+import { parseIntervention } from "../../text/intervention-text.js";
 
 /** @typedef {import("../../store.js").State} State */
 /** @typedef {import("../../store.js").Store} Store */
@@ -39,7 +40,7 @@ export function followAccount(store, updateDiagram) {
     // Where the run is over for good, a traitor has no lies left to stop.
     const isOver = offersRepairs && faultTick(viewOf(store)) < viewOf(store).next;
     const canRepair = (/** @type {State["account"]["lines"][number]} */ { repair }) =>
-      offersRepairs && !(isOver && repair?.do.some((one) => one.startsWith("traitor:")));
+      offersRepairs && !(isOver && repair?.do.some((text) => parseIntervention(text).kind === "traitor"));
     const told = accountAt(trace, count);
     // Most moves of the playhead pass no line. A note may stand at any tick.
     const reached = notes.size > 0 ? count : told.lines.filter(({ seq }) => seq < count).length;

@@ -17,7 +17,7 @@ export const removeButton = (store, act, subject, changes) =>
       "aria-label": `Remove: ${subject}`,
       title: "Remove from the run",
     },
-    () => act({ add: null, remove: [...changes(), ...withoutTheirCopy(inForce(store.get().trace, ""), changes())] }),
+    () => act({ add: null, remove: [...changes(), ...withoutTheirCopy(inForce(store.get().trace), changes())] }),
     icon("close"),
   );
 

@@ -5,6 +5,7 @@ import { frameAfter } from "../../player/playback.js";
 import { lastToldTick } from "../../run/latest-annotation.js";
 import { isOriginal, openedPreset, preparedChanges } from "../../run/original.js";
 import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
+import { isRequest } from "../../text/intervention-text.js";
 import { hasEnd } from "../../text/live-text.js";
 import { plural } from "../../text/format.js";
 import { interventionsOf } from "../../text/run-names.js";
@@ -178,14 +179,14 @@ function drawOtherChanges(store, act) {
     sign,
   );
   show(byId("other-changes"), others.length > 0 && watchEnd === null);
-  const requests = others.filter(({ text }) => text.startsWith("request:")).length;
+  const requests = others.filter(({ text }) => isRequest(text)).length;
   const rest = others.length - requests;
   show(byId("changes-open"), others.length > 0);
   // What an author has prepared needs no attention, unless a link has it in vain.
   const state = store.get();
   const prepared = hasEnd(state.branches.root) ? preparedChanges(state) : new Set();
   const isInVain = (/** @type {string} */ text) => idle.has(text) && isOriginal(state) && !openedPreset(state);
-  const hasNews = others.some(({ text }) => !text.startsWith("request:") && (!prepared.has(text) || isInVain(text)));
+  const hasNews = others.some(({ text }) => !isRequest(text) && (!prepared.has(text) || isInVain(text)));
   set(byId("other-changes"), { "data-on-request": !(hasNews || listsAll) });
   const counts = [requests && plural(requests, "request"), rest && plural(rest, "other change")].filter(Boolean);
   setText(byId("other-changes-title"), listsAll ? `Faults and requests: ${others.length}` : counts.join(" and "));
