@@ -40,7 +40,8 @@ class Game(NamedTuple):
     @property
     def traitors(self) -> tuple[str, ...]:
         """The nodes that may lie."""
-        return tuple(one.node for one in self.scenario.do if isinstance(one, Traitor))
+        turns = (change for change in self.scenario.do if isinstance(change, Traitor))
+        return tuple(dict.fromkeys(turn.node for turn in turns))
 
     @property
     def titles(self) -> dict[str, str]:

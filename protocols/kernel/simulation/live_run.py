@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable
 from typing import Final, NoReturn
 
-from protocols.kernel.authoring.fault import AnyFault
+from protocols.kernel.authoring.fault import AnyFault, Fault
 from protocols.kernel.authoring.handler import Stimulus
 from protocols.kernel.common.author_lines import file_of, mistake_in
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
@@ -62,6 +62,8 @@ class LiveRun:
         """Counts one use of a fault, and the node that it hits. Faults are never prevented."""
         if node is not None and is_second_copy(node):
             return  # the same fault has hit the first copy
+        if fault is Fault.TRAITOR and (node, fault) in self.world.hits:
+            return  # a node is one traitor, however often it changes its strategy
         self.world.used[fault] = self.world.used.get(fault, 0) + 1
         if node is not None:
             self.world.hits.add((node, fault))

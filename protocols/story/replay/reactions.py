@@ -260,6 +260,9 @@ class Comparison:
         hits = [
             (str(p[0]), MENU.get(kind_of(p)) or Fault.TRAITOR) for p in parts if hasattr(p, "node")
         ]
+        # A node that lies again was counted before the onset.
+        traitors = {node for node, kind in hits if kind is Fault.TRAITOR}
+        used[Fault.TRAITOR] = max(used.get(Fault.TRAITOR, 0), len(traitors))
         has_bug = protocol.mutation in protocol.mutations
         is_unexpected = has_bug or any(kind not in protocol.faults for _, kind in hits)
         return not (is_unexpected or budget.broken(used, sorted(counted_nodes(budget, hits))))

@@ -26,6 +26,20 @@ def test_a_traitor_lies_from_its_tick_on_and_the_honest_word_is_shown():
     assert nodes["1"]["faulty"] and not nodes["2"]["faulty"]
 
 
+@pytest.mark.parametrize(
+    ("later", "traitors"),
+    [
+        (["traitor:1:person@12"], 1),
+        (["traitor:1:person@12", "traitor:1:blue@13"], 1),
+        (["twin:1:2/3@12"], 1),
+        (["traitor:2:blue@12"], 2),
+    ],
+)
+def test_a_node_counts_as_one_traitor_however_often_it_changes(later, traitors):
+    found = office(*ONE, "traitor:1:blue@10", *later)
+    assert found.report()["budget"]["used"]["traitor"] == traitors
+
+
 def test_a_word_of_yours_beats_the_strategy():
     do = [*ONE, "traitor:1:blue"]
     assert body(office(*do, "say:1~2.Word:text=green"), "1~2.Word").body.text == "green"
