@@ -3,6 +3,8 @@
 import { countAfterAction } from "./after-change.js";
 import { countWhile } from "../run/binary-search.js";
 import { firstComparable } from "../run/trace.js";
+import { isRequest } from "../text/intervention-text.js";
+import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {import("../types.js").WireEvent} WireEvent */
 
@@ -68,7 +70,8 @@ export const AFTER_START = { events: [], count: 0, tick: 0 };
  * @param {import("../store.js").State} state as the page opens @param {string} fragment */
 export const beginsChallenge = ({ aim, scenario, until, description }, fragment) =>
   aim !== "" && until === 0 && readFragment(fragment).wanted === "best"
-  && (!/&do=(?!request:)/.test(scenario) || description.challenges.some(({ link }) => link.startsWith(`${scenario}#`)));
+  && (interventionsOf(scenario).every(isRequest)
+    || description.challenges.some(({ link }) => link.startsWith(`${scenario}#`)));
 
 /** The tick that a preset wants to be opened at; 0 where it does not say.
  * @param {{presets: {query: string, at: number}[]}} description @param {string | undefined} text */

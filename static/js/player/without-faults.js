@@ -1,7 +1,7 @@
 // What “Clear faults” makes of a run: it loses its faults and their repairs, and keeps its requests.
 import { withoutTheirCopy } from "../interventions/traitor/twins.js";
 import { plural } from "../text/format.js";
-import { isRequest, parseIntervention } from "../text/intervention-text.js";
+import { continuesFault, isRequest, parseIntervention, roleOf } from "../text/intervention-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { sameSettings } from "./live.js";
 import { withChanges } from "./undo-history.js";
@@ -12,8 +12,6 @@ import { withChanges } from "./undo-history.js";
  * @property {string[]} nodes the ids of that run's nodes
  * @property {string} after the run after the last of them
  */
-
-const isRepair = (/** @type {string} */ one) => /^(recover:|heal\b)/.test(one);
 
 /** The repair, unless the user has chosen other parameters since. @param {string} text @param {Repair | null} repair */
 export const repairOf = (text, repair) => (repair && sameSettings(text, repair.after) ? repair : null);
@@ -37,11 +35,10 @@ export function withoutFaults(text, start, lastRepair) {
   );
   const kept = interventionsOf(withChanges(text, [...removed, ...toCopies, ...orphans], null));
   const settings = repair?.before ?? text;
-  const repairs = removed.filter(isRepair).length;
-  const counts = [
-    removed.length > repairs && plural(removed.length - repairs, "fault"),
-    repairs > 0 && plural(repairs, "repair"),
-  ];
+  const all = interventionsOf(text);
+  const repairs = removed.filter((change) => roleOf(change, all) === "repair").length;
+  const faults = removed.filter((change) => roleOf(change, all) === "fault" && !continuesFault(change, removed)).length;
+  const counts = [faults > 0 && plural(faults, "fault"), repairs > 0 && plural(repairs, "repair")];
   const sentences = [
     `Removed ${counts.filter(Boolean).join(" and ")}.`,
     toCopies.length > 0 && `Removed ${plural(toCopies.length, "request")} to the second copy of a traitor.`,

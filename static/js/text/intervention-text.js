@@ -1,5 +1,6 @@
 // Reads the text of an intervention, such as `crash:s1@5`. No other script takes that text apart.
 // The grammar is in docs/links.md. The server refuses what breaks it, so nothing is checked here.
+import { readName } from "./message-names.js";
 
 /**
  * A part that the text lacks is empty or null. Buttons and tasks name interventions without their tick.
@@ -93,7 +94,7 @@ function readTime(time) {
 export function parseIntervention(text) {
   const [withoutTick, time = ""] = text.split("@");
   const [kind, ...fields] = withoutTick.split(":");
-  return {
+  const empty = {
     text,
     kind,
     withoutTick,
@@ -112,13 +113,15 @@ export function parseIntervention(text) {
     messageKind: "",
     copies: null,
     speed: null,
-    ...readFields(kind, fields),
-    ...readTime(time),
   };
+  return Object.assign(empty, readFields(kind, fields), readTime(time));
 }
 
+/** Reads only the kind, for code that goes through all interventions at every redraw. @param {string} text */
+export const kindOf = (text) => /^\w*/.exec(text)?.[0] ?? "";
+
 /** Tells whether an intervention is a request. @param {string} text */
-export const isRequest = (text) => parseIntervention(text).kind === "request";
+export const isRequest = (text) => kindOf(text) === "request";
 
 /** Tells whether a traitor's change of strategy switches it off.
  * @param {string | null | undefined} before @param {string | undefined} after */
@@ -163,4 +166,21 @@ export function roleOf(text, all) {
     return before && !canRepair(before.text) ? "repair" : "fault";
   }
   return "repair";
+}
+
+/** Tells whether an intervention only changes a fault that is there already: a traitor's next strategy or single
+ * lie, a twin's new sides, or another wrong speed of a clock.
+ * @param {string} text @param {string[]} all the interventions of the run */
+export function continuesFault(text, all) {
+  const intervention = parseIntervention(text);
+  const { kind } = intervention;
+  if (kind === "say") {
+    const sender = readName(intervention.message).from.split("_")[0]; // `s2_b` is a copy of `s2`
+    return all
+      .map(parseIntervention)
+      .some((other) => other.node === sender && ["traitor", "twin"].includes(other.kind));
+  }
+  if (!["traitor", "twin", "clock"].includes(kind) || roleOf(text, all) !== "fault") return false;
+  const before = lastBefore(intervention, [kind], all);
+  return before !== null && roleOf(before.text, all) === "fault";
 }

@@ -25,3 +25,14 @@ test("the parameters of a way out are taken back, but not the user's own", () =>
   assert.match(said, /^Removed 1 fault\. The parameters .* Removed 1 request /);
   assert.equal(withoutFaults("a/?n=4&live=1&do=crash:1@1", FREE_PLAY, repair).text, "a/?n=4&live=1");
 });
+
+test("a node's fault counts once, however often it is changed", () => {
+  const said = (...changes) => withoutFaults(["a/?n=3", ...changes].join("&do="), FREE_PLAY, null).said;
+  assert.equal(said("traitor:1:split@20", "traitor:1:person@30"), "Removed 1 fault and 1 repair.");
+  assert.equal(said("traitor:1:split", "traitor:1:silent@9", "traitor:1:person@30"), "Removed 1 fault and 1 repair.");
+  assert.equal(said("traitor:1:person@4", "say:1~2.A:nothing"), "Removed 1 fault.");
+  assert.equal(said("twin:1:2/3@0", "twin:1:3/2@5"), "Removed 1 fault.");
+  assert.equal(said("clock:1:25@2", "clock:1:50@4", "clock:1:100@6"), "Removed 1 fault and 1 repair.");
+  assert.equal(said("crash:1@2", "wipe:1@4", "wipe:2@4"), "Removed 2 faults and 1 repair.");
+  assert.equal(said("traitor:1:split", "traitor:2:person@30"), "Removed 2 faults.");
+});

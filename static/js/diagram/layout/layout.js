@@ -34,7 +34,7 @@ import { sentBefore, settledBefore } from "../../run/messages-and-faults.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
 import { identity, realNodes } from "../../run/twins.js";
-import { parseIntervention } from "../../text/intervention-text.js";
+import { kindOf, parseIntervention } from "../../text/intervention-text.js";
 
 export { nowAt } from "./time-scale.js";
 
@@ -72,7 +72,7 @@ export function layout(trace, story, view, previous) {
   const fields = shownChips(settings.description, trace.header, settings.rawFields);
   extendScale(marks.scale, (event) => chipTexts(event, fields).length > 0);
   marks.done = trace.done;
-  const delays = trace.header?.do?.filter(({ kind }) => kind === "delay") ?? [];
+  const delays = trace.header?.do?.filter(({ text }) => kindOf(text) === "delay") ?? [];
   marks.delayed = new Set(delays.map(({ text }) => parseIntervention(text).message));
   marks.height = bottom(marks.scale);
   reserveBandTexts(marks, story, marks.marked);
