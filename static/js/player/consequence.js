@@ -9,6 +9,7 @@ import { stateAt } from "../run/state.js";
 import { prefersLessMotion } from "../ui/reduced-motion.js";
 import { tickOf } from "./after-change.js";
 import { goesOn } from "./live.js";
+import { isRequest, parseIntervention, PERSON } from "../text/intervention-text.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../types.js").WireEvent} WireEvent */
@@ -28,8 +29,7 @@ export const CONSEQUENCE_TICKS = 40;
 /** By then, the messages that were in flight at an action have set their timers. */
 const IN_FLIGHT_TICKS = 10;
 const TIMEOUT_MAX_TICKS = 400;
-/** The faults that a later request can meet. The strategy `person` tells no lie by itself. */
-const LASTING_FAULT = /^(crash|powerloss|wipe|pause|clock|cut|hold|twin|traitor(?!:\w+:person)):/;
+const LASTING_KINDS = new Set(["crash", "powerloss", "wipe", "pause", "clock", "cut", "hold", "twin", "traitor"]);
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 
 /** @param {WireEvent[]} events @param {number} tick */
@@ -73,21 +73,31 @@ function requestIfIdle({ trace: { events }, story }, tick, lastTick) {
     : null;
 }
 
+/** Tells whether a later request can meet this fault. The strategy `person` tells no lie by itself.
+ * @param {string} intervention */
+function isLastingFault(intervention) {
+  const { kind, strategy } = parseIntervention(intervention);
+  return LASTING_KINDS.has(kind) && strategy !== PERSON;
+}
+
 /** Whether an intervention gives a node a named lie.
  * @param {string} intervention @param {import("../store.js").State["description"]} description */
 function isNamedLie(intervention, { lies = [] }) {
-  const [kind, , strategy] = intervention.split(/[:@]/);
+  const { kind, strategy } = parseIntervention(intervention);
   return kind === "traitor" && lies.some(({ name }) => name === strategy);
 }
 
 /** The requests that a lie needs and that the run does not have anyway.
  * @param {Trace} trace @param {string} turn the intervention */
 function requestsForLie({ events, header }, turn) {
-  const [node, tick] = [turn.split(":")[1], Math.max(tickOf(turn), 0)];
+  const [node, tick] = [parseIntervention(turn).node, Math.max(tickOf(turn), 0)];
   const later = eventsFrom(events, tick);
   const needed = later.flatMap(({ presses = [] }) => presses).find((one) => one.node === node);
   if (!needed || (!needed.always && later.some((one) => one.honest && one.node === node))) return null;
-  const request = (/** @type {string} */ text) => text.split(/[:@]/).slice(0, 3).join();
+  const request = (/** @type {string} */ text) => {
+    const { kind, node, name } = parseIntervention(text);
+    return [kind, node, name].join();
+  };
   const planned = (header?.do ?? []).filter(({ text }) => tickOf(text) >= tick).map(({ text }) => request(text));
   const missing = needed.do.filter((one) => !planned.includes(request(one)));
   return missing.length > 0 ? { do: missing, note: needed.note } : null;
@@ -122,8 +132,8 @@ export function createConsequence({ store, playback }, { isShown, harmCount, ext
   function expect(added, plays) {
     const { trace, tick, description } = store.get();
     const mayNeedRequest = (/** @type {string} */ one) =>
-      isNamedLie(one, description) || (LASTING_FAULT.test(one) && tickOf(one) >= tick);
-    if (added.some((one) => !one.startsWith("request:"))) store.set({ addedRequest: null });
+      isNamedLie(one, description) || (isLastingFault(one) && tickOf(one) >= tick);
+    if (!added.every(isRequest)) store.set({ addedRequest: null });
     const pauses = awaited?.pauses ?? !playback.playing;
     const isFree = isFreePlay({ trace, ...permissions(store.get()) });
     awaited = { added, plays, pauses, mayRequest: isFree && added.some(mayNeedRequest) };

@@ -1,8 +1,8 @@
 // Halts the teacher's run at a fault, so that the class can predict what follows. Keeps `held` in the store, from
 // where the room is told. The teacher's screen may be mirrored, so it shows no more of the run than the class gets.
-import { tickOf } from "../player/after-change.js";
 import { sameSettings } from "../player/live.js";
 import { withChanges } from "../player/undo-history.js";
+import { canRepair, isRequest, parseIntervention } from "../text/intervention-text.js";
 import { joinUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { joinedCount, NOBODY } from "./audience-texts.js";
@@ -10,8 +10,6 @@ import { causesFault, heldPart, holdAfter } from "./hold-position.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../player/session.js").Hold} Hold */
-
-const REPAIR = /^(recover:|wipe:|heal@|clock:[^:]+:100@|traitor:[^:]+:person@)/;
 
 /** Students whose phones sleep still see the projector. Until the server has counted them, there may be some.
  * A lesson has its own questions. @param {Pick<import("./types.js").Place, "state" | "crowd">} place */
@@ -54,9 +52,12 @@ export function createHold({ store, session, playback }, isWanted) {
       if (!halts(added)) return null;
       // Further faults share the tick of the first, but a repair must come after its fault.
       const { faultTick: tick = NaN } = store.get().trace;
-      return added.map((one) => (REPAIR.test(one) && tickOf(one) === tick ? one.replace(/\d+$/, `${tick + 1}`) : one));
+      return added.map((text) => {
+        const change = parseIntervention(text);
+        return canRepair(text) && change.tick === tick ? `${change.withoutTick}@${tick + 1}` : text;
+      });
     },
-    staysPaused: (added) => added.length > 0 && added.every((one) => one.startsWith("request:")),
+    staysPaused: (added) => added.length > 0 && added.every(isRequest),
     change(text) {
       const { scenario } = store.get();
       if (sameSettings(text, scenario)) return halts(addedTo(scenario, text));
