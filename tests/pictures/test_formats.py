@@ -21,6 +21,7 @@ from protocols.pictures.preview_card import HEIGHT, WIDTH, preview_svg
 from protocols.pictures.preview_summary import summarize
 from protocols.pictures.walls import find_crosses
 from tests.support.library.preset_runs import annotated_presets, preset_run
+from tests.support.variants import sampled
 
 ROOT = Path(__file__).parents[2]
 MERE_DROP = "byzantine-generals/?do=drop:2~1.Order&do=traitor:3:always_retreat"
@@ -48,7 +49,7 @@ def test_mermaid_parses_the_presets(every):
     assert "Parse error" in control
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_mermaid_has_an_arrow_for_every_message_of_every_preset(slug):
     for run in annotated_presets(slug):
         text = pictures.mermaid(run, PictureOptions(show_all=True))
@@ -151,7 +152,7 @@ def box_of(text):
     return left, y - 0.8 * size, left + width, y + 0.24 * size
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_no_text_of_a_preview_overlaps_or_is_cut_off(slug):
     for run in annotated_presets(slug):
         texts = ET.fromstring(preview_svg(run)).findall("{*}text")

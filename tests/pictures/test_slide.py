@@ -16,6 +16,7 @@ from tests.support.library.player import Player
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
 from tests.support.random_scenarios import random_scenario
+from tests.support.variants import sampled
 
 
 def type_sizes(picture):
@@ -27,7 +28,7 @@ def type_sizes(picture):
     ]
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_free_play_fits_a_slide(slug):
     player = Player(slug).wait(30)
     if player.request():

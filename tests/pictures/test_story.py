@@ -23,6 +23,7 @@ from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import SLUGS, UNFOLDED, run_of, tick_labels, words
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.pictures.svg_geometry import defects, elements, texts
+from tests.support.variants import sampled
 
 PARTITION = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
@@ -164,7 +165,7 @@ def test_a_healed_wall_stops_no_message_in_a_preview():
     assert found.wall == "Partition, healed" and crosses and wall not in crosses
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_the_preview_of_any_faults_is_legible(slug):
     run = protocols.Run(harsh_scenario(slug, 0)).finish()
     found = fault_map(run)

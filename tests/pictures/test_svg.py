@@ -31,6 +31,7 @@ from tests.support.library.preset_runs import annotated_presets
 from tests.support.library.shown import final_situation
 from tests.support.pictures.svg_geometry import defects, elements, numbers, size, texts
 from tests.support.random_scenarios import random_scenario
+from tests.support.variants import sampled
 
 ROOT = Path(__file__).parents[2]
 SLUGS = list(protocols.catalogue())
@@ -62,7 +63,7 @@ def words(document):
     return " ".join(texts(document))
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_every_preset_is_complete_and_legible(slug):
     for run in annotated_presets(slug):
         assert defects(svg(run)) == [], run.scenario
@@ -88,7 +89,7 @@ def test_every_preset_is_complete_and_legible(slug):
 
 
 @pytest.mark.parametrize("seeds", [range(1), pytest.param(range(1, 16), marks=pytest.mark.soak)])
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_random_faults_and_random_parts_are_legible(slug, seeds):
     for seed in seeds:
         rng = Random(f"{slug} {seed}")

@@ -4,6 +4,8 @@ from collections.abc import Iterable
 
 import pytest
 
+from protocols import catalogue
+
 SAMPLE = (
     *("raft", "paxos", "pbft", "nakamoto", "two-phase-commit"),
     *("byzantine-generals", "two-generals", "dynamo", "lease", "payments"),
@@ -17,6 +19,8 @@ def in_soak(*values: object) -> list[object]:
 
 
 def sampled(slugs: Iterable[str]) -> list[object]:
-    """For the parameter `slug`: only the soak and `--protocol` run those outside SAMPLE."""
-    later = pytest.mark.soak_or_protocol
-    return [one if one in SAMPLE else pytest.param(one, marks=later) for one in slugs]
+    """For the parameter `slug`: only the soak and `--protocol` run the library's protocols
+    outside SAMPLE.
+    """
+    later, others = pytest.mark.soak_or_protocol, set(catalogue()).difference(SAMPLE)
+    return [pytest.param(slug, marks=later) if slug in others else slug for slug in slugs]

@@ -13,6 +13,7 @@ from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
 from tests.support.reference_client import Conversation, whole, wire_account, wire_events
+from tests.support.variants import sampled
 
 RING = free_play("token-ring")
 
@@ -121,7 +122,7 @@ def wander(slug, seed, steps):
 
 
 @pytest.mark.usefixtures("small_distances")
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_jumps_reconnects_and_changes_lead_to_the_picture_of_a_straight_run(slug):
     wander(slug, seed=1, steps=8)
 
