@@ -7,6 +7,8 @@ from typing import Final
 
 DANGEROUS: Final = ("=", "+", "-", "@", "\t", "\r", "\n")
 """Where a cell begins so, a spreadsheet may take it for a formula."""
+DROPPED_CHARACTER: Final = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
+"""The control characters except tab and line ends. A spreadsheet may read a cell without them."""
 PLAIN_INTEGER: Final = re.compile(r"0|[1-9][0-9]{0,10}")
 """A spreadsheet shows these as they are written. It may show a longer one with an exponent."""
 WORD_IN_A_VALUE: Final = re.compile(
@@ -19,7 +21,8 @@ WORD_IN_A_VALUE: Final = re.compile(
 
 def text_cell(cell: str) -> str:
     """The text, marked so that a spreadsheet does not take it for a formula or a value."""
-    misread = cell.lstrip(" ").startswith(DANGEROUS) or _like_a_value(cell.strip().lower())
+    kept = DROPPED_CHARACTER.sub("", cell)
+    misread = kept.lstrip(" ").startswith(DANGEROUS) or _like_a_value(kept.strip().lower())
     return f"'{cell}" if misread else cell
 
 

@@ -196,6 +196,15 @@ def test_no_cell_is_a_formula(text: str, options: list[str]):
     assert text_cell("a=1") == "a=1"
 
 
+@pytest.mark.parametrize("cell", ["\0=A1", " \x1b \x7f@A1", "\x85-1", "\0\tA", "\0true", "\tA"])
+def test_a_control_character_hides_no_formula_or_value(cell: str):
+    assert text_cell(cell) == f"'{cell}"
+
+
+def test_a_control_character_alone_is_no_reason_for_a_mark():
+    assert text_cell("\0a=1") == "\0a=1"
+
+
 def test_no_option_becomes_a_date() -> None:
     assert list(map(text_cell, ["1/3", "2-4", "1.5", "12"])) == ["'1/3", "'2-4", "'1.5", "12"]
 
