@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 from protocols import catalogue
 from tests.support.installed import InstalledParley, wheel_environment
@@ -26,12 +27,19 @@ collect_ignore = ["browser"]  # unless it is named; see browser/conftest.py
 
 GOLDEN = Path(__file__).parent / "golden"
 
-# check: short enough for every commit. soak: twenty times as long.
+# soak: new examples each time. check: a twentieth as many, and always the same.
 SLOW = [HealthCheck.too_slow, HealthCheck.data_too_large]
 settings.register_profile(
-    "check", deadline=None, max_examples=100, print_blob=True, suppress_health_check=SLOW
+    "soak",
+    deadline=None,
+    max_examples=2_000,
+    print_blob=True,
+    suppress_health_check=SLOW,
+    derandomize=False,  # Hypothesis would switch it on where the variable CI is set
 )
-settings.register_profile("soak", settings.get_profile("check"), max_examples=2_000)
+settings.register_profile(
+    "check", settings.get_profile("soak"), max_examples=100, derandomize=True, database=None
+)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -41,7 +49,12 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     # Whitenoise warns of a folder that is not there, and here a warning is an error.
     (ROOT / "var" / "static").mkdir(parents=True, exist_ok=True)
-    settings.load_profile("soak" if config.option.markexpr.startswith("soak") else "check")
+    is_soak = config.option.markexpr.startswith("soak")
+    settings.load_profile("soak" if is_soak else "check")
+    if not is_soak:
+        # Hypothesis mixes in the literals of all modules that are imported so far, so the examples
+        # would depend on the tests that ran before. It has no setting for that.
+        providers._get_local_constants = lambda: providers._local_constants
     # Simulations make many objects and hardly a circle: Python would look for some all the time.
     gc.set_threshold(50_000, 20, 20)
 
