@@ -220,6 +220,7 @@ def test_the_numbers_in_a_preset_s_text_are_those_of_its_run(slug, name):
     assert {int(number) for number in MESSAGES.findall(text)} <= sent, text
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("slug", "name"), PRESETS)
 def test_golden(slug, name, golden):
     run = preset_run(slug, name)

@@ -59,7 +59,7 @@ def url(tmp_path: Path) -> Iterator[str]:
     assert not COMPLAINT.search(log), log
 
 
-@pytest.mark.smoke
+@pytest.mark.core
 @pytest.mark.timeout(2 * FIRST_START_S)
 def test_it_serves_pages_runs_pictures_searches_and_classes(url: str):
     assert_serves_stage_editor_and_tour(url)

@@ -16,7 +16,7 @@ from tests.released.corrections import CORRECTED, UNRELEASED
 from tests.released.keeping import Entries, canonical, load
 from tests.support.random_scenarios import Occurring, edited, makers
 
-pytestmark = pytest.mark.smoke
+pytestmark = pytest.mark.core
 
 SENTENCES = {"why", "rule", "reason"}  # keys of an event
 RUNS = load("runs.json")

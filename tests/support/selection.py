@@ -1,7 +1,9 @@
 """A pytest plugin that chooses the tests to run.
 
-Without a path, `-k` or `--protocol`, these are the short tests, which need only Python. With only
-`--golden`, they are those that write goldens. Most markers follow from a test's fixtures.
+Without arguments or with folders, these are the short tests, which need only Python. `--slow` adds
+the others. A file, `-k`, `-m` and `--protocol` give all that they name. In place of the short
+tests, `--golden` gives those that write goldens, and `--core-and-changed` those of
+`./dev check`. Most markers follow from a test's fixtures.
 """
 
 from collections import defaultdict
@@ -9,30 +11,70 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from xdist.workermanage import WorkerController
 
-PACKAGES = Path(__file__).parents[2].glob("protocols/library/[!_]*/__init__.py")
+from tests.support.changed_files import changed_files
+from tests.support.first_check import Choice, choose, protocol_of_test_file, read_texts
+
+ROOT = Path(__file__).parents[2]
+PACKAGES = ROOT.glob("protocols/library/[!_]*/__init__.py")
 SLUGS = frozenset(path.parent.name.replace("_", "-") for path in PACKAGES)
 """from the folders, because `protocols.catalogue()` loads every protocol"""
-LIBRARY_TESTS = Path(__file__).parents[1] / "library"
+BROWSER_TESTS = ROOT / "tests" / "browser"
 SERVER_FIXTURES = {"browser", "shared_site", "own_site", "postgres_server", "redis"}
 SLOW_FIXTURES = {"statics", "published", "scale", "dejavu"}
 WITH_PUBLISHING_S = 600
 """for a test of the published folder: any of them may be the first, and wait for its build"""
 SWEEP_MIN_PROTOCOLS = 10
 """A test with fewer has chosen its examples on purpose."""
+CHANGED = pytest.StashKey[list[str]]()
+CHOICE = pytest.StashKey[Choice]()
+NAMED_IN_FULL = pytest.StashKey[list[Path]]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--protocol", choices=sorted(SLUGS), metavar="SLUG", help="only the tests of this protocol"
     )
+    parser.addoption("--slow", action="store_true", help="also the slow tests and those of servers")
+    parser.addoption(
+        "--core-and-changed", action="store_true", help="only the tests of ./dev check"
+    )
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.stash[NAMED_IN_FULL] = named_in_full(config)
+    if config.option.core_and_changed:
+        is_worker = hasattr(config, "workerinput")
+        changed = config.workerinput["changed"] if is_worker else changed_files(ROOT)
+        config.stash[CHANGED] = changed
+        config.stash[CHOICE] = choose(changed, read_texts(ROOT))
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node: WorkerController) -> None:
+    """Give all processes the same changes, also if somebody saves a file while they start."""
+    node.workerinput["changed"] = node.config.stash.get(CHANGED, [])
+
+
+def named_in_full(config: pytest.Config) -> list[Path]:
+    """List the arguments whose slow tests run too: files, and the browser's, which are all slow."""
+    paths = []
+    for argument in config.option.file_or_dir:
+        path = (config.invocation_params.dir / argument.partition("::")[0]).resolve()
+        if path.is_file() or path.is_relative_to(BROWSER_TESTS.resolve()):
+            paths.append(path)
+    return paths
+
+
+@cache
+def name_of(path: Path) -> str:
+    return path.relative_to(ROOT).as_posix() if path.is_relative_to(ROOT) else path.as_posix()
 
 
 @cache
 def protocol_of_file(path: Path) -> str | None:
-    """For tests/library/test_NAME*.py."""
-    name = f"{path.stem.replace('_', '-')}-" if path.parent == LIBRARY_TESTS else ""
-    return max((slug for slug in SLUGS if name.startswith(f"test-{slug}-")), key=len, default=None)
+    return protocol_of_test_file(name_of(path), SLUGS)
 
 
 def slug_of(item: pytest.Function) -> str | None:
@@ -75,19 +117,44 @@ def add_markers(items: list[pytest.Function]) -> None:
         item.add_marker(pytest.mark.xdist_group(slug_of(item) or item.module.__name__))
 
 
+def is_short(item: pytest.Function) -> bool:
+    """Tell whether the test is quick and needs only Python. Goldens and the core count as short."""
+    marks = {mark.name for mark in item.iter_markers()}
+    return "core" in marks or "golden" in item.fixturenames or not marks & {"slow", "real_server"}
+
+
+def is_in_first_check(item: pytest.Function, choice: Choice) -> bool:
+    name, slug = name_of(item.path), slug_of(item)
+    is_of_other_protocol = slug in SLUGS and slug not in choice.protocols
+    if item.get_closest_marker("core"):
+        return True
+    if name in choice.protocol_files and not is_of_other_protocol:
+        return is_short(item)
+    return name in choice.whole_files and is_short(item)
+
+
+def asks_for_slow_tests(config: pytest.Config) -> bool:
+    return bool(config.option.slow or config.option.keyword or config.option.markexpr != "not soak")
+
+
 def is_chosen(item: pytest.Function, config: pytest.Config) -> bool:
+    if config.option.core_and_changed:
+        return is_in_first_check(item, config.stash[CHOICE])
     if slug := config.option.protocol:
         return slug in (slug_of(item), protocol_of_file(item.path))
-    if config.option.file_or_dir or config.option.keyword or config.option.markexpr != "not soak":
+    if asks_for_slow_tests(config):
         return True
-    if config.option.golden or "golden" in item.fixturenames:
+    if any(item.path.resolve().is_relative_to(path) for path in config.stash[NAMED_IN_FULL]):
+        return True
+    if config.option.golden:
         return "golden" in item.fixturenames
-    marks = {mark.name for mark in item.iter_markers()}
-    return "smoke" in marks or not marks & {"slow", "real_server"}
+    return is_short(item)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Importing the test files of all other protocols would take seconds."""
+    """Skip the files of which no test would run. Importing them all takes many seconds."""
+    if config.option.core_and_changed and collection_path.match("test_*.py"):
+        return None if name_of(collection_path) in config.stash[CHOICE].files else True
     slug = config.option.protocol
     return True if slug and protocol_of_file(collection_path) not in (None, slug) else None
 
@@ -98,3 +165,17 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
     chosen = {item for item in items if is_chosen(item, config)}
     config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
     items[:] = [item for item in items if item in chosen]
+
+
+def pytest_terminal_summary(
+    terminalreporter: pytest.TerminalReporter, config: pytest.Config
+) -> None:
+    """Say what was chosen, where the command does not show it."""
+    option = config.option
+    has_folder = len(option.file_or_dir) > len(config.stash[NAMED_IN_FULL])
+    if option.core_and_changed:
+        files = len(config.stash[CHANGED])
+        protocols = ", ".join(sorted(config.stash[CHOICE].protocols)) or "none"
+        terminalreporter.line(f"Changed files: {files}. Protocols that they affect: {protocols}.")
+    elif has_folder and not (option.protocol or option.golden or asks_for_slow_tests(config)):
+        terminalreporter.line("A folder gives its short tests. Add --slow for the others.")

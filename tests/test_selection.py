@@ -1,0 +1,257 @@
+"""Which tests `./dev check` and `./dev test` choose."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+import protocols
+from scripts.local_servers import program
+from tests.support.changed_files import changed_files
+from tests.support.changed_scripts import concerns_scripts
+from tests.support.first_check import CORE_FOLDERS, TESTS_OF_OTHER_FILES, choose
+from tests.support.installed import run
+from tests.support.selection import is_in_first_check
+from tests.support.serving import ROOT
+
+TREE = {
+    "protocols/services/quorums.py": "",
+    "protocols/services/raft_core.py": "from protocols.services import (\n    quorums,\n)",
+    "protocols/library/_shared/lies.py": "from .values import other",
+    "protocols/library/raft/rules.py": "from protocols.services.raft_core import Server",
+    "protocols/library/raft_kv/rules.py": "from .._shared import lies",
+    "protocols/library/bully/rules.py": "",
+    "tests/kernel/test_run.py": "",
+    "tests/library/test_raft.py": "",
+    "tests/library/test_raft_against_etcd.py": "",
+    "tests/library/test_raft_kv.py": 'beside = "raft"',
+    "tests/library/test_lies.py": 'link = "raft/?n=3"',
+    "tests/library/test_bugs.py": "golden(name, text)",
+    "tests/library/test_bully.py": "",
+    "tests/library/test_goldens.py": "@pytest.mark.core\ndef test_presets(): ...",
+    "tests/pictures/test_svg.py": "from tests.support.shapes import box",
+    "tests/playground/test_server.py": "",
+    "tests/playground/features/rooms/test_votes.py": "from protocols.teaching import cells",
+    "tests/playground/features/rooms/live/test_cache.py": "",
+    "tests/tools/diagram/test_answers.py": "",
+    "tests/test_docs.py": "",
+}
+CORE = {"tests/kernel/test_run.py", "tests/library/test_goldens.py"}
+
+
+def added_by(changed: str) -> set[str]:
+    return {Path(name).stem for name in choose([changed], TREE).files - CORE}
+
+
+def test_without_a_change_only_the_core_is_imported():
+    assert choose([], TREE).files == CORE
+
+
+def test_a_protocol_brings_its_own_files_those_that_name_it_and_its_goldens():
+    added = added_by("protocols/library/raft/rules.py")
+    assert added == {"test_raft", "test_raft_against_etcd", "test_lies", "test_bugs"}
+
+
+@pytest.mark.parametrize(
+    ("changed", "slugs"),
+    [
+        ("protocols/services/raft_core.py", {"raft"}),
+        ("protocols/services/quorums.py", {"raft"}),
+        ("protocols/library/_shared/values.py", {"raft-kv"}),
+    ],
+)
+def test_shared_code_affects_the_protocols_that_use_it_even_indirectly(changed, slugs):
+    assert choose([changed], TREE).protocols == slugs
+
+
+@pytest.mark.parametrize(
+    ("changed", "added"),
+    [
+        ("protocols/pictures/svg.py", {"test_svg"}),
+        ("protocols/tools/__init__.py", {"test_answers"}),
+        ("playground/features/rooms/live/cache.py", {"test_cache"}),
+        ("playground/features/rooms/storage/votes.py", {"test_votes"}),
+        ("playground/settings.py", {"test_server"}),
+        ("protocols/teaching/cells.py", {"test_votes"}),
+        ("tests/support/shapes.py", {"test_svg"}),
+        ("tests/pictures/conftest.py", {"test_svg"}),
+        ("tests/library/test_bully.py", {"test_bully"}),
+        ("docs/teaching.md", {"test_docs"}),
+        ("tests/library/test_deleted.py", set()),
+        ("protocols/library/deleted/rules.py", set()),
+        ("protocols/run.py", set()),
+        ("LICENSE", set()),
+    ],
+)
+def test_a_file_brings_the_tests_that_mirror_or_import_it(changed: str, added: set[str]):
+    assert added_by(changed) == added
+
+
+def test_the_javascript_tests_run_after_a_change_of_what_they_read():
+    read = ["static/js/store.js", "tests/js/screens.mjs", "tests/golden/wire.json", "package.json"]
+    others = ["protocols/run.py", "README.md", "tests/golden/cards.txt", "static/bundles/a.js"]
+    assert list(filter(concerns_scripts, read + others)) == read
+
+
+def test_the_places_that_the_choice_names_exist():
+    places = [*CORE_FOLDERS, *TESTS_OF_OTHER_FILES, *TESTS_OF_OTHER_FILES.values()]
+    assert [place for place in places if not (ROOT / place).exists()] == []
+
+
+def stand_in(name: str, slug: str | None, *marks: str) -> SimpleNamespace:
+    """Make as much of a collected test as the selection reads."""
+    return SimpleNamespace(
+        path=ROOT / name,
+        callspec=SimpleNamespace(params={"slug": slug}),
+        fixturenames=[],
+        get_closest_marker=lambda mark: mark in marks,
+        iter_markers=lambda: [SimpleNamespace(name=mark) for mark in marks],
+    )
+
+
+@pytest.mark.parametrize(
+    ("test", "runs"),
+    [
+        (stand_in("tests/library/test_raft.py", None), True),
+        (stand_in("tests/library/test_raft.py", None, "slow"), False),
+        (stand_in("tests/library/test_lies.py", "raft"), True),
+        (stand_in("tests/library/test_lies.py", "bully"), False),
+        (stand_in("tests/library/test_goldens.py", "bully", "core", "slow"), True),
+        (stand_in("tests/library/test_goldens.py", None), False),
+        (stand_in("tests/kernel/test_run.py", "bully"), True),
+        (stand_in("tests/kernel/test_run.py", None, "real_server"), False),
+    ],
+)
+def test_of_a_chosen_file_only_the_short_tests_that_the_change_concerns_run(test, runs: bool):
+    assert is_in_first_check(test, choose(["protocols/library/raft/rules.py"], TREE)) == runs
+
+
+# --- What git says -----------------------------------------------------------------------------
+
+
+def git(folder: Path, *arguments: str) -> None:
+    author = ("-c", "user.name=Test", "-c", "user.email=test@example.org")
+    run(program("git"), *author, "-c", "commit.gpgsign=false", *arguments, cwd=folder)
+
+
+def commit(folder: Path, *names: str) -> None:
+    for name in names:
+        (folder / name).write_text(name, "utf-8")
+    git(folder, "add", "--all")
+    git(folder, "commit", "--message", "Add files")
+
+
+@pytest.fixture
+def repository(tmp_path: Path) -> Path:
+    """A repository without an upstream branch."""
+    git(tmp_path, "init", "origin")
+    commit(tmp_path / "origin", "edited", "deleted", "moved", "kept")
+    return tmp_path / "origin"
+
+
+@pytest.mark.slow
+def test_edited_new_deleted_and_renamed_files_are_changed(repository: Path):
+    for name in ("edited", "new ü", "ignored"):
+        (repository / name).write_text("other", "utf-8")
+    (repository / ".gitignore").write_text("*ignore*", "utf-8")
+    (repository / "deleted").unlink()
+    git(repository, "mv", "moved", "renamed")
+    assert changed_files(repository) == ["deleted", "edited", "moved", "new ü", "renamed"]
+
+
+@pytest.mark.slow
+def test_own_commits_are_changes_and_those_of_the_upstream_branch_are_not(repository: Path):
+    clone = repository.with_name("clone")
+    git(repository, "clone", ".", str(clone))
+    assert changed_files(clone) == []
+    commit(clone, "mine")
+    commit(repository, "theirs")
+    git(clone, "fetch")
+    assert changed_files(clone) == ["mine"]
+
+
+@pytest.mark.slow
+def test_a_download_inside_another_repository_has_no_changes(repository: Path):
+    (repository / "parley").mkdir()
+    (repository / "parley/dev").touch()
+    assert changed_files(repository / "parley") == []
+
+
+def test_without_git_nothing_has_changed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    (tmp_path / ".git").mkdir()
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert changed_files(tmp_path) == []
+
+
+# --- What pytest collects ----------------------------------------------------------------------
+
+
+def collected(*arguments: str, **environment: str) -> str:
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-q", *arguments]
+    return subprocess.check_output(command, cwd=ROOT, env=os.environ | environment, text=True)
+
+
+@pytest.mark.slow
+def test_the_core_has_the_scenarios_of_every_protocol_and_a_real_server(tmp_path: Path):
+    tests = collected("--core-and-changed", PATH=str(tmp_path))  # without git
+    for slug in protocols.catalogue():
+        assert f"test_golden[{slug}-" in tests
+        assert f"test_runs_keep_their_events[{slug}]" in tests
+    assert tests.count("tests/playground/test_runserver.py::") == 1
+    assert "tests/library/test_raft.py" not in tests
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("line", "has_slow_tests"),
+    [
+        ("tests/tools/history", False),
+        ("tests/tools/history --slow", True),
+        ("tests/tools/history -k refutes", True),
+        ("tests/tools/history/test_against_brute_force.py", True),
+    ],
+)
+def test_a_folder_gives_only_its_short_tests(line: str, has_slow_tests: bool):
+    output = collected(*line.split())
+    assert ("::test_no_argument_refutes" in output) == has_slow_tests
+    assert ("Add --slow" in output) != has_slow_tests
+
+
+@pytest.mark.slow
+def test_the_folder_of_the_browser_gives_its_tests_although_none_is_short():
+    assert "test_zoom.py::" in collected("tests/browser", "--ignore-glob=*/test_[!z]*.py")
+
+
+# --- Chance ------------------------------------------------------------------------------------
+
+
+def drawn_texts() -> list[str]:
+    texts = []
+
+    @settings(max_examples=300)
+    @given(st.text())
+    def collect(text: str) -> None:
+        texts.append(text)
+
+    collect()
+    return texts
+
+
+@pytest.mark.slow
+def test_examples_are_the_same_whatever_was_imported(tmp_path: Path, monkeypatch):
+    before = drawn_texts()
+    words = [f"word {number}" for number in range(500)]
+    (tmp_path / "many_words.py").write_text(f"WORDS = {words}", "utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    __import__("many_words")
+    assert drawn_texts() == before
+
+
+def test_only_the_soak_draws_new_examples():
+    check, soak = map(settings.get_profile, ("check", "soak"))
+    assert (check.derandomize, check.database, soak.derandomize) == (True, None, False)
