@@ -139,3 +139,23 @@ def test_a_class_sees_a_named_lie_once_the_host_shows_what_happens(profile: Prof
     expect(phone.page.locator('.dg-arrow[data-lie="true"]')).to_have_count(0)
     host.page.get_by_role("button", name="Show what happens").click()
     expect(phone.page.locator("#situation")).to_contain_text("Sites 1 and 3 have aborted")
+
+
+def test_only_the_hosts_break_pauses_the_class(profile: Profile):
+    lesson = begin(profile, "Two-phase commit")
+    host, explorer, phone = lesson.host, lesson.phone(), lesson.phone()
+    host.page.locator("#speed").select_option("4")
+    host.page.locator("#play").click()
+    explorer.page.get_by_role("button", name="Explore").click()
+    explorer.switch("c").dispatch_event("click")
+    explorer.page.locator("#usual-request").click()
+    expect(explorer.page.locator("#situation")).to_contain_text("Broken")
+    expect(explorer.page.locator("#place")).to_contain_text("paused")
+    for follower in (host, phone):
+        expect(follower.page.locator("#place")).not_to_contain_text("paused")
+
+    host.switch("c").click()
+    host.page.get_by_role("button", name="Show what happens").click()
+    for follower in (host, phone):
+        expect(follower.page.locator("#situation")).to_contain_text("Broken")
+        expect(follower.page.locator("#place")).to_contain_text("paused")
