@@ -156,7 +156,8 @@ class Run:
         lifelines, `views`, what it changes in the state views, `recalls`, the event that its reason
         refers to, `between`, the events that contradict each other in a violation, and `unjudged`,
         the properties that have nothing to judge. `fitting_lie`, `could_lie`, `honest_label` and
-        `presses` are about named lies. None of it depends on later events.
+        `presses` are about named lies. `instead` says what an honest node would send in place of
+        any lie, and `quorum` whom a deciding step has counted. None of it depends on later events.
 
         Raises ProtocolBug where the protocol fails to say what a node is or waits for, or how
         to label a message or a step.

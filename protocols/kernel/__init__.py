@@ -1,7 +1,7 @@
 """What a protocol file may use. The other modules of the kernel are internal."""
 
 from protocols.kernel.authoring.challenge import Challenge, Level
-from protocols.kernel.authoring.diagram import Phase, Step, message_phase, step_label
+from protocols.kernel.authoring.diagram import Phase, Step, message_phase, step_label, step_quorum
 from protocols.kernel.authoring.display import display_of
 from protocols.kernel.authoring.epochs import InEpochs
 from protocols.kernel.authoring.evidence import evidence
@@ -15,7 +15,7 @@ from protocols.kernel.authoring.mutation import Mutation
 from protocols.kernel.authoring.named_lie import NoLie, lie_of
 from protocols.kernel.authoring.network_view import NetworkView, SentLie
 from protocols.kernel.authoring.node import Explanation, Node, Reason, buffered, durable, ghost
-from protocols.kernel.authoring.node_status import Lasting, Status, Waits
+from protocols.kernel.authoring.node_status import Lasting, Quorum, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
 from protocols.kernel.authoring.period import Period
 from protocols.kernel.authoring.preset import Accident, Action, Preset
@@ -85,6 +85,7 @@ __all__ = [
     "Preset",
     "Problem",
     "Protocol",
+    "Quorum",
     "Reason",
     "Recorder",
     "Repeating",
@@ -128,6 +129,7 @@ __all__ = [
     "started",
     "state_view",
     "step_label",
+    "step_quorum",
     "strategy",
     "switch",
     "timeout",

@@ -250,6 +250,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * How things stand from this event on. `stopped`: a mistake in the protocol's own method.
  *
  * A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
+ * `subjects` are the nodes, or `node.field`, that it sets against each other.
  * Where traitors have done no harm, `collusion` has interventions with which they do.
  * `find_harm` is a released key of `Run.beside`. The page reads that of the AccountLine.
  *
@@ -260,6 +261,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} [kind]
  * @property {string[]} [broken]
  * @property {number} [asked]
+ * @property {string[]} [subjects]
  * @property {boolean} [find_harm]
  * @property {string[]} [collusion]
  * @property {ViewStop} [stopped]
@@ -476,12 +478,22 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The nodes that a node has counted, how many it needs, and the label that says so.
+ *
+ * @typedef {object} Quorum
+ * @property {string[]} have
+ * @property {number} needed
+ * @property {string} text
+ */
+
+/**
  * What a node waits for, from whom, and since which tick.
  *
  * @typedef {object} Waiting
  * @property {string} what
  * @property {string[]} of
  * @property {number} since
+ * @property {Quorum} [quorum]
  */
 
 /**
@@ -527,6 +539,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `honest_label`: what the honest message's arrow would say. `could_lie`: the lie that would change
  * this honest message. `fitting_lie`: the lie for the node's status from now on, or empty; a
  * node that has lies repeats it when it becomes a traitor.
+ *
+ * `instead`: the words below the label of any lie, such as “instead of “done””. `quorum`: the one that
+ * decides this step.
  *
  * `instance`: the name of an instance of the algorithm, beside its first message.
  *
@@ -591,6 +606,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {ArrowLook} [arrow]
  * @property {WithheldMessage[]} [withheld]
  * @property {string} [honest_label]
+ * @property {string} [instead]
+ * @property {Quorum} [quorum]
  * @property {string} [could_lie]
  * @property {string} [fitting_lie]
  * @property {Presses[]} [presses]

@@ -26,7 +26,7 @@ BESIDE |= {
     "unjudged",
 }
 BESIDE |= {"situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt"}
-BESIDE |= {"fitting_lie", "could_lie", "honest_label", "presses", "untagged"}
+BESIDE |= {"fitting_lie", "could_lie", "honest_label", "presses", "untagged", "instead", "quorum"}
 CANONICAL = json.JSONEncoder(sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 

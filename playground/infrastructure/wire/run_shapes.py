@@ -36,12 +36,21 @@ CODES: tuple[str, ...] = ("Malformed", "NotEnabled", "LimitReached", "BadParamet
 """Every code of a refusal."""
 
 
+class Quorum(TypedDict):
+    """The nodes that a node has counted, how many it needs, and the label that says so."""
+
+    have: list[str]
+    needed: int
+    text: str
+
+
 class Waiting(TypedDict):
     """What a node waits for, from whom, and since which tick."""
 
     what: str
     of: list[str]
     since: int
+    quorum: NotRequired[Quorum]
 
 
 class Status(TypedDict):
@@ -114,6 +123,8 @@ WireEvent = TypedDict(
         "arrow": NotRequired[ArrowLook],
         "withheld": NotRequired[list[WithheldMessage]],
         "honest_label": NotRequired[str],
+        "instead": NotRequired[str],
+        "quorum": NotRequired[Quorum],
         "could_lie": NotRequired[str],
         "fitting_lie": NotRequired[str],
         "presses": NotRequired[list[Presses]],
@@ -156,6 +167,9 @@ message of another kind, or `follows` one as a further message; both are that me
 `honest_label`: what the honest message's arrow would say. `could_lie`: the lie that would change
 this honest message. `fitting_lie`: the lie for the node's status from now on, or empty; a
 node that has lies repeats it when it becomes a traitor.
+
+`instead`: the words below the label of any lie, such as “instead of “done””. `quorum`: the one that
+decides this step.
 
 `instance`: the name of an instance of the algorithm, beside its first message.
 

@@ -188,6 +188,7 @@ class Situation(TypedDict):
     """How things stand from this event on. `stopped`: a mistake in the protocol's own method.
 
     A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
+    `subjects` are the nodes, or `node.field`, that it sets against each other.
     Where traitors have done no harm, `collusion` has interventions with which they do.
     `find_harm` is a released key of `Run.beside`. The page reads that of the AccountLine.
     """
@@ -198,6 +199,7 @@ class Situation(TypedDict):
     kind: NotRequired[list[str]]
     broken: NotRequired[list[str]]
     asked: NotRequired[int]
+    subjects: NotRequired[list[str]]
     find_harm: NotRequired[bool]
     collusion: NotRequired[list[str]]
     stopped: NotRequired[ViewStop]

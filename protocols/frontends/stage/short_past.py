@@ -34,7 +34,7 @@ EDGE_TICKS: Final = 4
 EARLIER: Final = "earlier in the class"
 OF_ONE_EVENT: Final = frozenset(
     {"arrow", "note", "marks", "moment", "views", "countdown", "recalls", "between", "withheld"}
-    | {"loud", "could_lie", "honest_label"}
+    | {"loud", "could_lie", "honest_label", "instead", "quorum"}
 )
 """annotations that say nothing about later events. Any other holds until the next one of its key"""
 LASTING: Final = ("node-", "network-", "clock-", "property-violated")

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from types import ModuleType
 from typing import Any, Final, TypeVar
 
-from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases
+from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases, DeclaredQuorums
 from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.formula import Formula
 from protocols.kernel.authoring.free_play import FreePlay, UsualRequest
@@ -26,6 +26,7 @@ OF_PROTOCOL: Final = (
     DeclaredSituation,
     DeclaredPhases,
     DeclaredLabels,
+    DeclaredQuorums,
     DeclaredEvidence,
     TryThis,
     NamedLie,

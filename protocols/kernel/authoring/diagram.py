@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from protocols.kernel.authoring.message import Message, Sending
+from protocols.kernel.authoring.node_status import Quorum
 from protocols.kernel.authoring.state_view import Cell
 
 
@@ -57,6 +58,12 @@ class DeclaredLabels(NamedTuple):
     label_of: Callable[[Any, Step], str | Cell | None]
 
 
+class DeclaredQuorums(NamedTuple):
+    """What `@step_quorum` declares."""
+
+    quorum_of: Callable[[Any, Step], Quorum | None]
+
+
 def message_phase(phase_of: Callable[[Any, Any, Sending], Phase | None]) -> DeclaredPhases:
     """`def f(self, message, sending)` returns the Phase of a message.
 
@@ -78,3 +85,13 @@ def step_label(label_of: Callable[[Any, Step], str | Cell | None]) -> DeclaredLa
     - None: a timer, request or random choice keeps its name, and another step has no mark.
     """
     return DeclaredLabels(label_of)
+
+
+def step_quorum(quorum_of: Callable[[Any, Step], Quorum | None]) -> DeclaredQuorums:
+    """Declares which steps a quorum decides: `def f(self, step)` returns that Quorum, or None.
+
+    It gets each Step that changes a field. The diagram writes “3 votes needed: S2, S4, S5” at the
+    step if that explains a problem, or if the user selects it. Return what the rules really count,
+    also with a deliberate bug. For a quorum that is not complete yet, see Waits.
+    """
+    return DeclaredQuorums(quorum_of)

@@ -2,18 +2,33 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from enum import StrEnum
 from typing import NamedTuple
+
+
+class Quorum(NamedTuple):
+    """The ids of the nodes that a node has counted, and how many it needs.
+
+    `noun` says in the plural what it counts, such as “votes”. `have` includes the node itself if
+    the protocol counts it.
+    """
+
+    noun: str
+    have: Collection[str]
+    needed: int
 
 
 class Waits(NamedTuple):
     """What a node waits for, with the numbers (“1 more of 3 votes”), and from which nodes.
 
-    It counts as the same wait while only the numbers in `what` change.
+    It counts as the same wait while only the numbers in `what` change. If the node waits for a
+    `quorum`, the diagram shows whom it has while the system cannot go on.
     """
 
     what: str
     of: tuple[str, ...] = ()
+    quorum: Quorum | None = None
 
 
 class Lasting(StrEnum):

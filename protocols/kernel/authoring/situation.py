@@ -33,12 +33,16 @@ class Problem(NamedTuple):
     repairs or removes these. `kind` is any name that tells problems with the same word apart, so
     that a fault which would lead to another one is not blamed. A tuple adds what the sentence
     claims, such as its nodes: a replay must show at least `("cannot rejoin", "s2")`.
+
+    `subjects` names the sides of a harm, as in a Violation: ids of nodes, or `node.field`. The
+    diagram marks the steps that last changed these.
     """
 
     word: Word
     sentence: str = ""
     way_out: WayOut | None = None
     kind: str | tuple[str, ...] = ""
+    subjects: tuple[str, ...] = ()
 
 
 Describe = Callable[[Any, Any], str | Problem | None]

@@ -11,7 +11,7 @@ from types import ModuleType
 from typing import Any, Final, TypeGuard
 
 from protocols.kernel.authoring.declarations import OF_PROTOCOL, declared_in
-from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases
+from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases, DeclaredQuorums
 from protocols.kernel.authoring.evidence import DeclaredEvidence
 from protocols.kernel.authoring.free_play import (
     FreePlay,
@@ -64,7 +64,7 @@ def _misplaced(
     in_protocols = [value for one in kinds for value in vars(one).values()]
     in_protocols += [usual for one in protocols for usual in usual_requests_of(one)]
     in_protocols += [found for one in protocols for found in tries_of(one)]
-    single = (DeclaredSituation, DeclaredPhases, DeclaredLabels, DeclaredEvidence)
+    single = (DeclaredSituation, DeclaredPhases, DeclaredLabels, DeclaredQuorums, DeclaredEvidence)
     in_protocols += [declared_in(one, kind) for one in protocols for kind in single]
     in_roles = [value for one in roles for value in vars(one).values()]
     for owner in (*modules, *classes):

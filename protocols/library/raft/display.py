@@ -16,6 +16,7 @@ from protocols.kernel import (
     Message,
     Period,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -28,6 +29,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
 from protocols.services.raft_diagram import election_phase, server_label
@@ -99,6 +101,22 @@ def labels(protocol: Raft, step: Step) -> str | Cell | None:
     return server_label(step)
 
 
+@step_quorum
+def quorums(protocol: Raft, step: Step) -> Quorum | None:
+    """A majority elects a leader, and commits an entry by storing it."""
+    was, me = step.before, step.after
+    if me.role != LEADER:
+        return None
+    if was.role != LEADER:
+        return Quorum("votes", me.votes, protocol.majority)
+    return _copies(me, me.commit) if me.commit > was.commit else None
+
+
+def _copies(leader: Server, index: int) -> Quorum:
+    followers = [other for other, held in leader.match_index.items() if held >= index]
+    return Quorum("copies", [leader.id, *followers], leader.protocol.majority)
+
+
 @display_of(Server).shown_as
 def server_shown_as(me: Server) -> Status:
     """The role and the term; the bar of a candidate counts its votes."""
@@ -117,10 +135,12 @@ def server_waits_for(me: Server) -> Waits | None:
     if me.role == CANDIDATE:
         left = me.protocol.majority - len(me.votes)
         silent = tuple(other for other in me.others if other not in me.votes)
-        return Waits(f"{left} more of {me.protocol.majority} required votes", silent)
+        votes = Quorum("votes", me.votes, me.protocol.majority)
+        return Waits(f"{left} more of {me.protocol.majority} required votes", silent, votes)
     if me.role == LEADER and me.commit < len(me.log):
         lacking = tuple(o for o, held in me.match_index.items() if held < len(me.log))
-        return Waits(f"confirmation of the entry at log index {len(me.log)}", lacking)
+        copies = _copies(me, len(me.log))
+        return Waits(f"confirmation of the entry at log index {len(me.log)}", lacking, copies)
     if me.leader is None or me.role == LEADER:
         return None
     return Waits("the next message of the leader", (me.leader,))

@@ -43,6 +43,7 @@ from protocols.story.readers.moments import EventMoments, is_by_user, present_fa
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.premises import Premises, PremisesAhead, Unjudged
 from protocols.story.readers.quiet import QuietTicks
+from protocols.story.readers.quorums import quorum_json
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
 from protocols.story.readers.situation import SituationReader
@@ -50,6 +51,7 @@ from protocols.story.readers.step_labels import HANDLED, StepLabels
 from protocols.story.readers.steps import handled_message, held_by, step_of
 from protocols.story.readers.tries import Tries
 from protocols.story.readers.view_changes import ViewChanges
+from protocols.story.words.labels import NOT_SENT_IF_HONEST, instead_of
 from protocols.views.default_view import views_of
 from protocols.views.palette import Palette
 from protocols.views.past import ROUTINE, Past, Replay
@@ -292,6 +294,7 @@ class _Reader:
         news = self._changes(event)
         if before is not None:
             news |= self._labels.read(self._past, before, event, number)
+            news |= self._labels.quorum(self._past, before, event)
         if event.countdown:
             news["countdown"] = _countdown(*event.countdown)
         if kind == "message-delivered":
@@ -301,7 +304,7 @@ class _Reader:
             news["arrow"] = self._arrow(original)
         elif kind in ("message-sent", "message-withheld"):
             news["arrow"] = self._arrow(event)
-            news |= self._of_lie(event) if self._lies else {}
+            news |= self._of_lie(event, news["arrow"]["label"])
         elif kind == "property-violated":
             news["between"] = contradicting(self._past.machine, events, number)
         if self._past.twins:
@@ -315,15 +318,21 @@ class _Reader:
             self._add_views(news, events, number, omits=omits)
         return self._completed(news, events, number, step)
 
-    def _of_lie(self, event: Event) -> Shown:
-        """Of a named lie the label of the honest message; of an honest message a possible lie."""
-        assert self._lies
-        if not (event.body and lie_named(event)) or event.honest is NO_MESSAGE:
-            return self._lies.of_message(event)
+    def _of_lie(self, event: Event, label: str) -> Shown:
+        """Says of a lie what an honest node would have sent, and of another message a possible lie.
+
+        Only a named lie has an `honest_label`.
+        """
+        said, honest = event.body, event.honest
+        if said is None or honest is None:
+            return self._lies.of_message(event) if self._lies else {}
+        if honest is NO_MESSAGE:
+            return {"instead": NOT_SENT_IF_HONEST}
         cause = handled_message(event, self._delivery)
         sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
-        assert event.honest
-        return {"honest_label": str(event.honest.drawn_as(sending).label or event.honest.kind)}
+        honest_label = str(honest.drawn_as(sending).label or honest.kind)
+        news = {"instead": instead_of(said, honest, label or said.kind, honest_label)}
+        return news | {"honest_label": honest_label} if lie_named(event) else news
 
     def _completed(
         self, news: Shown, events: Sequence[Event], number: int, step: Step | None
@@ -472,7 +481,7 @@ class _Reader:
             return {}
         new = self._now[node] = {
             "stated": stated,
-            "waits": _waiting(past.waits, old["waits"], now),
+            "waits": _waiting(past.waits, old["waits"], now, past.titles),
             "status": _status(past.statuses[node], old["status"], now, past.palette),
         }
         return {key: new[key] for key in NOTHING if new[key] != old[key]}
@@ -553,13 +562,18 @@ def _marks(
         yield {"seq": seq, **look, **words, "broken": cell.broken}
 
 
-def _waiting(found: Waits | None, old: Shown | None, now: int) -> Shown | None:
+def _waiting(
+    found: Waits | None, old: Shown | None, now: int, titles: Mapping[str, str]
+) -> Shown | None:
     """The wait as JSON; it is the same wait while only the numbers in its text change."""
     if found is None:
         return None
     goes_on = old is not None and shape_of(DIGITS, old["what"]) == shape_of(DIGITS, found.what)
     since = old["since"] if old is not None and goes_on else now
-    return {"what": found.what, "of": list(found.of), "since": since}
+    shown = {"what": found.what, "of": list(found.of), "since": since}
+    if found.quorum is None:
+        return shown
+    return shown | {"quorum": quorum_json(found.quorum, titles, is_awaited=True)}
 
 
 def _status(found: Status | None, old: Shown | None, now: int, palette: Palette) -> Shown | None:

@@ -317,7 +317,8 @@ class SituationReader:
         if isinstance(stated, str):
             return {"word": "", "text": str(stated), "way_out": None}
         assert self.question
-        return {
+        subjects = {"subjects": list(stated.subjects)} if stated.subjects else {}
+        return subjects | {
             "word": stated.word,
             "text": str(fitted(stated.sentence, word=stated.word)),
             "way_out": stated.way_out and way_out_json(stated.way_out),
@@ -366,6 +367,10 @@ def _checked(stated: object, protocol: Protocol) -> str | Problem | None:
         raise ValueError(f"the word of a Problem is {', '.join(WORDS)}, not {quoted(stated.word)}")
     if not (stated.sentence or stated.word == "Broken"):
         raise ValueError(f"a Problem with the word {stated.word} needs a sentence")
+    for subject in stated.subjects:
+        if str(subject).partition(".")[0] not in protocol.places:
+            allowed = 'ids of nodes, or "node.field", in a tuple'
+            raise ValueError(f"the subjects of a Problem are {allowed}, not {quoted(subject)}")
     if stated.way_out is not None:
         _check_way_out(stated.way_out, protocol)
     return stated

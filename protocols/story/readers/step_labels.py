@@ -6,7 +6,7 @@ from collections.abc import Hashable
 from typing import Any, Final
 
 from protocols.kernel.authoring.declarations import declared_in
-from protocols.kernel.authoring.diagram import DeclaredLabels, Step
+from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredQuorums, Step
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import State
 from protocols.kernel.authoring.state_view import FINAL, Cell, CellState
@@ -16,6 +16,7 @@ from protocols.kernel.common.values import freeze, text
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.simulation.event import Event, copied_node
 from protocols.story.facts.guesses import in_plural
+from protocols.story.readers.quorums import quorum_json
 from protocols.story.words.events import request_label
 from protocols.views.past import Past
 
@@ -29,12 +30,13 @@ class StepLabels:
 
     def __init__(self, protocol: type) -> None:
         self._declared = declared_in(protocol, DeclaredLabels)
+        self._quorums = declared_in(protocol, DeclaredQuorums)
         # One entry for each timer, and each kind of message on a channel: state, message, label.
         self._latest: dict[Hashable, tuple[State, Message | None, str | Cell | None]] = {}
 
     def concerns(self, event: Event) -> bool:
         """Whether the event can have words."""
-        if self._declared is None:
+        if self._declared is None and self._quorums is None:
             return event.kind in NAMED
         is_step = event.kind in NAMED or event.kind == "message-delivered" or bool(event.state)
         return is_step and event.kind != "node-crashed" and not (event.more and copied_node(event))
@@ -77,6 +79,15 @@ class StepLabels:
             raise TypeError(f"@step_label returns a text, a Cell or None, not {quoted(given)}")
         marks = {"marks": [_mark(past, said, number)]} if said.note else {}
         return marks | ({"note": ""} if is_named else {})
+
+    def quorum(self, past: Past, before: State, event: Event) -> dict[str, Any]:
+        """Finds the `quorum` that decides a step, if any. The arguments are those of `read`."""
+        if not (self._quorums and event.state):
+            return {}
+        found = self._quorums.quorum_of(past.machine.protocol, _step(past, before, event))
+        if found is None:
+            return {}
+        return {"quorum": quorum_json(found, past.titles, is_awaited=False)}
 
 
 def _step(past: Past, before: State, event: Event) -> Step:

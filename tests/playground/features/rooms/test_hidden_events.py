@@ -16,7 +16,7 @@ EDIT = "drop:0~2.Order"
 QUESTION = {"text": "What now?", "options": ["this", "that"], "made": "hand"}
 OBSERVED = {"text", "status", "waits", "recalls", "why", "rule", "reason", "withheld", "arrow"}
 OBSERVED |= {"views", "marks", "countdown", "instance", "note", "moment", "quiet", "loud"}
-OBSERVED |= {"fitting_lie", "could_lie", "honest_label"}
+OBSERVED |= {"fitting_lie", "could_lie", "honest_label", "instead", "quorum"}
 """the annotations that only describe their event"""
 
 
