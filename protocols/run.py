@@ -23,9 +23,12 @@ from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.annotations import Annotations
+from protocols.story.readers.journal import Shown
 from protocols.story.replay.replays import Checkpoint
 from protocols.story.report.account import RunAccount
 from protocols.story.report.run_report import report
+from protocols.story.short_version.dependencies import Window
+from protocols.story.short_version.short_version import ShortVersion, short_version
 from protocols.story.words.events import EventNarrator
 from protocols.views.view_state import ViewState
 
@@ -245,6 +248,10 @@ class Run:
         self._lines, self._ends = other._lines[:count], other._ends[:count]
         self._annotations.adopt(other._annotations, count)
 
+    def _window(self, start: int, stop: int) -> Window:
+        """Gives these events with their annotations, also if the run has forgotten them."""
+        return Window(self.machine, self.events, self.beside, start, stop)
+
     def _is_snapshot_due(self) -> bool:
         return len(self.events) >= self._snapshot_due
 
@@ -318,6 +325,24 @@ def account_of(run: Run, count: int) -> RunAccount:
             count += 1
         run.beside(count - 1)
     return run._account
+
+
+def short_version_at(run: Run, count: int) -> ShortVersion | None:
+    """Gives the short version of the harm that is shown after `count` events; None without one."""
+    if not count:
+        return None
+    began = account_of(run, count).harm_began(run.events[count - 1].at)
+    return short_version_of(run, began) if began and began.seq < count else None
+
+
+def short_version_of(run: Run, began: Shown) -> ShortVersion:
+    """Gives the short version of a harm that `RunAccount.harm_began` has found."""
+    known, key = run._account.short_versions, (began.at, began.seq)
+    if key not in known:
+        onset = run._account.harm_onset(began)
+        window = run._window(onset.first_event, onset.seq + 1)
+        known[key] = short_version(run.scenario, window, onset)
+    return known[key]
 
 
 def report_without_premises(run: Run) -> dict[str, Any]:

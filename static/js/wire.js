@@ -342,9 +342,29 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * What leads to the harm that begins after the event `seq`. All events are given by their seq.
+ *
+ * `harm` is the situation's word, then its first `broken` property or else its `kind`.
+ * `events` are those to draw, with the send and the end of each message; a run with a twin has
+ * none. `causes` has the number of each fault that causes the harm, with an event at which it
+ * acts. `sides` are the steps in conflict. `bug` is the step at which the deliberate bug acts, if
+ * that is certain. The steps in `quorums` get the label of their quorum.
+ *
+ * @typedef {object} ShortVersion
+ * @property {number} seq
+ * @property {string[]} harm
+ * @property {number[]} events
+ * @property {[number, number][]} causes
+ * @property {number[]} sides
+ * @property {number|null} bug
+ * @property {number[]} quorums
+ */
+
+/**
  * The account from this tick on: the first `keep` lines of the one before, and then `lines`.
  *
  * Each of the `causes` holds until a later change has another one with the same `asked`.
+ * `short` comes in the tick in which a harm begins, and holds while that harm is shown.
  *
  * @typedef {object} AccountChange
  * @property {number} tick
@@ -352,6 +372,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} keep
  * @property {AccountLine[]} lines
  * @property {Causes[]} causes
+ * @property {ShortVersion} [short]
  */
 
 /**

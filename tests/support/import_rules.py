@@ -19,7 +19,13 @@ SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
 VIEWS = ("protocols.graphics", "protocols.views", "protocols.views.layout")
 FACTS = (*SIMULATION, "protocols.story.facts")
 READERS = (*FACTS, *VIEWS, "protocols.story.readers")
-STORY = (*READERS, "protocols.story.words", "protocols.story.replay", "protocols.story.report")
+STORY = (
+    *READERS,
+    "protocols.story.words",
+    "protocols.story.replay",
+    "protocols.story.short_version",
+    "protocols.story.report",
+)
 SEARCH = (*SIMULATION, "protocols.search.counterexample")
 METHODS = (
     "protocols.search.exhaustive",
@@ -53,6 +59,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.story.words": FACTS,
     "protocols.story.readers": (*FACTS, *VIEWS, "protocols.story.words"),
     "protocols.story.replay": READERS,
+    "protocols.story.short_version": READERS,
     "protocols.story.report": STORY[:-1],
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,

@@ -276,10 +276,30 @@ class AccountLine(TypedDict):
     parts: NotRequired[list[str | int]]
 
 
+class ShortVersion(TypedDict):
+    """What leads to the harm that begins after the event `seq`. All events are given by their seq.
+
+    `harm` is the situation's word, then its first `broken` property or else its `kind`.
+    `events` are those to draw, with the send and the end of each message; a run with a twin has
+    none. `causes` has the number of each fault that causes the harm, with an event at which it
+    acts. `sides` are the steps in conflict. `bug` is the step at which the deliberate bug acts, if
+    that is certain. The steps in `quorums` get the label of their quorum.
+    """
+
+    seq: int
+    harm: list[str]
+    events: list[int]
+    causes: list[tuple[int, int]]
+    sides: list[int]
+    bug: int | None
+    quorums: list[int]
+
+
 class AccountChange(TypedDict):
     """The account from this tick on: the first `keep` lines of the one before, and then `lines`.
 
     Each of the `causes` holds until a later change has another one with the same `asked`.
+    `short` comes in the tick in which a harm begins, and holds while that harm is shown.
     """
 
     tick: int
@@ -287,6 +307,7 @@ class AccountChange(TypedDict):
     keep: int
     lines: list[AccountLine]
     causes: list[Causes]
+    short: NotRequired[ShortVersion]
 
 
 class AccountPart(TypedDict):

@@ -26,6 +26,7 @@ from protocols.run import Run, changed_interventions, count_after_tick, omit_lay
 from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 from protocols.story.report.run_report import counts, end, report_basis
+from protocols.story.short_version.dependencies import Window
 
 KEPT_EVENTS: Final = 256
 """events that stay at least"""
@@ -175,6 +176,14 @@ class RollingRun(Run):
         made._adopt(self, len(made.events))
         omit_layouts(made, LIVE_EVENTS_MAX)
         return made
+
+    def _window(self, start: int, stop: int) -> Window:
+        if start >= self.forgotten:
+            return super()._window(start, stop)
+        again = self.rewound(start)
+        again._snapshot_due = LIVE_EVENTS_MAX
+        again.extend(stop - len(again.events))
+        return Run._window(again, start, stop)
 
     @classmethod
     def _resumed_at(cls, source: RollingRun, scenario: Scenario, count: int) -> Self:

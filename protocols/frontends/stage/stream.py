@@ -17,7 +17,14 @@ from protocols.frontends.stage.rolling_run import FAR_SPACING, RollingRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
-from protocols.run import Run, account_of, annotations_of, count_after_tick, omit_layouts
+from protocols.run import (
+    Run,
+    account_of,
+    annotations_of,
+    count_after_tick,
+    omit_layouts,
+    short_version_of,
+)
 from protocols.story.report.account import is_full, line_json
 from protocols.story.report.protocol_json import header
 
@@ -107,7 +114,12 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
     last -= not is_whole
     if last < explained:
         return AccountProgress(None, explained, explaining=False)
-    part = account_of(run, sent).part(explained, last, max_events)
+    account = account_of(run, sent)
+    part = account.part(explained, last, max_events)
+    for change in part["changes"]:
+        began = account.harm_began(change["tick"]) if change["causes"] else None
+        if began and began.at == change["tick"]:
+            change["short"] = short_version_of(run, began)._asdict()
     return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
 
 

@@ -63,6 +63,11 @@ class ProblemKey(NamedTuple):
     kind: tuple[str, ...]
     broken: tuple[str, ...]
 
+    @property
+    def name(self) -> tuple[str, ...]:
+        """The word, and the property or else the kind. Further violations do not change it."""
+        return self.word, *(self.broken[:1] or self.kind)
+
     def is_among(self, others: Iterable[ProblemKey | None]) -> bool:
         """Whether one of them is this problem, perhaps at more nodes or with more violations."""
         return any(one and self._is_part_of(one) for one in others)

@@ -17,7 +17,7 @@ from typing import Any, Final, NamedTuple
 
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.simulation.live_run import LiveRun
-from protocols.story.facts.account import Account, Finding, Group
+from protocols.story.facts.account import BLOCKED, Account, Finding, Group
 from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import RunFault, Setting, incidents, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
@@ -27,6 +27,7 @@ from protocols.story.replay.finder import Finder
 from protocols.story.replay.history import Source
 from protocols.story.replay.replays import Replays, Snapshots, TurnOver, Variant
 from protocols.story.report.way_out import way_out
+from protocols.story.short_version.short_version import HarmOnset, ShortVersion
 from protocols.story.words.account import Line, group_lines, timing_line
 from protocols.story.words.causes import cause_line, causes_by_name
 from protocols.story.words.faults import REPAIR_LABELS
@@ -65,6 +66,7 @@ class RunAccount:
         self._closed: tuple[object, list[Line]] = (None, [])  # lines, after what they tell of
         self._changes: list[Told] = [NOTHING]
         self.told_until = -1
+        self.short_versions: dict[tuple[int, int], ShortVersion] = {}  # by their tick and event
 
     def adopt(self, other: RunAccount, tick: int) -> None:
         """Takes over what a run knows that has the same interventions before that tick."""
@@ -74,6 +76,9 @@ class RunAccount:
             self.landmarks.adopt(other.landmarks, tick)
             self._results = {key: one for key, one in other._results.items() if key[0] < tick}
             self._changes = [NOTHING, *(one for one in other._changes[1:] if one.tick < tick)]
+            self.short_versions = {
+                key: short for key, short in other.short_versions.items() if key[0] < tick
+            }
             self.told_until = max(min(other.told_until, tick - 1), -1)
 
     def facts(self, tick: int) -> Account:
@@ -95,6 +100,31 @@ class RunAccount:
         entries = (one for one in reversed(self._annotations.journal) if one.seq <= seq)
         shown = next(one for one in entries if isinstance(one, Shown))
         return self._causes(shown, self._ready(tick, inf).causes(shown, tick))
+
+    def harm_began(self, tick: int) -> Shown | None:
+        """Finds where the Broken, Lost or Inconsistent has begun that is shown after this tick.
+
+        A liveness property that a run has not reached by its end is no such harm.
+        """
+        journal = self._annotations.journal
+        found: Shown | None = None
+        for place in reversed(range(bisect_right(journal, tick, key=lambda entry: entry.at))):
+            if not isinstance(shown := journal[place], Shown):
+                continue
+            question = shown.question
+            if question is None or question.problem.word in BLOCKED or question.is_at_end:
+                break
+            if found and found.question and found.question.problem.name != question.problem.name:
+                break
+            found = shown
+        return found
+
+    def harm_onset(self, began: Shown) -> HarmOnset:
+        """Adds the causes, as the account names them at the end of that tick."""
+        assert began.question
+        finding = self._ready(began.at, inf).causes(self._shown_in(began.at)[-1], began.at)
+        causes = {place + 1: finding.faults[place] for place in _named(finding)}
+        return HarmOnset(began.seq, began.question.problem, causes)
 
     def part(self, first: int, last: int, max_events: int) -> Json:
         """The changes in these ticks, as far as replaying about `max_events` events gives."""
@@ -201,15 +231,18 @@ class RunAccount:
     def _causes(self, shown: Shown, finding: Finding) -> Json:
         assert shown.question
         scenario, word = self._live.scenario, shown.question.problem.word
-        named = range(len(finding.faults)) if finding.tried == "none" else finding.causes
         return {
             "asked": shown.question.asked,
             "tried": finding.tried,
-            "faults": [link_parts(finding.faults[one]) for one in named],
+            "faults": [link_parts(finding.faults[one]) for one in _named(finding)],
             "text": causes_by_name(scenario, finding, word),
             "parts": list(cause_line(scenario.protocol, finding, word)),
             "way_out": way_out(scenario.protocol, finding, word, shown.way_out),
         }
+
+
+def _named(finding: Finding) -> Iterable[int]:
+    return range(len(finding.faults)) if finding.tried == "none" else finding.causes
 
 
 def _tick(told: Told) -> int:

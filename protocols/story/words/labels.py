@@ -20,6 +20,8 @@ def instead_of(said: Message, honest: Message, said_label: str, honest_label: st
     If both arrows would have the same label, it names the false field: “term 9 instead of 3”.
     """
     if said_label != honest_label:
+        if said.kind == honest.kind:  # the arrow's own label names the kind
+            honest_label = honest_label.removeprefix(f"{honest.kind}: ")
         return f"instead of “{honest_label}”"
     if said.kind != honest.kind:
         return f"instead of “{honest.kind}”"

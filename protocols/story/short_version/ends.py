@@ -1,0 +1,162 @@
+"""The two ends of a short version: where its faults act, and the steps that are in conflict."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final, NamedTuple
+
+from protocols.kernel.authoring.mutation import MUTATION
+from protocols.kernel.authoring.node import Send, SetTimer, Toss
+from protocols.kernel.authoring.seat import Place
+from protocols.kernel.common.errors import Interrupted
+from protocols.kernel.execution.handler_step import run_handler
+from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.story.facts.faults import RunFault, Setting
+from protocols.story.short_version.dependencies import Dependencies, Link
+
+LIES_MAX: Final = 4
+"""of one traitor"""
+LOSSES_MAX: Final = 2
+"""of the messages that the network has lost at random"""
+FAR: Final = Link(float("inf"))
+
+
+class Harm(NamedTuple):
+    """The `sides` of a conflict, and the event of its violation if it has one."""
+
+    sides: tuple[int, ...]
+    violation: int | None
+
+
+def harm_of(graph: Dependencies, violated: str) -> Harm:
+    """Finds the harm with which the window ends. `violated` names its property, or is empty."""
+    window, events = graph.window, graph.events
+    last, violation = window.stop - 1, _violation(graph, violated)
+    sides: list[int | None] = []
+    if violation is None:
+        subjects = window.beside(last).get("situation", {}).get("subjects", ())
+        sides += [graph.last_change(*subject.split(".", 1)) for subject in subjects]
+    else:
+        last, news = violation, window.beside(violation)
+        marked = list(dict.fromkeys(mark["seq"] for mark in news.get("marks", ())))
+        sides += marked
+        if len(marked) < 2:
+            nodes = {events[seq].node for seq in marked}
+            between = [graph.named[name] for name in news["between"] if name in graph.named]
+            # A node that has not acted in this instance is no side of its conflict.
+            others = sorted(seq for seq in between if events[seq].at >= graph.instance_tick)
+            others = [seq for seq in others if events[seq].node not in nodes]
+            sides += others[-1:] if marked else others
+    found = {seq for seq in sides if seq is not None and events[seq].kind != "node-started"}
+    if len(found) < 2 and all(events[seq].at != events[last].at for seq in found):
+        changes = [seq for seq in graph.steps if seq <= last and events[seq].state]
+        found.update(seq for seq in changes[-1:] if events[seq].at == events[last].at)
+    return Harm(tuple(sorted(found)), violation)
+
+
+def _violation(graph: Dependencies, name: str) -> int | None:
+    for seq in reversed(range(graph.window.start, graph.window.stop)):
+        event = graph.events[seq]
+        if event.kind == "property-violated" and dict(event.more)["property"] == name:
+            return seq
+    return None
+
+
+def where_it_acts(
+    graph: Dependencies, scenario: Scenario, fault: RunFault, to_harm: Mapping[int, Link]
+) -> list[int]:
+    """Finds the events that show a fault: its messages, the step of a bug, or else its onset."""
+    if isinstance(fault, Setting):
+        if fault.key == MUTATION:
+            return _bug_step(graph, scenario, to_harm)
+        return _random_losses(graph, to_harm) if fault.key == "loss" else []
+    match fault.parts[0]:
+        case do.Traitor(node):
+            return _lies(graph, node, to_harm) or [fault.onset.event]
+        case do.Drop(name) | do.Delay(name) | do.Deliver(name):
+            return [graph.messages[name]] if name in graph.messages else []
+        case do.Copy(name):
+            return [seq for copy, seq in graph.messages.items() if copy.startswith(f"{name}*")]
+        case do.Lag():
+            return _slowed(graph, scenario, to_harm)
+        case _:
+            return [fault.onset.event]
+
+
+def _distance(graph: Dependencies, message: int, to_harm: Mapping[int, Link]) -> float:
+    return to_harm.get(graph.receiving_step.get(message, -1), FAR).distance
+
+
+def _lies(graph: Dependencies, node: str, to_harm: Mapping[int, Link]) -> list[int]:
+    """Finds the different lies that are nearest to the harm, and the first withheld message."""
+    events = graph.events
+    lies = [seq for seq in graph.messages.values() if events[seq].honest]
+    lies = [seq for seq in lies if events[seq].sender == node]
+    different: dict[tuple[str, str | None], int] = {}
+    for lie in sorted(lies, key=lambda seq: _distance(graph, seq, to_harm)):
+        if graph.receiving_step.get(lie) in to_harm:
+            different.setdefault((graph.look(lie)["label"], events[lie].receiver), lie)
+    withheld = [seq for seq in lies if events[seq].body is None]
+    return sorted([*list(different.values())[:LIES_MAX], *withheld[:1]]) or lies[:1]
+
+
+def _random_losses(graph: Dependencies, to_harm: Mapping[int, Link]) -> list[int]:
+    """Finds the last lost messages, if possible of steps on which the harm depends."""
+    lost = [message for message, end in graph.end.items() if graph.events[end].by == "loss"]
+    related = [message for message in lost if graph.sending_step.get(message) in to_harm]
+    return (related or lost)[-LOSSES_MAX:]
+
+
+def _slowed(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Link]) -> list[int]:
+    """Finds the message that is nearest to the harm among those that took longer than usual."""
+    events, slow = graph.events, []
+    for message, end in graph.end.items():
+        if events[end].at - events[message].at > scenario.network.hi:
+            slow.append(message)
+    return sorted(slow, key=lambda message: _distance(graph, message, to_harm))[:1]
+
+
+def _bug_step(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Link]) -> list[int]:
+    """Finds the step at which the bug leads to the harm; none if that is not certain.
+
+    The bug acts in a step if the correct handler does something else in the same state. That may
+    hold for several steps on which the harm depends. It is then certain only if one of them is a
+    side of the conflict, or if they all handle the same kind of event. Of these the first counts,
+    because the later ones may start from a state that only the bug can reach.
+    """
+    correct = scenario.mended().protocol.places
+    acting = [step for step in to_harm if _differs(graph, step, correct)]
+    sides = [step for step in acting if to_harm[step].distance == 0]
+    if sides:
+        return [max(sides)]
+    kinds = {_kind_of_step(graph, step) for step in acting}
+    return [min(acting)] if len(kinds) == 1 else []
+
+
+def _kind_of_step(graph: Dependencies, step: int) -> object:
+    event, stimulus = graph.events[step], graph.steps[step][1]
+    return event.body.kind if event.body else (event.kind, stimulus[:1])
+
+
+def _differs(graph: Dependencies, step: int, correct: Mapping[str, Place]) -> bool:
+    node = graph.events[step].node or ""
+    try:
+        buggy = _deeds(graph.window.machine.places[node], graph, step)
+        return node in correct and buggy != _deeds(correct[node], graph, step)
+    except Interrupted:
+        raise
+    except (Exception, SystemExit, Toss):
+        return False  # the correct handler may never meet this state
+
+
+def _deeds(place: Place, graph: Dependencies, step: int) -> object:
+    """Gives what a handler changes, sends and sets, without its reasons and history variables."""
+    outcome = run_handler(place, *graph.steps[step])
+    if outcome is None:
+        return None
+    ghosts = {field.name for field in place.seat.role.fields if field.ghost}
+    changes = [change for change in outcome.changed if change[0] not in ghosts]
+    sends = [effect[:2] for effect in outcome.effects if isinstance(effect, Send)]
+    timers = [effect[:3] for effect in outcome.effects if isinstance(effect, SetTimer)]
+    return changes, sends, timers

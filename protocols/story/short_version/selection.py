@@ -1,0 +1,207 @@
+"""Chooses the events between the causes and the sides of a conflict, the most important first.
+
+A wish is a step, a message or a fault. Wishes of one priority are granted together or not at all,
+with all that they need: a message has both its ends, and an answer has its question.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Final
+
+from protocols.story.short_version.dependencies import SENDS, Dependencies, Link
+
+FAULTS: Final = frozenset(
+    {"node-crashed", "node-paused", "clock-changed", "network-cut", "network-held"}
+)
+REPAIRS: Final = frozenset({"node-recovered", "node-resumed", "network-healed"})
+TICKS_MAX: Final = 16
+"""each has a line in the diagram, and a laptop's screen has room for about so many"""
+TICKS_FOR_CONTEXT: Final = 12
+"""the same for wishes below CONTEXT"""
+MESSAGES_MAX: Final = 28
+FOLLOWED_SIDES_MAX: Final = 3
+"""of a conflict among many nodes; the other sides are shown without what leads to them"""
+
+# Priorities.
+NEEDED: Final = 100
+COUNTED: Final = 96
+OTHER_FAULT: Final = 89
+TRIGGER: Final = 88
+TOLD_OTHERS: Final = 87
+OFFICE: Final = 85
+OWN_SENDS: Final = 84
+WAY_TO_HARM: Final = 83
+REQUEST: Final = 81
+REPAIR: Final = 80
+CHAIN: Final = 79
+LOSS: Final = 78
+WRITER: Final = 74
+CONTEXT: Final = 70
+LABELLED: Final = 68
+MESSAGE_OF_LABELLED: Final = 56
+LEAST: Final = 40
+
+Wish = tuple[int, int]
+"""a priority and an event"""
+
+
+def selected_events(
+    graph: Dependencies, causes: Sequence[int], sides: Sequence[int], to_harm: Mapping[int, Link]
+) -> set[int]:
+    """Chooses the events to show. They always include the causes and the sides."""
+    followed = sorted({*sides[: FOLLOWED_SIDES_MAX - 1], *sides[-1:]})
+    wishes = [(NEEDED, seq) for seq in (*causes, *sides)]
+    for side in followed:
+        wishes += _around_side(graph, side)
+    ways = [graph.towards([side]) for side in followed]
+    for cause in causes:
+        wishes += _around_cause(graph, cause, ways)
+    first = min((seq for priority, seq in wishes if priority >= WAY_TO_HARM), default=0)
+    wishes += _context(graph, first, to_harm)
+    return _granted(graph, [*wishes, *_broadcasts(graph, wishes)])
+
+
+def _chain(graph: Dependencies, step: int | None) -> Iterator[Wish]:
+    """Wishes for what has set off a step. Each earlier step or message matters less."""
+    for place, seq in enumerate(graph.chain(step)):
+        yield TRIGGER if place < 3 else max(CHAIN - 3 * (place - 3), LEAST), seq
+
+
+def _around_side(graph: Dependencies, side: int) -> Iterator[Wish]:
+    if side not in graph.steps:
+        return
+    for message in graph.counted(side):
+        yield COUNTED, message
+    yield from _chain(graph, side)
+
+
+def _around_cause(
+    graph: Dependencies, cause: int, ways: Iterable[Mapping[int, Link]]
+) -> Iterator[Wish]:
+    step: int | None = cause
+    if graph.events[cause].kind in SENDS:
+        yield from _chain(graph, graph.sending_step.get(cause))
+        for message in graph.broadcast_of(cause):
+            yield TOLD_OTHERS, message
+        step = graph.receiving_step.get(cause)
+    elif cause in graph.steps:
+        for message in graph.counted(cause):
+            yield COUNTED, message
+        yield from _chain(graph, cause)
+        yield from ((OWN_SENDS, sent) for sent in graph.sends[cause] if not graph.is_quiet(sent))
+    else:
+        yield from _hit_by(graph, cause)
+    for way in ways:
+        yield from _way_to_harm(step, way)
+
+
+def _way_to_harm(step: int | None, way: Mapping[int, Link]) -> Iterator[Wish]:
+    while step is not None and step in way:
+        yield WAY_TO_HARM, step
+        _, step, message = way[step]
+        if message is not None:
+            yield WAY_TO_HARM, message
+
+
+def _hit_by(graph: Dependencies, fault: int) -> Iterator[Wish]:
+    """Wishes for what a node did just before it stopped, and the first message that is lost."""
+    events, node = graph.events, graph.events[fault].node
+    for step in reversed(graph.steps):
+        is_just_before = step < fault and events[step].at >= events[fault].at - 1
+        loud = [message for message in graph.sends[step] if not graph.is_quiet(message)]
+        if is_just_before and events[step].node == node and loud:
+            yield from ((TRIGGER, seq) for seq in (step, *loud))
+            break
+    reason = "partition" if node is None else "crash"
+    for message, end in graph.end.items():
+        is_hit = end > fault and events[end].by == reason and node in (None, events[end].receiver)
+        if is_hit and not graph.is_quiet(message):
+            yield LOSS, message
+            break
+
+
+def _context(graph: Dependencies, first: int, to_harm: Mapping[int, Link]) -> Iterator[Wish]:
+    """Wishes for the other faults, the requests and the labelled steps from the event `first`."""
+    for seq in range(max(first, graph.window.start), graph.window.stop):
+        event = graph.events[seq]
+        if event.kind in FAULTS or event.kind in REPAIRS:
+            yield OTHER_FAULT if event.kind in FAULTS else REPAIR, seq
+        elif graph.has_acted(seq):
+            yield from _of_step(graph, seq, is_related=seq in to_harm)
+
+
+def _of_step(graph: Dependencies, step: int, *, is_related: bool) -> Iterator[Wish]:
+    """`is_related`: the harm depends on the step."""
+    event, status = graph.events[step], graph.window.beside(step).get("status")
+    takes_office = status and status["lasts"] == "holding" and status["since"] == event.at
+    if takes_office and step in graph.labelled and status.get("office") is not False:
+        yield OFFICE, step
+    if not is_related:
+        return
+    if event.kind == "request-made":
+        yield REQUEST, step
+        yield from ((WRITER, message) for message in graph.sends[step])
+    elif step in graph.labelled:
+        yield LABELLED, step
+        yield from ((MESSAGE_OF_LABELLED, message) for message in graph.counted(step))
+
+
+def _broadcasts(graph: Dependencies, wishes: Iterable[Wish]) -> Iterator[Wish]:
+    """Wishes for the rest of each broadcast, or it would seem to go to only some nodes."""
+    for priority, seq in wishes:
+        if priority < CONTEXT or graph.events[seq].kind not in SENDS:
+            continue
+        others = graph.broadcast_of(seq)
+        if len(others) > 1 and not graph.is_all_to_all(seq):
+            yield from ((min(priority, WAY_TO_HARM) - 1, other) for other in others)
+
+
+def _granted(graph: Dependencies, wishes: Iterable[Wish]) -> set[int]:
+    by_priority = defaultdict(list)
+    for priority, seq in wishes:
+        by_priority[priority].append(seq)
+    kept: set[int] = set()
+    for priority in sorted(by_priority, reverse=True):
+        more = set(kept)
+        for seq in by_priority[priority]:
+            more.update(_shown_with(graph, seq, is_needed=priority == NEEDED))
+        most = TICKS_MAX if priority >= CONTEXT else TICKS_FOR_CONTEXT
+        most = max(most, len(_ticks(graph, kept)))
+        messages = sum(graph.events[seq].kind in SENDS for seq in more)
+        if priority == NEEDED or (len(_ticks(graph, more)) <= most and messages <= MESSAGES_MAX):
+            kept = more
+    return kept
+
+
+def _ticks(graph: Dependencies, events: Iterable[int]) -> set[int]:
+    return {graph.events[seq].at for seq in events}
+
+
+def _shown_with(graph: Dependencies, seq: int, *, is_needed: bool) -> Iterator[int]:
+    """Lists the events that show a wish. A step without words has nothing to show."""
+    if graph.events[seq].kind in SENDS:
+        has_ended = seq in graph.end or graph.events[seq].body is None
+        if has_ended or is_needed:
+            yield from _message_and_questions(graph, seq)
+    elif is_needed or seq not in graph.steps or _has_words(graph, seq):
+        yield seq
+
+
+def _message_and_questions(graph: Dependencies, answer: int) -> Iterator[int]:
+    message: int | None = answer
+    while message is not None:
+        yield message
+        if message in graph.end:
+            yield graph.end[message]
+        step = graph.sending_step.get(message)
+        if step is not None and _has_words(graph, step):
+            yield step
+        message = graph.question_of(message)
+
+
+def _has_words(graph: Dependencies, step: int) -> bool:
+    kind, note = graph.events[step].kind, graph.window.beside(step).get("note")
+    has_symbol = kind in ("request-made", "timer-fired", "node-recovered") and note != ""
+    return has_symbol or step in graph.labelled
