@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Collection, Hashable
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -13,6 +13,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -25,6 +26,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 
@@ -92,6 +94,19 @@ def labels(protocol: AbdRegister, step: Step) -> str | Cell | None:
     return Cell(me.value, _colour(me.value), FINAL, f"has {what} {me.value}")
 
 
+@step_quorum
+def quorums(protocol: AbdRegister, step: Step) -> Quorum | None:
+    """Finds the servers whose answers end a phase."""
+    was, me = step.before, step.after
+    if not (isinstance(me, Client) and step.message) or me.phase == was.phase:
+        return None
+    return _counted(was, {*was.answers, step.sender})
+
+
+def _counted(client: Client, servers: Collection[str]) -> Quorum:
+    return Quorum("Acks" if client.phase == STORING else "answers", servers, client.protocol.quorum)
+
+
 @display_of(Client).waits_for
 def client_waits_for(me: Client) -> Waits | None:
     """For the answers that a majority still lacks."""
@@ -99,7 +114,8 @@ def client_waits_for(me: Client) -> Waits | None:
         return None
     silent = tuple(one for one in me.protocol.servers if one not in me.answers)
     quorum = me.protocol.quorum
-    return Waits(f"{quorum - len(me.answers)} more of {quorum} answers", silent)
+    missing = f"{quorum - len(me.answers)} more of {quorum} answers"
+    return Waits(missing, silent, _counted(me, list(me.answers)))
 
 
 @display_of(Client).shown_as

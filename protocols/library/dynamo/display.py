@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
@@ -15,6 +15,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,6 +28,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 
@@ -44,7 +46,7 @@ from .messages import (
     Stored,
     Taken,
 )
-from .operation import GET
+from .operation import GET, PUT
 from .ring import KEY_POSITIONS, KEYS, SERVER_POSITIONS
 from .rules import Server
 from .versions import Cart, Version, Versions, cart_text, merged_cart, newest, vector_text
@@ -241,6 +243,28 @@ def _server_label(step: Step, was: Server, me: Server) -> str | Cell | None:
     return "" if step.timer else None
 
 
+@step_quorum
+def quorums(protocol: Dynamo, step: Step) -> Quorum | None:
+    """Finds the W or R servers with which a coordinator replies, including the coordinator."""
+    was, message = step.before, step.message
+    if not isinstance(was, Server):
+        return None
+    if isinstance(message, Put | Get):
+        quorum = _counted(protocol, PUT if isinstance(message, Put) else GET, [was.id])
+    elif isinstance(message, Stored | Found):
+        operation = was.operations.get((message.client, message.number))
+        if operation is None or step.sender in operation.answered:
+            return None
+        quorum = _counted(protocol, operation.kind, [*operation.answered, step.sender])
+    else:
+        return None
+    return quorum if len(quorum.have) == quorum.needed else None
+
+
+def _counted(protocol: Dynamo, kind: str, servers: Sequence[str]) -> Quorum:
+    return Quorum("copies" if kind == PUT else "answers", servers, protocol.quorum(kind))
+
+
 @display_of(Client).shown_as
 def client_shown_as(me: Client) -> Status:
     if me.asking:
@@ -279,7 +303,8 @@ def server_waits_for(me: Server) -> Waits | None:
         if not me.has_quorum(one):
             needed = me.protocol.quorum(one.kind)
             silent = tuple(server for server, _ in one.asked if server not in one.answered)
-            return Waits(f"{needed - len(one.answers)} more of {needed} answers", silent)
+            quorum = _counted(me.protocol, one.kind, one.answered)
+            return Waits(f"{needed - len(one.answers)} more of {needed} answers", silent, quorum)
     return None
 
 

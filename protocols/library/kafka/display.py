@@ -18,6 +18,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -28,6 +29,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import term_of as epoch_of
@@ -189,6 +191,20 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
     return "" if timer in ("heartbeat", "fetch") else None
 
 
+@step_quorum
+def quorums(protocol: Kafka, step: Step) -> Quorum | None:
+    """Finds the copies that let the leader raise the high watermark: those of the whole ISR."""
+    was, me = step.before, step.after
+    if not (isinstance(me, Broker) and me.role == LEADER and step.message):
+        return None
+    if me.high_watermark <= was.high_watermark:
+        return None
+    # The members of an open proposal count too. Metadata settles it, and a new one comes too late.
+    proposed = () if isinstance(step.message, Metadata) else was.proposed_isr
+    members = {*me.isr, *proposed}
+    return Quorum("copies", members, len(members))
+
+
 @display_of(Producer).shown_as
 def producer_shown_as(me: Producer) -> Status:
     return Status(f"acks={me.protocol.acks}")
@@ -226,7 +242,8 @@ def broker_waits_for(me: Broker) -> Waits | None:
         return Waits("a follower to catch up and join the ISR", outside)
     behind = tuple(one for one in me.isr if me.stored_by(one) < len(me.log))
     if behind and me.high_watermark < len(me.log):
-        return Waits(f"a fetch from offset {len(me.log)}", behind)
+        copies = Quorum("copies", {*me.isr} - {*behind}, len(me.isr))
+        return Waits(f"a fetch from offset {len(me.log)}", behind, copies)
     return None
 
 

@@ -16,6 +16,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,6 +28,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.paxos_ballots import Vote
 from protocols.services.shortened_lists import listed_or_counted
@@ -94,6 +96,17 @@ def labels(protocol: MultiPaxos, step: Step) -> str | Cell | None:
     return {"heartbeat": "", "retry": "tries again"}.get(step.timer)
 
 
+@step_quorum
+def quorums(protocol: MultiPaxos, step: Step) -> Quorum | None:
+    """Finds the promises that make a leader, and the votes that choose a command."""
+    was, me, message = step.before, step.after, step.message
+    if isinstance(message, Promise) and me.phase == LEADING != was.phase:
+        return Quorum("promises", list(me.promises), protocol.majority)
+    if isinstance(message, Accepted) and len(me.chosen) > len(was.chosen):
+        return Quorum("votes", me.accepts[message.slot], protocol.majority)
+    return None
+
+
 @display_of(Replica).shown_as
 def replica_shown_as(me: Replica) -> Status:
     """The role with its ballot; a follower with a hole in its log cannot execute."""
@@ -119,7 +132,8 @@ def replica_waits_for(me: Replica) -> Waits | None:
     if me.phase == ASKING or slot:
         silent = tuple(one for one in me.others if one not in have)
         what = f"votes for slot {slot}" if slot else "promises"
-        return Waits(f"{needed - len(have)} more of {needed} required {what}", silent)
+        quorum = Quorum("votes" if slot else "promises", have, needed)
+        return Waits(f"{needed - len(have)} more of {needed} required {what}", silent, quorum)
     missing = f"the command of slot {me.known() + 1}"
     return Waits(missing) if len(me.chosen) > me.known() else None
 

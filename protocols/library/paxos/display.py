@@ -14,6 +14,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -25,10 +26,11 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import paxos_ballots
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.paxos_acceptors import Acceptor, Learner, Prepare, Promise
+from protocols.services.paxos_acceptors import Accepted, Acceptor, Learner, Prepare, Promise
 from protocols.services.paxos_ballots import Vote
 from protocols.services.verb_agreement import with_verb
 
@@ -66,6 +68,21 @@ def _colour(value: str | None) -> str:
     return f"value {value}"
 
 
+@step_quorum
+def quorums(protocol: Paxos, step: Step) -> Quorum | None:
+    """Finds the promises that end phase 1, and the votes from which a node learns the value."""
+    was, me, message = step.before, step.after, step.message
+    if isinstance(me, Learner) and isinstance(message, Accepted) and me.decision != was.decision:
+        return Quorum("votes", me.heard[message.ballot, message.value], protocol.quorum)
+    if not isinstance(me, Proposer) or me.phase == was.phase:
+        return None
+    if isinstance(message, Promise):
+        return Quorum("promises", list(me.promises), protocol.awaited.promises)
+    if isinstance(message, Accepted):
+        return Quorum("votes", me.accepts, protocol.awaited.votes)
+    return None
+
+
 @display_of(Proposer).shown_as
 def proposer_shown_as(me: Proposer) -> Status:
     """One bar covers both phases of a ballot."""
@@ -97,7 +114,8 @@ def proposer_waits_for(me: Proposer) -> Waits | None:
         return None
     have, quorum, what = counted[me.phase]
     silent = tuple(one for one in me.protocol.acceptor_ids if one not in have)
-    return Waits(f"{quorum - len(have)} more of {quantity(quorum, f'required {what}')}", silent)
+    missing = f"{quorum - len(have)} more of {quantity(quorum, f'required {what}')}"
+    return Waits(missing, silent, Quorum(f"{what}s", list(have), quorum))
 
 
 def _values_in(ballot: int, votes: list[Vote]) -> str:

@@ -12,6 +12,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -23,6 +24,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 
@@ -83,13 +85,30 @@ def _is_newer_than_the_result(step: Step) -> bool:
     return bool(what == "read" and answer.number == me.number and answer.version > version)
 
 
+@step_quorum
+def quorums(protocol: QuorumStore, step: Step) -> Quorum | None:
+    """Finds the servers whose answers end a write or a read."""
+    was, me = step.before, step.after
+    if not isinstance(me, Client) or len(me.done) <= len(was.done):
+        return None
+    return _counted(me, was.phase)
+
+
+def _counted(client: Client, phase: str) -> Quorum:
+    if phase == WRITING:
+        return Quorum("confirmations", list(client.answers), client.protocol.w)
+    return Quorum("answers", list(client.answers), client.protocol.r)
+
+
 @display_of(Client).waits_for
 def client_waits_for(me: Client) -> Waits | None:
     """For the answers that the quorum still lacks."""
     needed = {WRITING: me.protocol.w, READING: me.protocol.r}.get(me.phase, 0)
     rest = tuple(one for one in me.protocol.servers if one not in me.answers)
     more = needed - len(me.answers)
-    return Waits(f"{more} more of {needed} answers", rest) if needed else None
+    return (
+        Waits(f"{more} more of {needed} answers", rest, _counted(me, me.phase)) if needed else None
+    )
 
 
 @display_of(Client).shown_as

@@ -117,6 +117,14 @@ def _copies(leader: Server, index: int) -> Quorum:
     return Quorum("copies", [leader.id, *followers], leader.protocol.majority)
 
 
+def _awaited_copies(leader: Server) -> Quorum | None:
+    """Counts the copies of the last entry, if more of them would commit it."""
+    if last_term(leader.log) != leader.term and leader.protocol.mutation != "commits-old-terms":
+        return None
+    copies = _copies(leader, len(leader.log))
+    return copies if len(copies.have) < copies.needed else None
+
+
 @display_of(Server).shown_as
 def server_shown_as(me: Server) -> Status:
     """The role and the term; the bar of a candidate counts its votes."""
@@ -135,11 +143,12 @@ def server_waits_for(me: Server) -> Waits | None:
     if me.role == CANDIDATE:
         left = me.protocol.majority - len(me.votes)
         silent = tuple(other for other in me.others if other not in me.votes)
-        votes = Quorum("votes", me.votes, me.protocol.majority)
+        # With half as a majority, its own vote may suffice, but it counts only at a reply.
+        votes = Quorum("votes", me.votes, me.protocol.majority) if left > 0 else None
         return Waits(f"{left} more of {me.protocol.majority} required votes", silent, votes)
     if me.role == LEADER and me.commit < len(me.log):
         lacking = tuple(o for o, held in me.match_index.items() if held < len(me.log))
-        copies = _copies(me, len(me.log))
+        copies = _awaited_copies(me)
         return Waits(f"confirmation of the entry at log index {len(me.log)}", lacking, copies)
     if me.leader is None or me.role == LEADER:
         return None

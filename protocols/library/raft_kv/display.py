@@ -14,6 +14,7 @@ from protocols.kernel import (
     Message,
     Period,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -24,14 +25,30 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import raft_core
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.linearizability import history_of
-from protocols.services.raft_core import LEADER, NO_OP, RaftServer, command_of, shown, term_of
+from protocols.services.raft_core import (
+    CANDIDATE,
+    LEADER,
+    NO_OP,
+    RaftServer,
+    command_of,
+    shown,
+    term_of,
+)
 from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
 from protocols.services.raft_properties import log_cells, newest_leader
 
+from .._shared.raft_quorums import (
+    among_voters,
+    commits_as_leader,
+    committing_servers,
+    waits_with_quorum,
+    wins_election,
+)
 from .client import Client
 from .disruptions import count_disruptions
 from .messages import AppendEntries, AppendReply, PreVoteReply, Redirect, Value, parts
@@ -145,6 +162,31 @@ def _client_label(step: Step) -> str | None:
     return "wants to read" if step.request else None
 
 
+@step_quorum
+def quorums(protocol: RaftKv, step: Step) -> Quorum | None:
+    """Finds the majority that lets a server stand, lead, commit, answer a read or get a lease."""
+    was, me = step.before, step.after
+    if isinstance(me, Client) or step.message is None:
+        return None
+    if wins_election(step):
+        return among_voters(me, "votes", me.votes)
+    if isinstance(step.message, PreVoteReply) and me.role == CANDIDATE != was.role:
+        return among_voters(me, "pre-votes", [*was.votes, step.sender])
+    if commits_as_leader(step):
+        return among_voters(me, "copies", committing_servers(step))
+    if me.role != LEADER:
+        return None
+    if was.round_reads and was.round_reads[0] not in me.round_reads:
+        return _confirmations(me, was.round_reads[0][-1])
+    # Renewals are left out, because every heartbeat brings one.
+    return _confirmations(me, was.renewal_round) if me.has_lease and not was.has_lease else None
+
+
+def _confirmations(leader: Server, round_number: int) -> Quorum:
+    followers = [follower for follower, echoed in leader.echoed.items() if echoed >= round_number]
+    return among_voters(leader, "confirmations", [leader.id, *followers])
+
+
 @display_of(Client).shown_as
 def client_shown_as(me: Client) -> Status:
     if not me.operations:
@@ -173,12 +215,14 @@ def server_shown_as(me: Server) -> Status:
 def server_waits_for(me: Server) -> Waits | None:
     if me.role == PRE_CANDIDATE:
         silent = tuple(one for one in me.recipients() if one not in me.votes)
-        return Waits("the pre-votes of a majority", silent)
+        return Waits("the pre-votes of a majority", silent, among_voters(me, "pre-votes", me.votes))
     if me.round_reads:
         number = me.round_reads[0][-1]
         silent = tuple(one for one in me.recipients() if me.echoed.get(one, 0) < number)
-        return Waits("a majority to answer its heartbeat for a read", silent)
-    return RaftServer.waits_for(me)
+        return Waits(
+            "a majority to answer its heartbeat for a read", silent, _confirmations(me, number)
+        )
+    return waits_with_quorum(me)
 
 
 def result_of(protocol: RaftKv, view: View) -> str:

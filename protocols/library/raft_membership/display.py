@@ -14,6 +14,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -25,6 +26,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import quorums, raft_properties
 from protocols.services.leader_situation import as_far_as_fits
@@ -32,6 +34,13 @@ from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer, shown, te
 from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
 from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
 
+from .._shared.raft_quorums import (
+    among_voters,
+    commits_as_leader,
+    committing_servers,
+    waits_with_quorum,
+    wins_election,
+)
 from .configuration import configuration_from, configuration_in, count_among
 from .narration import names
 from .rules import InstallSnapshot, Server
@@ -105,6 +114,25 @@ def _voters_label(step: Step) -> Cell | None:
     return Cell("", f"term {me.term}", FINAL, note)
 
 
+@step_quorum
+def counted(protocol: RaftMembership, step: Step) -> Quorum | None:
+    """Finds the majority that elects or commits. A Quorum cannot show two joint majorities."""
+    was, me = step.before, step.after
+    if wins_election(step):
+        return None if _is_joint(was) else among_voters(was, "votes", me.votes)
+    if not commits_as_leader(step):
+        return None
+    # A configuration that the leader appends after the commit has not counted for that commit.
+    counting = me if me.configuration_index <= me.commit else was
+    if _is_joint(counting):
+        return None
+    return among_voters(counting, "copies", committing_servers(step))
+
+
+def _is_joint(server: Server) -> bool:
+    return configuration_from(server.configuration).is_joint
+
+
 @display_of(Server).shown_as
 def server_shown_as(me: Server) -> Status:
     """A follower outside its own configuration is a learner if it has a leader."""
@@ -119,7 +147,7 @@ def server_waits_for(me: Server) -> Waits | None:
     """A leader may also wait for its learners."""
     if me.learners():
         return Waits("the learners to catch up", tuple(me.learners()))
-    return RaftServer.waits_for(me)
+    return RaftServer.waits_for(me) if _is_joint(me) else waits_with_quorum(me)
 
 
 def result_of(protocol: RaftMembership, view: View) -> str:

@@ -17,6 +17,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -30,6 +31,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import listed_or_counted
@@ -62,7 +64,7 @@ from .messages import (
     value_of,
 )
 from .narration import lost_in_words, writes_in_words
-from .rules import CANDIDATE, PROMOTING, SELECTING, VOTED, WATCHING, Sentinel
+from .rules import CANDIDATE, PROMOTING, SELECTING, VOTED, WAITING, WATCHING, Sentinel
 from .server import Server
 
 if TYPE_CHECKING:
@@ -249,6 +251,17 @@ def _message_label(step: Step) -> str | Cell | None:
     return None
 
 
+@step_quorum
+def quorums(protocol: RedisSentinel, step: Step) -> Quorum | None:
+    """Finds the Sentinels that agree that the master is down, and those that elect a leader."""
+    was, me = step.before, step.after
+    if not isinstance(me, Sentinel) or me.phase == was.phase:
+        return None
+    if me.phase == WAITING:
+        return Quorum("suspicions", me.suspecting, protocol.quorum)
+    return Quorum("votes", me.votes, protocol.votes_needed) if me.phase == SELECTING else None
+
+
 @display_of(Server).shown_as
 def server_shown_as(me: Server) -> Status:
     """The role. A master is drawn as a bar, so that two masters stand out."""
@@ -265,12 +278,13 @@ def server_shown_as(me: Server) -> Status:
 def sentinel_waits_for(me: Sentinel) -> Waits | None:
     """For Sentinels that share its suspicion, for votes, or for offsets."""
     if me.phase == CANDIDATE:
-        return _waits(me, me.votes, me.protocol.votes_needed, "votes")
+        return _waits(me, Quorum("votes", me.votes, me.protocol.votes_needed), "votes")
     if me.phase == SELECTING:
         silent = tuple(one for one in me.replicas if one not in me.offsets)
         return Waits("a replica that it can promote", silent)
     if me.phase == WATCHING and 0 < len(me.suspecting) < me.protocol.quorum:
-        return _waits(me, me.suspecting, me.protocol.quorum, "suspecting Sentinels")
+        suspicions = Quorum("suspicions", me.suspecting, me.protocol.quorum)
+        return _waits(me, suspicions, "suspecting Sentinels")
     return None
 
 
@@ -308,9 +322,10 @@ def client_shown_as(me: Client) -> Status:
     )
 
 
-def _waits(me: Sentinel, have: set[str], needed: int, noun: str) -> Waits:
+def _waits(me: Sentinel, quorum: Quorum, noun: str) -> Waits:
+    have, needed = quorum.have, quorum.needed
     others = tuple(one for one in me.peers if one not in have)
-    return Waits(f"{needed - len(have)} more of {needed} {noun}", others)
+    return Waits(f"{needed - len(have)} more of {needed} {noun}", others, quorum)
 
 
 def result_of(protocol: RedisSentinel, view: View) -> str:

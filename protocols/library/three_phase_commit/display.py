@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -14,6 +14,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -23,6 +24,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.atomic_commitment import (
     ABORTED,
@@ -36,6 +38,7 @@ from protocols.services.atomic_commitment import (
 )
 from protocols.services.transactions import TransactionSite, latest_transaction, site_label
 
+from .._shared.unanimity import all_of
 from .rules import (
     Abort,
     Ack,
@@ -104,6 +107,28 @@ def labels(protocol: ThreePhaseCommit, step: Step) -> str | Cell | None:
     return site_label(step) or ("times out and takes over" if step.timer == "lead" else None)
 
 
+@step_quorum
+def quorums(protocol: ThreePhaseCommit, step: Step) -> Quorum | None:
+    """Finds the votes that lead to PreCommit, and the Acks that lead to the commit.
+
+    The termination protocol has no quorum: it decides with any number of states.
+    """
+    was, me = step.before, step.after
+    if isinstance(step.message, Vote) and (was.state, me.state) == (WORKING, PRE):
+        return all_of("yes votes", me.others)
+    if isinstance(step.message, Ack) and (was.state, me.state) == (PRE, COMMITTED):
+        return all_of("Acks", _asked_for_acks(was))
+    return None
+
+
+def _asked_for_acks(leader: Leader) -> Sequence[str]:
+    """Lists the receivers of its PreCommit; none while a participant asks for states."""
+    if not isinstance(leader, Participant):
+        return leader.others
+    in_doubt = [site for site in leader.followers if leader.heard.get(site) == PREPARED]
+    return in_doubt if {*leader.awaited} <= {*in_doubt} else []
+
+
 @display_of(Leader).shown_as
 def leader_shown_as(me: Leader) -> Status:
     """Adds the states that two-phase commit does not have, and the takeover."""
@@ -122,7 +147,8 @@ def coordinator_waits_for(me: Coordinator) -> Waits | None:
     """First for votes, then for Acks."""
     what = "Acks" if me.state == PRE else "votes"
     known = f"{len(me.awaited)} of {len(me.others)} {what}"
-    return Waits(known, tuple(me.awaited)) if me.awaited else None
+    quorum = all_of("Acks" if me.state == PRE else "yes votes", me.others, me.awaited)
+    return Waits(known, tuple(me.awaited), quorum) if me.awaited else None
 
 
 @display_of(Participant).waits_for
@@ -130,7 +156,8 @@ def participant_waits_for(me: Participant) -> Waits | None:
     """For the coordinator, or for those it leads."""
     if me.awaited:
         what = "Acks" if me.followers else "states"
-        return Waits(f"{len(me.awaited)} {what}", tuple(me.awaited))
+        acks = all_of("Acks", _asked_for_acks(me), me.awaited)
+        return Waits(f"{len(me.awaited)} {what}", tuple(me.awaited), acks)
     word = {WORKING: "CanCommit", PREPARED: "PreCommit", PRE: "DoCommit", LOST: "the outcome"}
     return Waits(word[me.state]) if me.state in word else None
 

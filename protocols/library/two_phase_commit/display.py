@@ -11,6 +11,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Step,
@@ -19,6 +20,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.atomic_commitment import (
     ABORTED,
@@ -34,7 +36,8 @@ from protocols.services.atomic_commitment import (
 )
 from protocols.services.transactions import latest_transaction, site_label
 
-from .rules import Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
+from .._shared.unanimity import all_of
+from .rules import END, Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
 
 if TYPE_CHECKING:
     from . import TwoPhaseCommit
@@ -75,16 +78,35 @@ def labels(protocol: TwoPhaseCommit, step: Step) -> str | Cell | None:
     return label
 
 
+@step_quorum
+def quorums(protocol: TwoPhaseCommit, step: Step) -> Quorum | None:
+    """Finds the votes with which the coordinator commits, and the Acks that let it forget."""
+    was, me = step.before, step.after
+    if not isinstance(me, Coordinator):
+        return None
+    if isinstance(step.message, Vote) and me.state == COMMITTED != was.state:
+        return all_of("yes votes", me.others)
+    if isinstance(step.message, Ack) and END in me.log and END not in was.log:
+        return all_of("Acks", _informed(me))
+    return None
+
+
+def _informed(coordinator: Coordinator) -> list[str]:
+    """Lists the participants that get the decision: after a restart, all of them."""
+    return [site for site in coordinator.others if coordinator.votes.get(site) != NO]
+
+
 @display_of(Coordinator).waits_for
 def coordinator_waits_for(me: Coordinator) -> Waits | None:
     """First for votes, then for confirmations."""
     if me.state == WORKING:
         missing = tuple(one for one in me.others if one not in me.votes)
-        return Waits(f"{len(missing)} of {len(me.others)} votes", missing)
+        votes = all_of("yes votes", me.others, missing)
+        return Waits(f"{len(missing)} of {len(me.others)} votes", missing, votes)
     if me.unconfirmed and me.protocol.acks:
-        informed = sum(me.votes.get(one) != NO for one in me.others)
-        what = f"{len(me.unconfirmed)} of {informed} confirmations"
-        return Waits(what, tuple(me.unconfirmed))
+        informed = _informed(me)
+        what = f"{len(me.unconfirmed)} of {len(informed)} confirmations"
+        return Waits(what, tuple(me.unconfirmed), all_of("Acks", informed, me.unconfirmed))
     return None
 
 

@@ -17,6 +17,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -28,6 +29,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
@@ -59,7 +61,7 @@ from .state import (
     SYNCHRONISATION,
     rank,
 )
-from .transactions import NO_ZXID, describe_value, last_zxid, order, zxid_of
+from .transactions import NO_ZXID, count_up_to, describe_value, last_zxid, order, zxid_of
 
 if TYPE_CHECKING:
     from . import Zab
@@ -173,6 +175,61 @@ def labels(protocol: Zab, step: Step) -> str | Cell | None:
     return "" if step.timer in ("ping", "vote", "decide") else None
 
 
+@step_quorum
+def quorums(protocol: Zab, step: Step) -> Quorum | None:
+    """Finds the majority that settles a vote, ends a part of a leader's start, or commits."""
+    was, me = step.before, step.after
+    if isinstance(me, Client) or not (step.message or step.timer):
+        return None
+    if me.role == LOOKING:
+        return _votes(me) if isinstance(step.message, Vote) and _settles_vote(was, me) else None
+    if me.role != LEADER:
+        return None
+    if me.has_epoch() and not was.has_epoch():
+        return _epoch_reports(me)
+    if isinstance(step.message, AckEpoch):
+        return _promises(me) if me.phase != was.phase else None
+    if not isinstance(step.message, AckLeader | Ack):
+        return None
+    if me.phase != was.phase:
+        return _synchronised(me)
+    return _copies(me, me.committed) if me.committed > was.committed else None
+
+
+def _settles_vote(was: Server, me: Server) -> bool:
+    """Says whether the server's vote has just got a majority. Its election timer counts no more."""
+    majority = me.protocol.majority
+    if len(me.supporters()) < majority:
+        return False
+    is_same_vote = (was.round, was.votes.get(me.id)) == (me.round, me.votes[me.id])
+    return not is_same_vote or len(was.supporters()) < majority
+
+
+def _votes(server: Server) -> Quorum:
+    return Quorum("equal votes", server.supporters(), server.protocol.majority)
+
+
+def _epoch_reports(leader: Server) -> Quorum:
+    return Quorum("epoch reports", [leader.id, *leader.epochs], leader.protocol.majority)
+
+
+def _promises(leader: Server) -> Quorum:
+    return Quorum("promises", leader.promised, leader.protocol.majority)
+
+
+def _synchronised(leader: Server) -> Quorum:
+    return Quorum("synced servers", [leader.id, *leader.acked], leader.protocol.majority)
+
+
+def _copies(leader: Server, count: int) -> Quorum:
+    """Counts the servers that store the first `count` transactions."""
+    holders = [leader.id]
+    for follower, zxid in leader.acked.items():
+        if count_up_to(leader.history, zxid) >= count:
+            holders.append(follower)
+    return Quorum("copies", holders, leader.protocol.majority)
+
+
 @display_of(Server).shown_as
 def server_shown_as(me: Server) -> Status:
     """The role and the epoch; a bar lasts until the server takes part in the broadcast."""
@@ -198,22 +255,25 @@ def server_waits_for(me: Server) -> Waits | None:
             return Waits(f"the disk write of its {me.writes_due[0]}", ())
         return Waits("the next message of the leader", (me.leader or me.id,))
     if me.role == LOOKING:
-        what, have = "equal votes", me.supporters()
+        what, have, quorum = "equal votes", me.supporters(), _votes(me)
     elif not me.has_epoch():
-        what, have = "CEPOCH", list(me.epochs)
+        what, have, quorum = "CEPOCH", list(me.epochs), _epoch_reports(me)
     elif me.phase == DISCOVERY:
-        what, have = "ACK-E", sorted(me.promised)
+        what, have, quorum = "ACK-E", sorted(me.promised), _promises(me)
     elif me.phase == SYNCHRONISATION:
-        what, have = "ACK-LD", list(me.acked)
+        what, have, quorum = "ACK-LD", list(me.acked), _synchronised(me)
     elif me.committed < len(me.history):
         newest = last_zxid(me.history)
         what, have = f"ACK of zxid {newest}", [f for f, z in me.acked.items() if z == newest]
+        quorum = _copies(me, len(me.history))
     else:
         return None
     silent = tuple(server for server in me.other_servers() if server not in have)
     if me.protocol.n - len(silent) >= me.protocol.majority:
         return None
-    return Waits(f"{what} from a majority", silent)
+    # A false ACK of a later zxid also counts for a transaction that is proposed afterwards.
+    is_open = len(quorum.have) < quorum.needed
+    return Waits(f"{what} from a majority", silent, quorum if is_open else None)
 
 
 @display_of(Client).shown_as
