@@ -15,6 +15,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -26,10 +27,11 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
-from .constants import UNSURE
+from .constants import ONE, UNSURE, ZERO
 from .rules import PROPOSAL, REPORT, Decided, Peer, Proposal, Report
 
 if TYPE_CHECKING:
@@ -110,6 +112,63 @@ def _proposal_mark(me: Peer) -> Cell:
     return Cell("", _colour(value), FINAL, f"sees {seen} and proposes {value}")
 
 
+@step_quorum
+def deciding_quorum(protocol: BenOr, step: Step) -> Quorum | None:
+    """Finds the proposals that decide, or else the votes that the node has waited for."""
+    was, me = step.before, step.after
+    if not (step.message and was.awaits) or (me.phase, me.awaits) == (was.phase, was.awaits):
+        return None
+    if me.decision != was.decision:
+        voters = _voters_for(me.decision, _deciding_proposals(protocol, step))
+        return Quorum("equal proposals", voters, protocol.certain) if voters else None
+    votes = _votes_with_message(step, was.awaits, was.phase)
+    if was.awaits == PROPOSAL:
+        return Quorum("proposals", list(votes), protocol.enough)
+    value = _proposal_after(protocol, votes)
+    if value == UNSURE:
+        return Quorum("reports", list(votes), protocol.enough)
+    return Quorum("equal reports", _voters_for(value, votes), protocol.majority)
+
+
+def _votes_with_message(step: Step, kind: str, phase: int) -> dict[str, str]:
+    """Adds the step's message to the earlier votes, which a node discards when a phase ends."""
+    votes, vote = dict(step.before.heard.get(f"{kind} {phase}", {})), step.message
+    is_vote = isinstance(vote, Report | Proposal) and (vote.kind, vote.phase) == (kind, phase)
+    if vote and (is_vote or (isinstance(vote, Decided) and vote.phase + 1 == phase)):
+        votes.setdefault(step.sender, vote.body()["value"])
+    return votes
+
+
+def _deciding_proposals(protocol: BenOr, step: Step) -> dict[str, str]:
+    """Follows the node's own votes through the phases that it ends in this step.
+
+    Returns none if it tosses a coin on the way, because the step does not show the outcome.
+    """
+    was, me = step.before, step.after
+    estimate = was.estimate
+    for phase in range(was.phase, me.decided_in + 1):
+        reports = {me.id: estimate} | _votes_with_message(step, REPORT, phase)
+        own = {me.id: _proposal_after(protocol, reports)}
+        proposals = own | _votes_with_message(step, PROPOSAL, phase)
+        if phase == me.decided_in:
+            return proposals
+        if _needs_coin(protocol, proposals.values()):
+            break
+        values = (ZERO, ONE, UNSURE) if protocol.mutated("unsure-counts") else (ZERO, ONE)
+        estimate = max(values, key=list(proposals.values()).count)
+    return {}
+
+
+def _proposal_after(protocol: BenOr, reports: dict[str, str]) -> str:
+    count = Counter(reports.values())
+    value = max((ZERO, ONE), key=count.__getitem__)
+    return value if count[value] >= protocol.majority else UNSURE
+
+
+def _voters_for(value: str, votes: dict[str, str]) -> list[str]:
+    return [voter for voter, voted in votes.items() if voted == value]
+
+
 @display_of(Peer).shown_as
 def peer_shown_as(me: Peer) -> Status:
     """The estimate or the decision, with its phase; a restarted node takes no further part."""
@@ -129,7 +188,8 @@ def peer_waits_for(me: Peer) -> Waits | None:
     votes, need = me.votes(), me.protocol.enough
     silent = tuple(one for one in me.others if one not in votes)
     kind = f"{me.awaits} messages in phase {me.phase}"
-    return Waits(f"{need - len(votes)} more of {need} {kind}", silent)
+    counted = Quorum(f"{me.awaits.lower()}s", list(votes), need) if len(votes) < need else None
+    return Waits(f"{need - len(votes)} more of {need} {kind}", silent, counted)
 
 
 def _colour(value: str) -> str:

@@ -19,6 +19,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -29,9 +30,10 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import generals
-from protocols.services.generals import COMMANDER, DECISION, RETREAT
+from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT
 from protocols.services.generals_situation import decision_mark
 
 from .narration import said_along
@@ -65,6 +67,20 @@ def phases(protocol: ByzantineGenerals, message: Order, sending: Sending) -> Pha
 @step_label
 def labels(protocol: ByzantineGenerals, step: Step) -> Cell | None:
     return decision_mark(step)
+
+
+@step_quorum
+def deciding_quorum(protocol: ByzantineGenerals, step: Step) -> Quorum | None:
+    """Finds the majority with which a lieutenant attacks. Retreat, the default, needs none."""
+    me = step.after
+    if step.before.decision or me.decision != ATTACK or not isinstance(me, Lieutenant):
+        return None
+    votes = me.votes((COMMANDER,))
+    if len(votes) == 1:  # he only obeys the commander
+        return None
+    # The commander's vote is the first, as he is the first of the others.
+    voters = [general for general, vote in zip(me.others, votes, strict=True) if vote == ATTACK]
+    return Quorum("votes to attack", voters, len(votes) // 2 + 1)
 
 
 @display_of(Commander).player_prompt

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from functools import lru_cache
 from itertools import groupby
+from math import ceil
 from typing import TYPE_CHECKING, NamedTuple
 
 from protocols.kernel import (
@@ -17,6 +18,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,6 +29,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 
 from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
@@ -110,6 +113,24 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
     if protocol.leak and me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
+
+
+@step_quorum
+def deciding_quorum(protocol: CasperFfg, step: Step) -> Quorum | None:
+    """Finds the votes that justify a checkpoint, if all validators have the same stake.
+
+    With unequal stakes, no number of votes says what the link needs.
+    """
+    was, me = step.before, step.after
+    new = me.justified.keys() - was.justified.keys()
+    if not new or isinstance(step.message, Chain):  # another validator has counted those votes
+        return None
+    stakes = {me.stake_of([validator]) for validator in protocol.deposits}
+    if len(stakes) > 1:
+        return None
+    target = max(new, key=by_height)
+    voters = me.votes[me.justified[target][0], target]
+    return Quorum("votes", voters, ceil(two_thirds_of(me.total_stake) / stakes.pop()))
 
 
 @display_of(Validator).shown_as

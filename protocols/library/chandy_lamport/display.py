@@ -16,6 +16,7 @@ from protocols.kernel import (
     Ledger,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,6 +28,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.shortened_lists import named_or_counted
 
@@ -91,11 +93,25 @@ def bank_shown_as(me: Bank) -> Status:
     return Status(f"snapshot {me.instance}: {in_coins(coins)}", colour=SNAPSHOT, filled=True)
 
 
+@step_quorum
+def deciding_quorum(protocol: ChandyLamport, step: Step) -> Quorum | None:
+    """Lists the Markers that complete a bank's part of the snapshot."""
+    was, me = step.before, step.after
+    is_last = isinstance(step.message, Marker) and was.awaited and not me.awaited
+    return _markers(me) if is_last else None
+
+
+def _markers(me: Bank) -> Quorum | None:
+    """Returns None for a single incoming channel, whose Marker is no quorum."""
+    senders = [bank for bank in me.incoming if bank not in me.awaited]
+    return Quorum("Markers", senders, len(me.incoming)) if len(me.incoming) > 1 else None
+
+
 @display_of(Bank).waits_for
 def bank_waits_for(me: Bank) -> Waits | None:
     """For the Markers that end the recording of the incoming channels."""
     count = len(me.awaited)
-    return Waits(quantity(count, "Marker"), tuple(me.awaited)) if count else None
+    return Waits(quantity(count, "Marker"), tuple(me.awaited), _markers(me)) if count else None
 
 
 def snapshot_in_words(snapshot: Snapshot) -> str:

@@ -18,6 +18,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -30,12 +31,14 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import byzantine_replication
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
 from .pacemaker import Blocks, EndlessReplica, commands_in
+from .pacemaker import Status as StatusReport
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote, below
 
 if TYPE_CHECKING:
@@ -139,6 +142,35 @@ def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
     return "" if step.timer == "status" else None
 
 
+@step_quorum
+def deciding_quorum(protocol: HotStuff, step: Step) -> Quorum | None:
+    """Finds the votes that certify a block, or the messages that let a replica skip a view.
+
+    Locking and executing have none, because they rest on certificates that leaders have formed.
+    """
+    was, me = step.before, step.after
+    if me.high != was.high and len(voters := me.votes.get(me.high, ())) >= protocol.quorum:
+        return Quorum("votes", voters, protocol.quorum)
+    if me.led > max(was.led, view_of(me.high) + 1):
+        return Quorum("NewViews", _ready_for(me.led, step), protocol.quorum)
+    if isinstance(step.message, StatusReport) and me.now_in > was.now_in:
+        ahead = [replica for replica, view in me.views.items() if view > was.now_in]
+        if len(ahead) > protocol.f:
+            return Quorum("reports of later views", ahead, protocol.f + 1)
+    return None
+
+
+def _ready_for(view: int, step: Step) -> set[str]:
+    """Starts from the earlier NewViews, because a leader may discard them once it has proposed."""
+    was, message = step.before, step.message
+    senders = set(was.ready.get(view, ()))
+    if isinstance(message, NewView) and message.view == view:
+        senders.add(step.sender)
+    elif was.now_in < view and (step.timer == "view" or isinstance(message, StatusReport)):
+        senders.add(was.id)
+    return senders
+
+
 @display_of(Replica).shown_as
 def replica_shown_as(me: Replica) -> Status | None:
     """A replica leaves a view as it votes. Like the diagram, its head stays until the next block.
@@ -170,7 +202,9 @@ def replica_waits_for(me: Replica) -> Waits | None:
     heard = max([*votes, me.ready.get(me.now_in, [])], key=len)
     silent = tuple(one for one in me.others if one not in heard)
     more = me.protocol.quorum - len(heard)
-    return Waits(f"votes or NewViews from {quantity(more, 'more replica')}", silent)
+    noun = "votes" if heard in votes else "NewViews" if heard else "votes or NewViews"
+    counted = Quorum(noun, heard, me.protocol.quorum) if more > 0 else None
+    return Waits(f"votes or NewViews from {quantity(more, 'more replica')}", silent, counted)
 
 
 def _last_command(chain: Sequence[str]) -> int:

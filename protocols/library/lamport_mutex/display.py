@@ -10,6 +10,7 @@ from protocols.kernel import (
     Arrow,
     Cell,
     Grid,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -19,6 +20,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.critical_section import (
     INSIDE,
@@ -49,6 +51,22 @@ def labels(protocol: LamportMutex, step: Step) -> Cell | str | None:
     return entry_label(step)
 
 
+@step_quorum
+def deciding_quorum(protocol: LamportMutex, step: Step) -> Quorum | None:
+    """Lists the nodes whose later timestamps let a node enter."""
+    has_entered = step.after.section == INSIDE != step.before.section
+    return _later_timestamps(step.after) if has_entered else None
+
+
+def _later_timestamps(me: Peer) -> Quorum | None:
+    """Returns None if the node needs only a single answer, or none because of a bug."""
+    if len(me.others) == 1 or me.protocol.mutated("no-waiting"):
+        return None
+    silent = me.silent_since(me.own_request())
+    heard = [other for other in me.others if other not in silent]
+    return Quorum("later timestamps", heard, len(me.others))
+
+
 @display_of(Peer).shown_as
 def peer_shown_as(me: Peer) -> Status:
     """A waiting node needs the first place in its queue, and then later timestamps."""
@@ -65,7 +83,8 @@ def peer_waits_for(me: Peer) -> Waits | None:
     if me.section != WAITING:
         return None
     if silent := me.silent_since(me.own_request()):
-        return Waits(f"{quantity(len(silent), 'message')} newer than its request", silent)
+        what = f"{quantity(len(silent), 'message')} newer than its request"
+        return Waits(what, silent, _later_timestamps(me))
     return Waits("a release", (me.queue[0][1],))
 
 

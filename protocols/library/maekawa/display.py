@@ -9,6 +9,7 @@ from protocols.kernel import (
     MISSING,
     Cell,
     Grid,
+    Quorum,
     Scene,
     Status,
     Step,
@@ -16,6 +17,7 @@ from protocols.kernel import (
     display_of,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.critical_section import (
     INSIDE,
@@ -58,6 +60,16 @@ def labels(protocol: Maekawa, step: Step) -> Cell | str | None:
     return label
 
 
+@step_quorum
+def deciding_quorum(protocol: Maekawa, step: Step) -> Quorum | None:
+    """Lists the locks with which a node enters."""
+    return _locks(step.after) if step.after.section == INSIDE != step.before.section else None
+
+
+def _locks(me: Peer) -> Quorum:
+    return Quorum("locks", me.locks, len(me.quorum))
+
+
 @display_of(Peer).shown_as
 def peer_shown_as(me: Peer) -> Status:
     """How many locks a requesting node has, or which node has the lock of an idle node."""
@@ -79,7 +91,7 @@ def peer_waits_for(me: Peer) -> Waits | None:
     if me.lent is not None and me.id in missing:
         missing.add(me.lent[1])
     what = f"{len(me.quorum) - len(me.locks)} more of {len(me.quorum)} locks"
-    return Waits(what, tuple(one for one in me.others if one in missing))
+    return Waits(what, tuple(other for other in me.others if other in missing), _locks(me))
 
 
 @state_view(

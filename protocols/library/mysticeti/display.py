@@ -16,6 +16,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -25,6 +26,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 
 from .._shared.finality import CACHED_NAMES, CACHED_VIEWS
@@ -115,6 +117,58 @@ def _decision_label(me: Validator, new: dict[int, Decision]) -> Cell:
         else:
             said += f" and {other or me.protocol.slot_name(others[0])}"
     return Cell("", COMMITTED if decision.block else SKIPPED, FINAL, said)
+
+
+@step_quorum
+def deciding_quorum(protocol: Mysticeti, step: Step) -> Quorum | None:
+    """Finds the authors whose blocks decide a slot directly, or else let a new round begin."""
+    was, me = step.before, step.after
+    if isinstance(step.message, Snapshot):  # another validator has made these decisions
+        return None
+    new = me.decided.keys() - was.decided.keys()
+    if not new:
+        return _previous_round(protocol, step)
+    direct = [slot for slot in new if not Decision(*me.decided[slot]).anchor]
+    if not direct:
+        return None
+    # As in the step's label, a skipped slot comes first.
+    slot = min(direct, key=lambda slot: (bool(me.decided[slot][0]), slot))
+    # A block that the validator makes in this step counts only if the slot needed it.
+    earlier = {
+        block: parents
+        for block, parents in me.dag.items()
+        if block in was.dag
+        or author_of(block) != me.id
+        or not was.round < round_of(block) <= me.round
+    }
+    support = _support(me, Rounds(earlier, protocol.quorum), slot)
+    return support if len(support.have) >= support.needed else _support(me, me.by_round(), slot)
+
+
+def _support(me: Validator, dag: Rounds, slot: int) -> Quorum:
+    protocol, (block, _) = me.protocol, me.decided[slot]
+    needed = protocol.quorum
+    if not block:
+        noun = f"blocks without {protocol.slot_name(slot)}"
+        blocks = dag.non_votes(protocol.leader(slot), slot)
+    elif protocol.mutated("votes-suffice"):
+        noun, blocks = f"votes for {shown(block)}", dag.votes(block)
+    else:
+        noun, blocks = f"certificates for {shown(block)}", dag.certificates(block)
+        needed = 1 if protocol.mutated("one-certificate") else needed
+    return Quorum(noun, set(map(author_of, blocks)), needed)
+
+
+def _previous_round(protocol: Mysticeti, step: Step) -> Quorum | None:
+    """Lists the authors of a new block's parents, unless the validator times out or catches up."""
+    was, me = step.before, step.after
+    if not 1 < me.round == was.round + 1 or me.newest == was.newest or step.timer == "leader":
+        return None
+    dag = was.by_round()
+    if step.timer and dag.is_quorum(dag.blocks(me.round)):
+        return None
+    authors = set(map(author_of, me.dag.get(me.newest, ())))
+    return Quorum(f"blocks of round {was.round}", authors, protocol.quorum) if authors else None
 
 
 @display_of(Validator).shown_as

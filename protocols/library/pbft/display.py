@@ -16,6 +16,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -29,12 +30,13 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services import byzantine_replication, quorums
 
 from .constants import CHECKPOINT, COMMIT, NULL, PREPARE
 from .narration import named
-from .recovery import Executed, RecoveringReplica
+from .recovery import Checkpoint, Executed, PersistentClient, RecoveringReplica
 from .recovery import Status as StatusReport
 from .rules import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
 
@@ -173,6 +175,89 @@ def _prepared_mark(was: Replica, me: Replica) -> Cell | None:
     return None
 
 
+@step_quorum
+def deciding_quorum(protocol: PBFT, step: Step) -> Quorum | None:
+    """Finds the quorum of the furthest thing that a step does, such as committing."""
+    was, me, message = step.before, step.after, step.message
+    if not isinstance(me, Replica):
+        return _accepting_replies(protocol, step)
+    if isinstance(message, Executed):
+        return _equal_reports(protocol, step)
+    if isinstance(message, Checkpoint):
+        return _stable_checkpoint(protocol, step)
+    if me.entered > was.entered and not isinstance(message, NewView):
+        askers = {me.id, *_askers(step, range(me.view, me.view + 1))}
+        return Quorum("ViewChanges", askers, protocol.quorum)
+    if me.view > was.view and isinstance(message, ViewChange):
+        later_views = range(was.view + 1, max([message.view, *was.wanted]) + 1)
+        return Quorum("ViewChanges", _askers(step, later_views), quorums.one_honest(protocol.f))
+    if len(me.committed) > len(was.committed):
+        return _commits(protocol, step, max(me.committed.keys() - was.committed.keys()))
+    for number, (view, op) in me.certificates.items():
+        if was.certificates.get(number) != (view, op):
+            voters = me.votes.get((PREPARE, view, number, op))
+            return Quorum("Prepares", voters, protocol.quorum - 1) if voters else None
+    return None
+
+
+def _accepting_replies(protocol: PBFT, step: Step) -> Quorum | None:
+    was, reply = step.before, step.message
+    if not isinstance(reply, byzantine_replication.Reply) or step.after.results == was.results:
+        return None
+    equal = {replica for replica, result in was.replies.items() if result == reply.result}
+    return Quorum("equal replies", {*equal, step.sender}, quorums.one_honest(protocol.f))
+
+
+def _equal_reports(protocol: PBFT, step: Step) -> Quorum | None:
+    me, number = step.after, len(step.before.executed) + 1
+    if len(me.executed) < number:
+        return None
+    op = me.reported(number)
+    senders = [replica for replica, report in me.reports.items() if report.get(number) == op]
+    return Quorum("equal reports", senders, quorums.one_honest(protocol.f))
+
+
+def _stable_checkpoint(protocol: PBFT, step: Step) -> Quorum | None:
+    me = step.after
+    if me.stable == step.before.stable:
+        return None
+    senders = [replica for replica, number in me.checkpoints.items() if number >= me.stable]
+    return Quorum("Checkpoints", senders, protocol.quorum)
+
+
+def _askers(step: Step, views: range) -> set[str]:
+    """Collects the requests for these views, which a replica discards as it enters a view."""
+    askers: set[str] = set()
+    for view, requests in step.before.wanted.items():
+        if view in views:
+            askers.update(requests)
+    if isinstance(step.message, ViewChange) and step.message.view in views:
+        askers.add(step.sender)
+    return askers
+
+
+def _commits(protocol: PBFT, step: Step, number: int) -> Quorum:
+    """Starts from the earlier votes, because a checkpoint in this step may discard them."""
+    me = step.after
+    voters = {me.id, *step.before.votes.get((COMMIT, me.view, number, me.committed[number]), ())}
+    if isinstance(step.message, Commit):
+        voters.add(step.sender)
+    return Quorum("Commits", voters, protocol.quorum)
+
+
+@display_of(PersistentClient).waits_for
+def persistent_client_waits_for(me: PersistentClient) -> Waits | None:
+    """Adds the replicas that have reported the most frequent result."""
+    waits = byzantine_replication.Client.waits_for(me)
+    if waits is None:
+        return None
+    senders: dict[int, list[str]] = {}
+    for replica, result in me.replies.items():
+        senders.setdefault(result, []).append(replica)
+    most = max(senders.values(), key=len, default=[])
+    return waits._replace(quorum=Quorum("equal replies", most, quorums.one_honest(me.protocol.f)))
+
+
 @display_of(Replica).shown_as
 def replica_shown_as(me: Replica) -> Status:
     """The role in the current view, or the view that this replica has asked for."""
@@ -193,7 +278,9 @@ def replica_waits_for(me: Replica) -> Waits | None:
     missing = tuple(one for one in me.replicas if one not in held)
     more = max(0, me.protocol.quorum - len(held))
     requests = f"{quantity(more, 'more request')} for view {me.view}"
-    return Waits(requests if more else f"view {me.view} to begin", missing)
+    if not more:
+        return Waits(f"view {me.view} to begin", missing)
+    return Waits(requests, missing, Quorum("ViewChanges", list(held), me.protocol.quorum))
 
 
 def _next_needed(me: Replica) -> Waits:
@@ -204,7 +291,8 @@ def _next_needed(me: Replica) -> Waits:
             silent = [one for one in me.other_replicas() if one not in voters]
             senders = tuple(one for one in silent if phase == "Commit" or one != primary)
             more = quantity(needed - len(voters), f"more {phase}")
-            return Waits(f"{more} for {named(op)}", senders)
+            votes = Quorum(f"matching {phase}s", voters, needed)
+            return Waits(f"{more} for {named(op)}", senders, votes)
     return Waits("the next PrePrepare", () if primary == me.id else (primary,))
 
 

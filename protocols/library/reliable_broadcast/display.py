@@ -14,6 +14,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -25,6 +26,7 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.shortened_lists import NAMED_NODES_MAX, all_or_named, named_or_counted
 from protocols.services.vote_count import most_votes
@@ -75,6 +77,22 @@ def labels(protocol: ReliableBroadcast, step: Step) -> Cell | None:
     return None
 
 
+@step_quorum
+def deciding_quorum(protocol: ReliableBroadcast, step: Step) -> Quorum | None:
+    """Finds the Readies that let a node deliver, or else the messages that make it ready."""
+    was, me = step.before, step.after
+    if me.delivered and not was.delivered:
+        voters = me.readies.get(me.delivered, [])
+        # With the bug “best-effort”, a node delivers without counting.
+        has_counted = len(voters) >= protocol.deliver
+        return Quorum("Readies", voters, protocol.deliver) if has_counted else None
+    if was.ready or not me.ready:
+        return None
+    if isinstance(step.message, Ready):
+        return Quorum("Readies", [*was.readies.get(me.ready, []), step.sender], protocol.f + 1)
+    return Quorum("Echoes", me.echoes[me.ready], protocol.quorum)
+
+
 def _readies(count: int) -> str:
     return "1 Ready" if count == 1 else f"{count} Readies"
 
@@ -108,7 +126,9 @@ def peer_waits_for(me: Peer) -> Waits | None:
     value, voters = most_votes(heard)
     silent = tuple(one for one in me.others if one not in voters)
     kind = Ready.kind if me.ready else Echo.kind
-    return Waits(f"{need - len(voters)} more of {need} {kind} messages for value {value}", silent)
+    what = f"{need - len(voters)} more of {need} {kind} messages for value {value}"
+    noun = "equal Readies" if me.ready else "equal Echoes"
+    return Waits(what, silent, Quorum(noun, voters, need) if len(voters) < need else None)
 
 
 def _leading_value(me: Peer) -> str:

@@ -11,6 +11,7 @@ from protocols.kernel import (
     MISSING,
     Cell,
     Grid,
+    Quorum,
     Scene,
     Status,
     Step,
@@ -19,6 +20,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.critical_section import (
     INSIDE,
@@ -57,6 +59,17 @@ def _priority(me: Peer, requester: str) -> str:
     return ": same timestamp, lower id" if wins_tie else ""
 
 
+@step_quorum
+def deciding_quorum(protocol: RicartAgrawala, step: Step) -> Quorum | None:
+    """Lists the permissions with which a node enters."""
+    return _permissions(step.after) if step.after.section == INSIDE != step.before.section else None
+
+
+def _permissions(me: Peer) -> Quorum | None:
+    """Returns None among two nodes, where a single answer is no quorum."""
+    return Quorum("permissions", me.permissions, len(me.others)) if len(me.others) > 1 else None
+
+
 @display_of(Peer).shown_as
 def peer_shown_as(me: Peer) -> Status:
     """With the timestamp of its request, which decides the order of the entries."""
@@ -69,7 +82,7 @@ def peer_waits_for(me: Peer) -> Waits | None:
     """For the permissions that are missing."""
     missing = me.missing_permissions()
     what = quantity(len(missing), "permission")
-    return Waits(what, missing) if me.section == WAITING else None
+    return Waits(what, missing, _permissions(me)) if me.section == WAITING else None
 
 
 @state_view(

@@ -16,6 +16,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,11 +28,12 @@ from protocols.kernel import (
     message_phase,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.shortened_lists import all_or_named, listed_or_counted
 from protocols.services.vote_count import most_votes
 
-from .constants import NIL, OVER, PREVOTE, PROPOSE
+from .constants import NIL, OVER, PRECOMMIT, PREVOTE, PROPOSE
 from .heights import Blocks, ChainValidator
 from .narration import named
 from .rules import Commit, Precommit, Prevote, Proposal, Validator, Vote
@@ -107,6 +109,29 @@ def _has_proposal(me: Validator, value: str) -> bool:
     return any(proposed == value for _, proposed in me.proposals.values())
 
 
+@step_quorum
+def deciding_quorum(protocol: Tendermint, step: Step) -> Quorum | None:
+    """Finds the votes that decide, lock or precommit nil, or the messages of a later round."""
+    was, me = step.before, step.after
+    if isinstance(step.message, Commit | Blocks):  # another validator has counted these votes
+        return None
+    if len(me.decisions()) > len(was.decisions()):
+        _, _, voters = me.commits[-1] if protocol.endless else me.precommit_quorum()
+        return Quorum("precommits", voters, protocol.quorum)
+    if me.height != was.height:
+        return None
+    if me.valid not in (None, was.valid):
+        return Quorum("prevotes", me.valid[2], protocol.quorum)
+    has_precommitted = me.step == PRECOMMIT and (was.round, was.step) != (me.round, PRECOMMIT)
+    if has_precommitted and step.timer != PREVOTE and me.nil_has_prevote_quorum():
+        return Quorum("prevotes for nil", me.prevotes[me.round][NIL], protocol.quorum)
+    if step.message and me.round > was.round:
+        # Its own messages of the round came after it had joined.
+        senders = me.validators_in(me.round) - ({me.id} - was.validators_in(me.round))
+        return Quorum(f"messages of round {me.round}", senders, protocol.f + 1)
+    return None
+
+
 @display_of(Validator).shown_as
 def validator_shown_as(me: Validator) -> Status:
     """The decision; before it, the lock or else the role in the current round."""
@@ -138,7 +163,8 @@ def validator_waits_for(me: Validator) -> Waits | None:
     need, heard = me.protocol.quorum, set().union(*tally.values())
     more = need - len(voters)
     what = f"{more} more of {need} {me.step}s for {named(value)}" if more > 0 else "the next round"
-    return Waits(what, tuple(one for one in me.others if one not in heard))
+    votes = Quorum(f"equal {me.step}s", voters, need) if more > 0 else None
+    return Waits(what, tuple(other for other in me.others if other not in heard), votes)
 
 
 def _value_cell(value: str | None, state: CellState = HELD, note: str = "") -> Cell:

@@ -15,6 +15,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -26,6 +27,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import LISTED_VALUES_MAX, nodes_with_verb
@@ -124,6 +126,16 @@ def labels(protocol: TotalOrderBroadcast, step: Step) -> Cell | str | None:
     return None
 
 
+@step_quorum
+def deciding_quorum(protocol: TotalOrderBroadcast, step: Step) -> Quorum | None:
+    """Lists the proposals from which the sender of a broadcast picks the agreed priority."""
+    was, me, proposal = step.before, step.after, step.message
+    if not isinstance(proposal, Proposal) or proposal.name in me.proposals:
+        return None
+    earlier = was.proposals.get(proposal.name)
+    return Quorum("proposals", [*earlier, step.sender], len(me.everyone)) if earlier else None
+
+
 def _status(me: Member, reason: str) -> Status:
     balance = f"balance {me.balance}"
     if held := me.held_back():
@@ -159,7 +171,9 @@ def isis_member_waits_for(me: IsisMember) -> Waits | None:
     head = me.queue[0]
     if head in me.proposals:
         missing = me.yet_to_propose(head)
-        return Waits(f"{quantity(len(missing), 'more proposal')} for {head}", tuple(missing))
+        what = f"{quantity(len(missing), 'more proposal')} for {head}"
+        counted = Quorum("proposals", list(me.proposals[head]), len(me.everyone))
+        return Waits(what, tuple(missing), counted)
     return Waits(f"the agreed priority of {head}", (sender_of(head),))
 
 
