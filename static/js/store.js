@@ -56,6 +56,7 @@
  * @property {string} sees the page shows only what this node sees; else empty
  * @property {{do: string[], note: string} | null} addedRequest what Parley has requested after the last action, and the sentence about it
  * @property {boolean} [playsToMoment] a tour plays up to an answer or a solution
+ * @property {boolean} showsWholeRun the user has moved the playhead or asked for it, so no short version replaces it
  * @property {boolean} stepping the user steps through the paused run, so each event is explained
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them

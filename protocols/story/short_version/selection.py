@@ -16,9 +16,9 @@ FAULTS: Final = frozenset(
     {"node-crashed", "node-paused", "clock-changed", "network-cut", "network-held"}
 )
 REPAIRS: Final = frozenset({"node-recovered", "node-resumed", "network-healed"})
-TICKS_MAX: Final = 16
-"""each has a line in the diagram, and a laptop's screen has room for about so many"""
-TICKS_FOR_CONTEXT: Final = 12
+LINES_MAX: Final = 16
+"""for which a laptop's screen has room; a tick takes one, and so does the label of a partition"""
+LINES_FOR_CONTEXT: Final = 14
 """the same for wishes below CONTEXT"""
 MESSAGES_MAX: Final = 28
 FOLLOWED_SIDES_MAX: Final = 3
@@ -40,7 +40,7 @@ LOSS: Final = 78
 WRITER: Final = 74
 CONTEXT: Final = 70
 LABELLED: Final = 68
-MESSAGE_OF_LABELLED: Final = 56
+COUNTED_FOR_LABELLED: Final = 56
 LEAST: Final = 40
 
 Wish = tuple[int, int]
@@ -59,6 +59,10 @@ def selected_events(
     for cause in causes:
         wishes += _around_cause(graph, cause, ways)
     first = min((seq for priority, seq in wishes if priority >= WAY_TO_HARM), default=0)
+    # The request with which the story begins may lie before all its other steps.
+    requests = [step for step in to_harm if graph.events[step].kind == "request-made"]
+    if earlier := [step for step in requests if step <= first]:
+        wishes.append((REQUEST, max(earlier)))
     wishes += _context(graph, first, to_harm)
     return _granted(graph, [*wishes, *_broadcasts(graph, wishes)])
 
@@ -66,7 +70,7 @@ def selected_events(
 def _chain(graph: Dependencies, step: int | None) -> Iterator[Wish]:
     """Wishes for what has set off a step. Each earlier step or message matters less."""
     for place, seq in enumerate(graph.chain(step)):
-        yield TRIGGER if place < 3 else max(CHAIN - 3 * (place - 3), LEAST), seq
+        yield TRIGGER if place < 3 else max(CHAIN - 4 * (place - 3), LEAST), seq
 
 
 def _around_side(graph: Dependencies, side: int) -> Iterator[Wish]:
@@ -144,8 +148,8 @@ def _of_step(graph: Dependencies, step: int, *, is_related: bool) -> Iterator[Wi
         yield REQUEST, step
         yield from ((WRITER, message) for message in graph.sends[step])
     elif step in graph.labelled:
-        yield LABELLED, step
-        yield from ((MESSAGE_OF_LABELLED, message) for message in graph.counted(step))
+        yield from ((LABELLED, seq) for seq in (step, *graph.inbox[step]))
+        yield from ((COUNTED_FOR_LABELLED, message) for message in graph.counted(step))
 
 
 def _broadcasts(graph: Dependencies, wishes: Iterable[Wish]) -> Iterator[Wish]:
@@ -167,16 +171,18 @@ def _granted(graph: Dependencies, wishes: Iterable[Wish]) -> set[int]:
         more = set(kept)
         for seq in by_priority[priority]:
             more.update(_shown_with(graph, seq, is_needed=priority == NEEDED))
-        most = TICKS_MAX if priority >= CONTEXT else TICKS_FOR_CONTEXT
-        most = max(most, len(_ticks(graph, kept)))
+        most = LINES_MAX if priority >= CONTEXT else LINES_FOR_CONTEXT
+        most = max(most, _lines(graph, kept))
         messages = sum(graph.events[seq].kind in SENDS for seq in more)
-        if priority == NEEDED or (len(_ticks(graph, more)) <= most and messages <= MESSAGES_MAX):
+        if priority == NEEDED or (_lines(graph, more) <= most and messages <= MESSAGES_MAX):
             kept = more
     return kept
 
 
-def _ticks(graph: Dependencies, events: Iterable[int]) -> set[int]:
-    return {graph.events[seq].at for seq in events}
+def _lines(graph: Dependencies, kept: Iterable[int]) -> int:
+    events = [graph.events[seq] for seq in kept]
+    partitions = sum(event.kind in ("network-cut", "network-held") for event in events)
+    return len({event.at for event in events}) + partitions
 
 
 def _shown_with(graph: Dependencies, seq: int, *, is_needed: bool) -> Iterator[int]:

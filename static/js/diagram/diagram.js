@@ -22,6 +22,7 @@
  * @property {(seq: number, anchor: DOMRect) => void} [onBand] a partition, by its first event
  * @property {(grip: import("../interventions/drag-actions.js").Grip, want: Want) => Aim|null} [onAim] what a drag would do
  * @property {(aim: Aim) => void} [onDrop]
+ * @property {(showsWholeRun: boolean) => void} [onWholeRun] the user has chosen between it and the short version
  * @property {() => void} [onDrag] a drag begins
  * @property {(trace: View["trace"]) => void} [onTimes] the events of this run have other heights. The store may
  *   have the next run already
@@ -48,10 +49,12 @@ import { drawFaultNumbers, listenToFaultNumbers } from "./draw/fault-numbers.js"
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
+import { drawShortNotice } from "./draw/short-notice.js";
 import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
 import { fitOf, UNFITTED } from "./layout/fit.js";
 import { bandOver } from "./layout/folds.js";
 import { lanesOf, layout, nowAt } from "./layout/layout.js";
+import { AROUND_STORY_PX, shortSettings, storyFits, topOfStory } from "./layout/short-fit.js";
 import { ROUND_PX } from "./layout/time-scale.js";
 import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
@@ -82,6 +85,8 @@ export function createDiagram(root, callbacks = {}) {
   const eye = createViewport(frame, () => draw(), resize, slideNames, callbacks.led);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
+  /** The layout of all events. It is the one that is drawn, `marks`, unless the short version replaces it. */
+  let whole = marks;
   /** What the diagram is moving the focus to. */
   let focusing = /** @type {Selection|null} */ (null);
   /** Whether the user has asked for the quiet messages that `view.hideQuiet` leaves out. */
@@ -102,7 +107,7 @@ export function createDiagram(root, callbacks = {}) {
   const ended = new AbortController();
   const opening = createFoldOpening(view, () => advance(view.count, view.fraction, view.rate, view.spot ?? undefined), ended.signal);
 
-  const now = () => view.spot?.place ?? nowAt(marks.scale.times, view.count, view.fraction);
+  const now = () => view.spot?.place ?? nowAt(marks.scale.times, view.count, marks === whole ? view.fraction : 0);
   const isBehind = () => root.hasAttribute("data-behind");
   const hidesQuiet = () => view.hideQuiet && !quietShown;
   /** The jump with which a link opens is none. @param {number} count */
@@ -121,6 +126,7 @@ export function createDiagram(root, callbacks = {}) {
   /** Each change makes a new layout, which would be slow with all the past of a long live run. */
   function firstNeeded() {
     if (!view.trace.header?.live) return 0;
+    if (marks !== whole) return whole.settings.first ?? 0;
     const top = Math.min(countAt(marks.scale.times, eye.wanted().from), view.trace.events.length);
     return Math.max(top - PAST_EVENTS, 0);
   }
@@ -135,9 +141,33 @@ export function createDiagram(root, callbacks = {}) {
     if (marks.nodes.length === 0) prepareHeads(settings);
     // While a changed run arrives, its length is not known.
     if (view.trace.done || printed) fit = settings.behind ? UNFITTED : fitOf(view.trace, settings, eye.height());
-    marks = layout(view.trace, view.story, { ...settings, spread: fit.spread }, marks);
-    keepPace(marks.scale.times, view.trace.done ? fit.paces : null);
-    makeRoomInHeads();
+    whole = layout(view.trace, view.story, { ...settings, spread: fit.spread }, whole);
+    keepPace(whole.scale.times, view.trace.done ? fit.paces : null);
+    makeRoomInHeads(whole);
+    chooseVersion(settings);
+  }
+
+  /** The short version, if it is offered and the whole run has no room for its causes and its harm. */
+  function neededShortVersion() {
+    const { short, offersShort, count, ruler, steps, rows, previousRun } = view;
+    const isUsual = !(whole.settings.printed || isBehind() || hidesQuiet() || ruler || steps || rows === "events" || previousRun?.shown);
+    const isLaidOut = short !== null && short.seq < count && count <= whole.scale.y.length && whole.events === view.trace.events;
+    return offersShort && isUsual && isLaidOut && !storyFits(whole, short, count, eye.height()) ? short : null;
+  }
+
+  /** @param {Marks["settings"]} [settings] of the whole run */
+  function chooseVersion(settings = whole.settings) {
+    const short = view.wantsShort ? neededShortVersion() : null;
+    marks = short ? layout(view.trace, view.story, shortSettings(view, short, settings, eye.height())) : whole;
+  }
+
+  /** Scrolls to the playhead after a change of the version. If the causes fit above it, it brings them into sight too.
+   * @param {boolean} wasShort */
+  function revealStory(wasShort) {
+    const { short, wantsShort, count } = view;
+    const fits = marks === whole && short && wantsShort && storyFits(whole, short, count, eye.height());
+    const isCauseAway = fits && topOfStory(whole, short) < eye.sight().from;
+    if (wasShort !== (marks !== whole) || isCauseAway) eye.showDownTo(now() + AROUND_STORY_PX.below);
   }
 
   /** The heads get their height before the free height is measured, or the first run would be laid out and drawn twice.
@@ -150,16 +180,18 @@ export function createDiagram(root, callbacks = {}) {
 
   /** The run is the same, so only the diagram can tell that its events have moved. */
   function measureAgain() {
-    const { times } = marks.scale;
+    const { times } = whole.scale;
     measureUp();
-    if (times.length > 0 && marks.scale.times !== times) callbacks.onTimes?.(view.trace);
+    if (times.length > 0 && whole.scale.times !== times) callbacks.onTimes?.(view.trace);
   }
 
   /** Another height can change how far a short run is spread. @param {boolean} hadPlayhead */
   function resize(hadPlayhead) {
+    const wasShort = marks !== whole;
     measureAgain();
     if (!hadPlayhead || view.rate > 0) return;
     sizePaper(frame, marks, view);
+    revealStory(wasShort);
     revealPlayhead();
   }
 
@@ -190,7 +222,7 @@ export function createDiagram(root, callbacks = {}) {
     const first = firstNeeded();
     // The further back, the more is added, so that scrolling up needs few layouts.
     const spare = Math.ceil((view.trace.events.length - first) / 4);
-    if (first < (marks.settings.first ?? 0)) measureUp(Math.max(first - spare, 0));
+    if (first < (whole.settings.first ?? 0)) measureUp(Math.max(first - spare, 0));
     const range = eye.range();
     const sight = eye.sight();
     drawHeads();
@@ -202,6 +234,7 @@ export function createDiagram(root, callbacks = {}) {
     if (callbacks.onAim) tools.drawHandles?.(frame, marks, view, range);
     tools.drawCausality?.(frame, marks, view, view.hovered, range);
     drawQuietNotice(frame.quiet, marks.hiddenLabel, view.hideQuiet && quietShown);
+    drawShortNotice(frame.short, marks, view, neededShortVersion() !== null);
     move(at);
     messageControls.draw();
   }
@@ -270,26 +303,30 @@ export function createDiagram(root, callbacks = {}) {
     if (!next.trace && known.every(([key, value]) => Reflect.get(view, key) === value)) return;
     if (next.hideQuiet === false) quietShown = false;
     const stood = now();
-    const { selection, unfolded } = view;
+    const { selection, unfolded, short, wantsShort } = view;
+    const wasShort = marks !== whole;
     const moved = next.count !== undefined && next.count !== before && (view.rate === 0 || marks.live);
     if (moved) view.stepped = isStep(next.count ?? 0);
     Object.assign(view, Object.fromEntries(known), moved ? { fraction: 0 } : {});
     if (!view.trace.header) return; // the page would have to lay itself out for nothing
-    const { times } = marks.scale;
+    const { times } = whole.scale;
     const retimed = view.rawFields !== marks.settings.rawFields || hidesQuiet() !== marks.settings.hideQuiet;
     const turned = retimed || view.unfolded.has(ALL_FOLDS) !== unfolded.has(ALL_FOLDS)
       || view.steps !== marks.settings.steps || view.rows !== marks.settings.rows;
+    const tellsOtherStory = view.short !== short || view.wantsShort !== wantsShort;
     if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded || next.curtain) {
       measureUp();
     } else if (opening.isOutdated()) measureAgain();
+    else if (tellsOtherStory || "previousRun" in next || (wasShort && view.count !== before)) chooseVersion();
     if ("controls" in next || "faults" in next || "hidesTwins" in next) makeRoomInHeads();
     // A changed run can move a resting playhead out of sight, although its count is the same.
     const displaced = !turned && !next.unfolded && view.rate === 0 && now() > stood && stood >= eye.sight().from && stood <= eye.sight().to;
     sizePaper(frame, marks, view);
+    if (tellsOtherStory || wasShort !== (marks !== whole)) revealStory(wasShort);
     if (view.count !== before || displaced) revealPlayhead(); // now, or all would be drawn where nobody looks
     due ??= { count: before };
     drawDue();
-    if (turned && times.length > 0) eye.shift(shiftOf(times, marks.scale.times, Math.min(view.count, times.length), eye.sight()));
+    if (turned && times.length > 0 && !wasShort && marks === whole) eye.shift(shiftOf(times, marks.scale.times, Math.min(view.count, times.length), eye.sight()));
     if (retimed) callbacks.onTimes?.(view.trace);
     if (view.selection !== selection) uncoverSelection();
   }
@@ -297,6 +334,7 @@ export function createDiagram(root, callbacks = {}) {
   /** @param {number} count @param {number} fraction @param {number} rate @param {Spot} [spot] */
   function advance(count, fraction, rate, spot) {
     const before = view.count;
+    const wasShort = marks !== whole;
     // After an action the playhead stops only until the consequences have arrived.
     const waits = rate === 0 && marks.live && !marks.done;
     const otherFlag = rate === 0 && flagOf(marks, view) !== flagOf(marks, { count, fraction, spot: spot ?? null });
@@ -305,10 +343,12 @@ export function createDiagram(root, callbacks = {}) {
     if (count !== before || rate > 0) view.stepped = rate === 0 && isStep(count);
     Object.assign(view, { count, fraction, rate, spot: spot ?? null });
     if (count !== before) opening.moved();
-    const refolds = marks.events.length > 0 && (isBehind() !== marks.settings.behind || opening.isOutdated());
-    if (refolds) {
-      measureAgain();
+    const refolds = marks.events.length > 0 && (isBehind() !== whole.settings.behind || opening.isOutdated());
+    if (refolds) measureAgain();
+    else if (view.wantsShort && count !== before) chooseVersion();
+    if (refolds || (view.wantsShort && count !== before)) {
       sizePaper(frame, marks, view);
+      revealStory(wasShort);
     }
     // Scrolling comes first, or a jump would draw the old place and then the new one.
     if (turned || refolds || shifted || rate > 0) revealPlayhead();
@@ -335,7 +375,7 @@ export function createDiagram(root, callbacks = {}) {
   function rove(step) {
     const from = focused();
     const messages = view.story.messages.filter(({ look, by, sent, end }) =>
-      !(hidesQuiet() && isBackground(look, by)) && !bandOver(marks.scale, sent, end));
+      !(hidesQuiet() && isBackground(look, by)) && !bandOver(marks.scale, sent, end) && (marks.scale.only?.events.has(sent) ?? true));
     const next = messages[messages.findIndex(({ name }) => name === from) + step];
     if (!next || (!view.spoilers && next.sent >= view.count)) return;
     eye.show(marks.scale.y[next.sent]);
@@ -362,6 +402,10 @@ export function createDiagram(root, callbacks = {}) {
     quietShown = !quietShown;
     update({ trace: view.trace });
   }, { signal: ended.signal });
+  frame.short.children[1].addEventListener("click", (event) => {
+    event.stopPropagation();
+    callbacks.onWholeRun?.(marks !== whole);
+  }, { signal: ended.signal });
   listenToFolds(frame.folds, (from) => callbacks.onFold?.(from), ended.signal);
   listenToFaultNumbers(frame, (count) => callbacks.onScrub?.(count, marks.scale.times[count - 1]), ended.signal);
   showPointedGap(frame, view, ended.signal);
@@ -373,14 +417,14 @@ export function createDiagram(root, callbacks = {}) {
     select: (selection) => callbacks.onSelect?.(selection),
     open: (selection, rect) => callbacks.onOpen?.(selection, rect),
     part: (button) => pressGap(button, view, callbacks),
-    scrub: (y) => callbacks.onScrub?.(countAt(marks.scale.times, y), y),
+    scrub: (y) => callbacks.onScrub?.(Math.min(countAt(marks.scale.times, y), marks.scale.only?.count ?? Infinity), y),
     nearest: nearestShown,
   }, ended.signal);
 
   return {
     update, addTools, copyParts,
     move: advance,
-    times: () => marks.scale.times,
+    times: () => whole.scale.times,
     focus, anchor,
     showEvent: (/** @type {number} */ seq) => eye.show(marks.scale.y[seq]),
     /** @param {number} seq brings the lifeline of its node into sight */

@@ -161,6 +161,11 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
       scrollTo(top() + by, false);
       redraw();
     },
+    /** Jumps so that a height is at the lower edge. @param {number} y */
+    showDownTo(y) {
+      follows = true;
+      scrollTo(y - high(), false);
+    },
     /** @param {number} y */
     show(y) {
       const away = y - top();

@@ -11,6 +11,7 @@ import { placeViews } from "../stage/place-views.js";
 import { offerWatch } from "../stage/connect-watch.js";
 import { initialState } from "../stage/initial-state.js";
 import { createLoadingNotice } from "../panels/loading-notice.js";
+import { followShortVersion } from "../panels/short-version.js";
 import { followAccount } from "../panels/account/follow.js";
 import { createNewestFault } from "../panels/account/newest-fault.js";
 import { rowButton } from "../panels/account/row-button.js";
@@ -94,6 +95,7 @@ const diagram = createDiagram(byId("diagram"), {
   onGap: (left, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
+  onWholeRun: (showsWholeRun) => store.set({ showsWholeRun }),
 });
 diagram.update({ description, recorded: lacks("python") });
 if (isDemo) diagram.update({ faults: ["traitor", "drop", "partition"] }); // without Crash, the switch fits a phone
@@ -122,6 +124,7 @@ document.addEventListener("visibilitychange", session.visibilityChanged);
 const shared = followSharedRun({ store, session, toast, open }, fragment);
 store.watch(["scenario"], ({ scenario }) => store.set({ branches: { root: splitUntil(original).scenario, current: scenario } }));
 followAccount(store, diagram.update);
+followShortVersion(store, diagram.update);
 
 const menu = createMenu(byId("menu"), () => viewOf(store), {
   act,

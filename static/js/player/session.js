@@ -439,6 +439,7 @@ function seek(session, count, stepped = false) {
   session.wanted = (count === Infinity && arriving) || (trace.partial && count > trace.events.length) ? count : null;
   Object.assign(session, { untouched: false, plays: false, stepped });
   session.consequence.abandon();
+  store.set({ showsWholeRun: true });
   playback.pause();
   playback.seek(Math.min(Math.max(count, 0), trace.events.length));
   session.long.sought();
@@ -470,7 +471,7 @@ function act(session, { add, remove, also = [], plays = false, notice }) {
   const held = session.hold?.act(asked);
   const added = held ?? asked;
   session.digest = "";
-  session.parts.store.set({ fresh: false });
+  session.parts.store.set({ fresh: false, showsWholeRun: session.stepped });
   if (held) session.harm.cancel();
   else expectHarm(session, added);
   if (held || session.hold?.staysPaused(added)) session.consequence.abandon();
@@ -545,7 +546,7 @@ function open(session, text, atResult) {
   session.hold?.open(text);
   session.harm.cancel();
   if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
-  if (atResult) store.set({ fresh: true, selection: null });
+  if (atResult) store.set({ fresh: true, selection: null, showsWholeRun: false });
   request(session, text);
 }
 
@@ -556,7 +557,7 @@ function replay(session, text, tick) {
   const isHeld = session.hold?.change(text);
   expect(session, { events: [], count: 0, tick });
   session.plays = !(pausesAgain || isHeld);
-  store.set({ fresh: false });
+  store.set({ fresh: false, showsWholeRun: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
   request(session, lasting(session, text, until));
   if (!isHeld) expectHarm(session, interventionsOf(text));

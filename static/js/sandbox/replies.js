@@ -46,6 +46,12 @@ function checkAccount({ first, last, changes }, { accounts }) {
   if (total > ACCOUNT_LINES_PER_RUN_MAX || sizes.some((size) => size > ACCOUNT_LINES_MAX)) throw stoppedFor("size");
 }
 
+/** @param {import("../wire.js").ShortVersion} short @param {number} length of the run so far */
+function checkShortVersion({ seq, events, causes, sides, bug, quorums }, length) {
+  const named = [seq, ...events, ...causes.map(([, acts]) => acts), ...sides, bug ?? 0, ...quorums];
+  if (named.some((event) => event < 0 || event > seq || event >= length)) throw invalid("its short version names an unknown event");
+}
+
 /** The trace after a frame of the right shape, if the frame continues the run.
  * @param {Trace} before @param {import("../types.js").FrameTrace} frame @param {number} revision */
 export function continuedTrace(before, frame, revision) {
@@ -62,6 +68,7 @@ export function continuedTrace(before, frame, revision) {
   if (frame.account) checkAccount(frame.account, before);
   const { trace, gap } = applyTrace(before, frame);
   if (gap) throw invalid("events are missing");
+  for (const { short } of frame.account?.changes ?? []) if (short) checkShortVersion(short, trace.events.length);
   const nodes = new Set(trace.header?.nodes.map(({ id }) => id));
   for (let seq = first ? 0 : frame.keep; seq < trace.events.length; seq += 1) {
     const { at, node, from, to } = trace.events[seq];

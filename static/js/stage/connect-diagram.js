@@ -35,6 +35,7 @@ export function connectDiagram(store, receivers) {
     onChange: recorded ? undefined : (change) => receivers().session.act(change),
     onDrop: (dragTarget) => receivers().selection.drop(dragTarget),
     onTimes: (trace) => playback.setTimes(diagram.times(), playbackOptions(trace)),
+    onWholeRun: (showsWholeRun) => store.set({ showsWholeRun }),
     onDrag: () => playback.pause(),
   });
   diagram.update({ description: store.get().description, recorded });

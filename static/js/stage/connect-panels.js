@@ -12,6 +12,7 @@ import { createReplay } from "../panels/replay-and-clear.js";
 import { createRequestButton } from "../panels/request-button.js";
 import { createScenarioCard } from "../panels/scenario-card.js";
 import { createScenarioList } from "../panels/scenario-list.js";
+import { followShortVersion } from "../panels/short-version.js";
 import { listenToKeys, stageShortcuts } from "../panels/shortcuts.js";
 import { createSidePanel } from "../panels/side-panel.js";
 import { createUndoButtons } from "../panels/undo-buttons.js";
@@ -77,6 +78,7 @@ export function connectPanels(parts, selection, options) {
   store.watch(["aim"], ({ aim }) => set(document.body, { "data-challenge": aim !== "" }));
   createScenarioList(store, openers.open);
   followAccount(store, diagram.update);
+  followShortVersion(store, diagram.update);
   createScenarioCard(store, { ...openers, hasSender: (text) => shared.hasWords && shared.isShown(text) });
   createRunSwitch(store, branches);
   createUndoButtons(store, { undo: history.undo, redo: history.redo });

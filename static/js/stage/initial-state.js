@@ -16,6 +16,6 @@ export function initialState(description, scenario, aim = "") {
     canUndo: false, canRedo: false, arrived: null, missingViews: null,
     whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",
     aim, hidesSituation: false, offersActions: false, stepView: "", sees: "", seenSentences: ["", ""],
-    account: { title: "", lines: [] }, title: "", notes: new Map(), watchEnd: null, stepping: false, addedRequest: null,
+    account: { title: "", lines: [] }, title: "", notes: new Map(), watchEnd: null, stepping: false, showsWholeRun: false, addedRequest: null,
   };
 }

@@ -30,12 +30,24 @@ const makeNumber = ({ number, text }) => html("span", { class: "fault-number", t
 /** @param {Line} row */
 const signOf = ({ number, text }) => `${number} ${text}`;
 
+/** Keeps the faults that a short version shows, and moves each cause to where it acts.
+ * @param {import("../layout/view.js").View} view @param {ReadonlySet<number>} shown */
+function rowsOfShortVersion({ faultRows, short }, shown) {
+  const rows = [];
+  for (const row of faultRows) {
+    const acts = short?.causes.find(([number]) => number === row.number)?.[1];
+    if (acts !== undefined) rows.push({ ...row, seq: acts });
+    else if (row.changes.length > 0 && shown.has(row.seq)) rows.push(row);
+  }
+  return rows;
+}
+
 /** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {{from: number, to: number}} range what is drawn
  * @param {number} top of what is in sight
  * @returns {{y: number, right: number}[]} where the numbers in the margin stand */
 export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale, lanes }, view, range, top) {
-  const placed = view.faultRows
+  const placed = (scale.only ? rowsOfShortVersion(view, scale.only.events) : view.faultRows)
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
     .map((row) => ({ row, y: scale.y[row.seq] }))
     .sort((a, b) => a.y - b.y);

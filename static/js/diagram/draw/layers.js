@@ -4,13 +4,14 @@
  */
 
 import { defs } from "./rounds-and-faults.js";
+import { makeShortNotice } from "./short-notice.js";
 import { html, svg } from "../../ui/svg.js";
 
 /** What lies under the veil over the future, and what must stay legible above it. */
-const GROUND = ["phases", "ground", "bands", "lanes", "twins", "bars", "cone", "spans", "crowd", "ghosts", "arrows", "double"];
-const FRONT = ["plates", "bracket", "crosses", "names", "signs", "marks", "originals", "clocks"];
+const GROUND = ["phases", "ground", "causes", "bands", "lanes", "twins", "bars", "cone", "spans", "crowd", "ghosts", "arrows", "double"];
+const FRONT = ["plates", "bracket", "crosses", "names", "signs", "sides", "marks", "originals", "clocks"];
 /** What is read even where a head passes. */
-const SAID = ["labels", "split", "highlights", "titles"];
+const SAID = ["labels", "remarks", "split", "highlights", "titles"];
 /** What hands take hold of, over all else. */
 const HOLD = ["preview", "edges", "ends"];
 
@@ -55,9 +56,10 @@ export function createLayers(root) {
   root.classList.add("dg");
   const more = html("p", { class: "dg-more" });
   const quiet = html("p", { class: "dg-quiet", hidden: true }, [html("span"), html("button", { type: "button" })]);
-  root.replaceChildren(scroller, quiet, more);
+  const short = makeShortNotice();
+  root.replaceChildren(short, scroller, quiet, more);
   return { root, scroller, heads, nodes, copies, gaps, paper, sheet, axis, ticks, faultNumbers, earlierFault, layers, folds, more,
-    quiet, ...moving };
+    quiet, short, ...moving };
 }
 
 /** What moves with the playhead. These are boxes of their own, so that the page moves them without

@@ -54,6 +54,7 @@ const SHAPES = {
   violation: (band) => [svg("path", { class: "dg-violation", pathLength: 1 }), rect("dg-plate", 5),
     ...band.xs.map(() => svg("circle", { class: "dg-concerned", r: 6 })), text(band, "dg-alarm")],
   break: (band) => [rect("dg-gap", 0), svg("path", { class: "dg-break" }), text(band, "dg-pause")],
+  omission: () => [svg("path", { class: "dg-omission" })],
   heading: (band) => [svg("path", { class: "dg-heading-rule" }), text(band, "dg-heading")],
   end: (band) => [text(band, "dg-pause")],
 };
@@ -139,6 +140,11 @@ function pause([ground, line], { y0, y1 }, page) {
   setAttributes(line, { d: tear(y0, page) + tear(y1, page) });
 }
 
+/** @type {Placer} */
+function omission([line], { y0 }, { left, right }) {
+  setAttributes(line, { d: `M${left} ${y0}${"q3 -3 6 0t6 0".repeat(Math.ceil((right - left) / 12))}` });
+}
+
 /** @param {number} y @param {{left: number, right: number}} page */
 const tear = (y, { left, right }) =>
   `M${left} ${y}${"q6 -5 12 0t12 0".repeat(Math.ceil((right - left) / 24))}`;
@@ -146,5 +152,5 @@ const tear = (y, { left, right }) =>
 /** @type {{[kind: string]: Placer}} */
 const PLACES = {
   round, cut: sides, walls, down: along, paused: along, traitor, twins, violation,
-  break: pause, heading,
+  break: pause, omission, heading,
 };

@@ -61,6 +61,7 @@
  * @property {"ticks"|"events"} [rows] what has a line of its own
  * @property {boolean|null} [rawFields]
  * @property {boolean} [hideQuiet]
+ * @property {import("./scale-types.js").Only} [only]
  * @property {boolean} [recorded] nobody can change the run
  * @property {boolean} [printed] on paper nothing is folded, left out or labelled together
  * @property {number} [first] earlier events need a height, but no arrows or marks

@@ -61,11 +61,11 @@ const guess = (text) => text.length * 7.1;
 export function layout(trace, story, view, previous) {
   const settings = { description: null, measure: guess, ruler: null, ...view };
   const { unfolded = new Set(), opening = null } = settings;
-  const folds = settings.ruler || settings.printed || settings.behind ? NO_FOLDS : partsOf(trace.events, unfolded, opening);
+  const folds = settings.ruler || settings.printed || settings.behind || settings.only ? NO_FOLDS : partsOf(trace.events, unfolded, opening);
   const known = previous && [previous, wholes.get(trace.events)].find((one) =>
     one && sameGround(one, trace, settings) && firstDifference(one.scale.folds, folds.parts) >= one.scale.y.length);
   const live = Boolean(trace.header?.live);
-  const ended = trace.done && (!live || trace.events.at(-1)?.kind === "run-ended");
+  const ended = Boolean(settings.only) || trace.done && (!live || trace.events.at(-1)?.kind === "run-ended");
   const afresh = ended && !live && !known?.done && trace.events.length <= SHORT_RUN;
   const marks = known && !afresh ? { ...known, folds } : blank(trace, settings, folds, previous);
   marks.scale.folds = folds.parts;
@@ -79,7 +79,7 @@ export function layout(trace, story, view, previous) {
   // A room sends no events beyond its curtain, so even messages in flight get their labels now.
   const stopped = trace.events.length === view.curtain;
   // Equal marks of a tick share a label, so they wait until the whole tick has arrived.
-  const whole = trace.done || stopped ? trace.events.length : tickStart(trace.events, trace.events.length - 1);
+  const whole = trace.done || stopped || settings.only ? trace.events.length : tickStart(trace.events, trace.events.length - 1);
   // Each round of a fold needs a new layout, which would be slow with all of a hidden future.
   const last = opening?.hidesRest && opening.round.to < opening.fold.to ? opening.round.to : Infinity;
   const start = marks.marked;
@@ -98,7 +98,7 @@ export function layout(trace, story, view, previous) {
     // A delayed message may arrive long after all that a live run knows.
     if (!arrow.label && (stopped || (trace.done && marks.delayed.has(arrow.message.name)))) queueLabel(marks, arrow);
   }
-  addLabels(marks, trace.done || stopped);
+  addLabels(marks, trace.done || stopped || ended);
   labelWithheld(marks, added);
   placeNotes(marks, added.filter(({ kind }) => kind === "timer-fired"));
   if (previous && trace.done) wholes.set(trace.events, marks);
@@ -149,7 +149,7 @@ function blank(trace, settings, folds, previous) {
     events: trace.events, lanes, scale: (previous && inheritedScale(previous, trace, settings, folds)) ?? {
       ...emptyScale(trace.events, settings.ruler),
       steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
-      hideQuiet: settings.hideQuiet ?? false, spread: settings.spread ?? 1,
+      hideQuiet: settings.hideQuiet ?? false, only: settings.only, spread: settings.spread ?? 1,
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
     phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "", delayed: new Set(), written: new Map(),
@@ -204,7 +204,7 @@ function addMarks(marks, story, fields, count) {
       const { width } = marks.lanes;
       if (marks.marked === band.from) occupy(marks.ground, box(width / 2, marks.scale.y[band.from], width, BAND_PX));
       marks.marked = Math.min(band.to, count) - 1;
-    } else added.push(...lifelineMarks(marks, marks.marked, fields));
+    } else if (marks.scale.only?.events.has(marks.marked) ?? true) added.push(...lifelineMarks(marks, marks.marked, fields));
   }
   for (const mark of added) {
     mark.traitor = (mark.cell ? !mark.cell.broken : mark.kind === "chip") && isTraitorAt(story, mark.seq, "traitor");
@@ -242,6 +242,7 @@ function addArrowsFromBands(marks, story, start, done) {
 
 /** @param {Marks} marks @param {Story} story @param {StoryMessage} message @param {boolean} done */
 function addArrow(marks, story, message, done) {
+  if (marks.scale.only?.events.has(message.sent) === false) return;
   if (marks.scale.hideQuiet && isBackground(message.look, message.by)) {
     // Of a heartbeat and its acknowledgement, the shorter label names both.
     const label = message.look?.label ?? "";
@@ -258,7 +259,7 @@ function addArrow(marks, story, message, done) {
 /** @param {Marks} marks @param {Story} story @param {StoryMessage} message @param {boolean} done
  * @returns {Arrow} */
 function arrowOf(marks, story, message, done) {
-  const shown = done ? message : { ...message, fate: arriving(message) };
+  const shown = done ? untilPlayhead(marks, message) : { ...message, fate: arriving(message) };
   const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, laneEnd(marks), marks.cellWidths);
   const { hue = null, weight = "request" } = message.look ?? {};
   return {
@@ -268,6 +269,11 @@ function arrowOf(marks, story, message, done) {
     y0: way.y0, y1: way.rest?.y ?? way.y1,
   };
 }
+
+/** A short version has no place for what comes after the playhead. @param {Marks} marks @param {StoryMessage} message
+ * @returns {StoryMessage} */
+const untilPlayhead = ({ scale: { only } }, message) =>
+  (only && (message.end ?? -1) >= only.count ? { ...message, end: null, fate: "flying" } : message);
 
 /** While the trace still streams, a message without an end is drawn towards its receiver.
  * @param {StoryMessage} message */

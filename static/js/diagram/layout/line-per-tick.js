@@ -29,6 +29,9 @@ const GAP_PX = { oneTick: 32, perQuietTick: 6, most: 72 };
 /** The share of that gap which follows a line of quiet messages. It leaves room for the tick's number. */
 const QUIET_SHARE = 18 / GAP_PX.oneTick;
 
+/** In a short version: between two ticks, and around the line that stands for omitted ones. */
+const SHORT_PX = { line: 18, aboveOmission: 4, belowOmission: 13 };
+
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const SYMBOLS = new Set(["timer-fired", "request-made", "coin-tossed", "message-withheld",
   "node-crashed", "node-recovered", "node-paused", "node-resumed", "clock-changed"]);
@@ -92,6 +95,7 @@ function nextLine(scale, seq) {
   const { events, times, line, ruler, steps } = scale;
   const shared = ruler?.start.get(events[seq].at) ?? 0;
   if (line.at === null) return Math.max(TOP, shared);
+  if (scale.only) return nextShortLine(scale, seq);
   const gap = Math.round(tickGap(steps ? 1 : Math.max(events[seq].at - events[seq - 1].at, 1)) * (line.quiet ? QUIET_SHARE : 1));
   const labelled = [...line.sent].filter(([name]) => !isQuiet(scale, name));
   const crowding = FALL_PX.perArrow * labelled.length + FALL_PX.perChip * line.chips;
@@ -105,6 +109,23 @@ function nextLine(scale, seq) {
   if (isBusy) scale.gaps.busy += elastic;
   const spread = isBusy ? scale.spread : Math.min(scale.spread, 1);
   return Math.max(least, usual + Math.floor(elastic * (spread - 1)));
+}
+
+/** In a short version, only arrows move two ticks apart. @param {Scale} scale @param {number} seq */
+function nextShortLine(scale, seq) {
+  const { events, line, gaps, spread } = scale;
+  if (line.sent.size === 0 && events[seq].at > (line.at ?? 0) + 1) return lineAfterOmission(scale, seq);
+  const lastSend = Math.max(...line.sent.values());
+  if (line.sent.size > 0) gaps.busy += FALL_PX.least;
+  return Math.max(line.y + SHORT_PX.line, freeForAll(scale), lastSend + Math.round(FALL_PX.least * spread));
+}
+
+/** Notes that a short version leaves out the ticks before an event, and gives the height of its line.
+ * @param {Scale} scale @param {number} seq */
+export function lineAfterOmission(scale, seq) {
+  const y = Math.max(scale.times[seq - 1] + SHORT_PX.aboveOmission, scale.line.y + SHORT_PX.line / 2, freeForAll(scale) - ARRIVAL_PX / 2);
+  scale.omissions.push(y);
+  return y + SHORT_PX.belowOmission;
 }
 
 /** @param {Scale} scale @param {{above: number, below: number}} room */

@@ -30,12 +30,31 @@ const COST = { right: 20, narrow: 40 };
 /** In a band with more arrows than these, nobody could tell whose label is whose. */
 const MOST_LABELLED = 30;
 
+/** The heights of the arrows of a band that a short version shows. @param {Marks} marks @param {PhaseBand} band */
+function shownHeights({ scale, events, byKey }, { from, to, phase }) {
+  const heights = [];
+  for (const seq of scale.only?.events ?? []) {
+    const isInside = from <= seq && seq <= (to ?? Infinity) && events[seq].arrow?.phase?.name === phase.name;
+    const arrow = isInside ? byKey.get(`message ${events[seq].message}`) : undefined;
+    if (arrow) heights.push(arrow.y0, arrow.y1);
+  }
+  return heights;
+}
+
 /** @param {Marks} marks @param {PhaseBand} band */
-const topOf = ({ scale }, { from, follows }) => scale.y[from] + (follows ? BAND_PX.apart / 2 : -BAND_PX.beyond);
+function topOf(marks, band) {
+  const { y, only } = marks.scale;
+  const shown = only ? shownHeights(marks, band) : [];
+  return (
+    (shown.length > 0 ? Math.min(...shown) : y[band.from]) +
+    (band.follows && !only ? BAND_PX.apart / 2 : -BAND_PX.beyond)
+  );
+}
 
 /** @param {Marks} marks @param {PhaseBand[]} bands @param {number} index */
 function footOf(marks, bands, index) {
   const [{ to }, next] = [bands[index], bands[index + 1]];
+  if (marks.scale.only) return Math.max(...shownHeights(marks, bands[index])) + BAND_PX.apart;
   const limit = next && next.from < marks.scale.y.length ? topOf(marks, next) - BAND_PX.apart : Infinity;
   const own = (marks.scale.times[to ?? -1] ?? marks.height) + BAND_PX.beyond;
   return Math.min(next?.follows ? Infinity : own, limit, marks.height);
@@ -60,7 +79,10 @@ function unfoldedBands({ events, scale }, first, foot) {
 /** Gives a place to the names of the bands that have none yet. @param {Marks} marks */
 export function placePhaseNames(marks) {
   const { bands } = phasesOf(marks.events);
-  const last = Math.max((marks.settings.first ?? 0) - 1, [...marks.phaseNames.keys()].at(-1) ?? -1);
+  const last = Math.max(
+    marks.scale.only ? -1 : (marks.settings.first ?? 0) - 1,
+    [...marks.phaseNames.keys()].at(-1) ?? -1,
+  );
   for (const index of unfoldedBands(
     marks,
     countWhile(bands, ({ from }) => from <= last),
@@ -68,7 +90,7 @@ export function placePhaseNames(marks) {
   )) {
     const band = bands[index];
     if (band.from >= marks.marked || isFolded(marks.scale, band.from)) continue;
-    const foot = band.to === null ? Infinity : footOf(marks, bands, index);
+    const foot = band.to === null && !marks.scale.only ? Infinity : footOf(marks, bands, index);
     const name = nameBetween(marks, band, topOf(marks, band), foot, marks.ground);
     marks.phaseNames.set(band.from, name);
     if (name) occupy(marks.ground, { ...name.box, isCaption: true });
@@ -117,17 +139,15 @@ function nameBetween({ lanes, settings }, { phase: { name, detail } }, top, foot
  * @returns {ShownPhase[]} */
 export function phasesIn(marks, from, to, count, seen) {
   const { bands } = phasesOf(marks.events);
-  const first = Math.max(
-    countWhile(bands, (band) => topOf(marks, band) < from - BAND_PX.beyond - BAND_PX.apart) - 1,
-    0,
-  );
+  const above = countWhile(bands, (band) => topOf(marks, band) < from - BAND_PX.beyond - BAND_PX.apart);
+  const first = marks.scale.only ? 0 : Math.max(above - 1, 0);
   return unfoldedBands(marks, first, to).flatMap((index) => {
     const band = bands[index];
     const y0 = topOf(marks, band);
     if (band.from >= count || !(y0 <= to) || isInFold(marks, band)) return [];
     const foot = footOf(marks, bands, index);
     if (foot < from || foot - y0 < PHASE_LINE_PX) return [];
-    const idle = band.idle.findLast((one) => one.from < count && count <= one.to);
+    const idle = !marks.scale.only && band.idle.findLast((one) => one.from < count && count <= one.to);
     const y1 = idle ? marks.scale.times[idle.from] + BAND_PX.beyond : foot;
     const own = marks.phaseNames.get(band.from) ?? null;
     const isAway = own ? own.box.y - own.box.h / 2 < seen : y0 < seen;
@@ -139,8 +159,8 @@ export function phasesIn(marks, from, to, count, seen) {
 /** Whether the name of a band says all that the label of this message would, or the band is too
  * crowded for labels.
  * @param {Marks} marks @param {import("../../types.js").StoryMessage} message */
-export function isNamedByBand({ events }, { look, lie, copy, sentAt, endAt }) {
-  if (!look?.phase?.replaces_label) return false;
+export function isNamedByBand({ events, scale }, { look, lie, copy, sentAt, endAt }) {
+  if (!look?.phase?.replaces_label || scale.only) return false;
   const band = bandAt(phasesOf(events).bands, sentAt);
   if (band?.phase.name !== look.phase.name || (endAt ?? Infinity) > band.toAt || copy) return false;
   return band.replaceable > MOST_LABELLED || (!lie && band.label === look.label);

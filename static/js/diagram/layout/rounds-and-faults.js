@@ -70,14 +70,15 @@ const roundWord = (round, last) =>
 
 /** The band of a phase or of a fold replaces that of a round. @param {Marks} marks @param {Story} story */
 const unnamedRounds = ({ events, scale }, story) =>
-  story.rounds.filter(({ fromAt, fromSeq }) => !bandAt(phasesOf(events).bands, fromAt) && !isFolded(scale, fromSeq));
+  story.rounds.filter(({ fromAt, fromSeq }) => 
+    !bandAt(phasesOf(events).bands, fromAt) && !isFolded(scale, fromSeq) && (scale.only?.events.has(fromSeq) ?? true));
 
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
 const rounds = (marks, story) => unnamedRounds(marks, story).map(({ round, fromSeq, toSeq }) => ({
   key: `round ${fromSeq}`, kind: "round", seq: fromSeq, xs: [],
   ...caption(marks, [roundWord(round, marks.rounds)], placeOf(marks, fromSeq) - 19),
   y0: placeOf(marks, fromSeq) - 28,
-  y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - 31,
+  y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - (marks.scale.only?.events.has(toSeq) === false ? -10 : 31),
 }));
 
 /** The label at the top of a wall, or on the arc of a link. It gives way to the labels before it.
@@ -93,13 +94,17 @@ function wallLabel(marks, texts, x, y, taken) {
   return { text, words };
 }
 
+/** A short version leaves out the partitions in which none of its events happens. @param {Marks} marks @param {Story} story */
+const shownPartitions = ({ scale: { only } }, { partitions: all }) => (only
+  ? all.filter(({ fromSeq, toSeq }) => [...only.events].some((seq) => fromSeq <= seq && seq < (toSeq ?? Infinity))) : all);
+
 /** Each has its tint under the lifelines, its walls over them, and its label on top.
  * @param {Marks} marks @param {Story} story @returns {Band[]} */
 function partitions(marks, story) {
   const { lanes, nodes } = marks;
   const title = (/** @type {string} */ id) => nodes.find((node) => node.id === id)?.title ?? id;
   const taken = [...twinSides(marks, story), ...healings(marks, story)].flatMap(({ words }) => words ?? []);
-  return story.partitions.flatMap((one) => {
+  return shownPartitions(marks, story).flatMap((one) => {
     const [walls, links] = [wallsOf(lanes, one), linkEnds(lanes, one)];
     const band = { seq: one.fromSeq, xs: [], text: "", y0: placeOf(marks, one.fromSeq), y1: placeOf(marks, one.toSeq) };
     // A changed run may have another partition at the same event.
@@ -114,7 +119,7 @@ function partitions(marks, story) {
 
 /** The title of a long partition is out of sight at its end. @param {Marks} marks @param {Story} story @returns {Band[]} */
 const healings = (marks, story) => [...new Set(story.partitions.flatMap(({ toSeq }) => toSeq ?? []))]
-  .filter((seq) => marks.events[seq]?.kind === "network-healed").flatMap((seq) => {
+  .filter((seq) => marks.events[seq]?.kind === "network-healed" && (marks.scale.only?.events.has(seq) ?? true)).flatMap((seq) => {
     const y = placeOf(marks, seq);
     const isShort = story.partitions.some(({ fromSeq, toSeq }) => toSeq === seq && y - placeOf(marks, fromSeq) < 3 * TEXT_HEIGHT_PX);
     const words = caption(marks, ["The partition heals"], y - 9);
@@ -129,7 +134,7 @@ function atSplit({ lanes, events }, span) {
 }
 
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
-const spans = (marks, story) => story.spans.flatMap((span) => atSplit(marks, span)).map(({ node, type, fromSeq, fromAt, toSeq }) => ({
+const spans = (marks, story) => story.spans.filter(({ fromSeq }) => fromSeq < (marks.scale.only?.count ?? Infinity)).flatMap((span) => atSplit(marks, span)).map(({ node, type, fromSeq, fromAt, toSeq }) => ({
   key: `${type} ${node} ${fromSeq}`, kind: type, text: "", seq: fromSeq,
   xs: type === "twins" ? lifelinesOf(marks.lanes, node) : [xAt(marks.lanes, node, fromSeq) ?? 0],
   forks: fromSeq === marks.lanes.splitOf(node),
@@ -150,12 +155,12 @@ function twinSides(marks, story) {
 /** @param {Marks} marks @param {Story} story @param {number} from @param {number} to @returns {Band[]} */
 const violations = (marks, story, from, to) => story.violations.flatMap(({ property, seq }) => {
   const y = placeOf(marks, seq);
-  if (y < from || y > to) return [];
+  if (y < from || y > to || marks.scale.only?.events.has(seq) === false) return [];
   const text = violationTitle(marks.settings.description, property);
   const involved = [...conflictingEvents(story, seq), ...(story.events[seq].marks ?? []).map((cell) => cell.seq)];
   const xs = [...new Set(involved.flatMap((at) => xAt(marks.lanes, story.events[at]?.node, seq) ?? []))].sort((a, b) => a - b);
   const passing = story.messages.slice(settledBefore(story.messages, seq), sentBefore(story.messages, seq))
-    .filter(({ end }) => end !== null && end > seq)
+    .filter(({ sent, end }) => end !== null && end > seq && (marks.scale.only?.events.has(sent) ?? true))
     .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
   const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
   return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
@@ -186,7 +191,7 @@ const BUSY = new Set(["message-sent", "request-made", "timer-fired", "node-crash
 function ending(marks, story) {
   const seq = marks.events.length - 1;
   const event = marks.events[seq];
-  if (event?.kind !== "run-ended") return [];
+  if (event?.kind !== "run-ended" || marks.scale.only) return [];
   const reason = event.reason ?? "";
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
   const ends = `The run ends at tick ${event.at}`;
@@ -206,6 +211,10 @@ const breaks = (marks) => marks.scale.breaks.map(({ y, ticks }) => ({
   key: `break ${y}`, kind: "break", seq: 0, xs: [], ...caption(marks, [`${ticks} ticks later`], y),
   y0: y - 13, y1: y + 13,
 }));
+
+/** @param {Marks} marks @returns {Band[]} */
+const omissions = ({ scale }) =>
+  scale.omissions.map((y) => ({ key: `omission ${y}`, kind: "omission", text: "", seq: 0, xs: [], y0: y, y1: y }));
 
 /** @param {Marks} marks @param {number} from @param {number} to @returns {Band[]} */
 const headings = (marks, from, to) => marks.scale.headings.filter(({ y }) => from <= y && y <= to).map(({ y, seq, text }) => {
@@ -230,7 +239,7 @@ export function reserveBandTexts(marks, story, fromSeq) {
  * @param {Marks} marks @param {Story} story @param {number} from @param {number} to
  */
 export const bandsIn = (marks, story, from, to) =>
-  [rounds, partitions, healings, spans, twinSides, violations, breaks, ending]
+  [rounds, partitions, healings, spans, twinSides, violations, breaks, omissions, ending]
     .flatMap((read) => read(marks, story, from - 40, to + 40))
     .concat(headings(marks, from - 40, to + 40))
     .filter(({ y0, y1 }) => y1 >= from - 40 && y0 <= to + 40);

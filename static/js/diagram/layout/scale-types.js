@@ -14,6 +14,8 @@
  * @property {Map<number, number>} start the same as ticks and starts
  * @property {TickMark[]} marks
  * @property {number} height
+ * @typedef {{events: ReadonlySet<number>, remarked: number[], count: number}} Only the events to draw, the steps
+ *   that need room for a remark, and the playhead
  * @typedef {object} Scale
  * @property {import("./folds.js").Part[]} folds
  * @property {number} spread the factor of the gaps between ticks
@@ -28,6 +30,8 @@
  * @property {Line} line
  * @property {import("../../run/event-index.js").EventIndex<number>} sends the event that sent each message
  * @property {boolean} hideQuiet whether quiet messages and their timers take no room
+ * @property {Only} [only] of a short version; all other events take no room
+ * @property {number[]} omissions the heights at which a short version leaves out ticks
  * @property {Break[]} breaks
  * @property {{y: number, seq: number, text: string}[]} headings of the instances of the algorithm
  * @property {TickMark[]} ticks

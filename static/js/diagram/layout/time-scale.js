@@ -8,7 +8,7 @@
  */
 
 import { placeOnOwnLine } from "./line-per-event.js";
-import { hasSymbol, labelsFoot, lineAt, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
+import { hasSymbol, labelsFoot, lineAt, lineAfterOmission, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
@@ -26,6 +26,9 @@ const CLEAR_PX = { plate: 12, mark: 8, withheld: 30 };
 const FOOT_PX = 32;
 /** Room above and below the rule of a heading. */
 const HEADING_PX = { above: 22, below: 18 };
+/** In a short version: the lifelines go on so far below the playhead, and a step has so much room for each remark. */
+const AFTER_PLAYHEAD_PX = 8;
+const REMARK_PX = 9;
 const CHECKPOINT_EVENTS = 128;
 
 /** The height of a band of folded ticks. */
@@ -38,7 +41,7 @@ export const ROUND_PX = (ROUND_TICKS.most - 1) * LINE;
 /** @param {WireEvent[]} events @param {Ruler|null} [ruler] @param {Part[]} [folds]
  * @returns {Scale} */
 export const emptyScale = (events, ruler = null, folds = []) => ({
-  events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [], headings: [],
+  events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [], omissions: [], headings: [],
   ticks: ruler?.marks ?? [], line: lineAt(TOP), sends: seqIndex(), hideQuiet: false, free: new Map(), everyone: 0,
   fan: { node: null, at: -1, y: -1, to: new Set(), spoke: -1 }, round: 0, busy: 0, checkpoints: [],
   spread: 1, gaps: { all: 0, busy: 0 },
@@ -51,6 +54,10 @@ export const emptyScale = (events, ruler = null, folds = []) => ({
  */
 export function extendScale(scale, hasChip) {
   for (let seq = scale.y.length; seq < scale.events.length; seq += 1) {
+    if (scale.only && !scale.only.events.has(seq)) {
+      leaveOut(scale, seq, scale.only.count);
+      continue;
+    }
     const event = scale.events[seq];
     const part = rangeAt(scale.folds, seq);
     const isDue = part ? seq === part.from : seq % CHECKPOINT_EVENTS === 0;
@@ -62,6 +69,17 @@ export function extendScale(scale, hasChip) {
     seq = scale.y.length - 1;
   }
   return scale;
+}
+
+/** Gives an event that a short version leaves out the place of the one before. A later playhead has a line of its own.
+ * @param {Scale} scale @param {number} seq @param {number} count of the playhead */
+function leaveOut(scale, seq, count) {
+  const { events, times, line } = scale;
+  let y = times[seq - 1] ?? 0;
+  if (seq === count - 1 && events[seq].at !== line.at) y = lineAfterOmission(scale, seq);
+  if (seq === count) y += AFTER_PLAYHEAD_PX;
+  scale.y.push(y);
+  times.push(y);
 }
 
 /** @param {Scale} scale @returns {import("./scale-types.js").Checkpoint} */
@@ -129,7 +147,7 @@ function isLeftOut(scale, seq) {
 
 /** @param {Scale} scale */
 export const bottom = (scale) => Math.max(scale.ruler?.height ?? 0,
-  Math.max(scale.times.at(-1) ?? TOP, scale.everyone, ...scale.free.values()) + FOOT_PX);
+  Math.max(scale.times.at(-1) ?? TOP, scale.everyone, ...scale.free.values()) + (scale.only ? AFTER_PLAYHEAD_PX : FOOT_PX));
 
 /** Where the now-line stands when `count` events have happened and a part of the way to the next.
  * @param {ArrayLike<number>} times @param {number} count @param {number} [fraction] */
@@ -146,7 +164,7 @@ function place(scale, { kind, at }, seq, extras) {
   const marked = extras.chip || extras.cell;
   const from = times[seq - 1] ?? 0;
   noteSend(scale, seq);
-  placeHeading(scale, seq);
+  if (!scale.only) placeHeading(scale, seq);
   if (scale.hideQuiet && !marked && isLeftOut(scale, seq)) {
     scale.y.push(from);
     times.push(from);
@@ -154,6 +172,8 @@ function place(scale, { kind, at }, seq, extras) {
   }
   const y = rows === "ticks" ? placeOnTickLine(scale, seq, extras) : placeOnOwnLine(scale, seq, marked);
   scale.y.push(y);
+  const [node, remarks] = [events[seq].node ?? "", scale.only?.remarked.filter((step) => step === seq).length];
+  if (remarks) scale.free.set(node, (scale.free.get(node) ?? y) + remarks * REMARK_PX);
   const hasWords = rows === "ticks" && (extras.cell || hasSymbol(events[seq]));
   const clear = kind === "property-violated" ? CLEAR_PX.plate : hasWords ? CLEAR_PX.mark : 0;
   times.push(Math.max(from, y + (rows === "ticks" && withholds(events[seq]) ? CLEAR_PX.withheld : clear)));
@@ -183,9 +203,9 @@ function note(scale, seq, y, from) {
   if (scale.steps) return noteStep(scale, stepAt(scale.events, scale.steps, seq), Math.max(y, from));
   const { at } = scale.events[seq];
   const last = scale.ticks[scale.ticks.length - 1];
-  const ticks = at - ((scale.hideQuiet ? last : scale.events[seq - 1])?.at ?? at - 1);
+  const ticks = at - ((scale.hideQuiet || scale.only ? last : scale.events[seq - 1])?.at ?? at - 1);
   if (last && (ticks === 0 || y - last.y < LINE)) return;
-  scale.ticks.push({ y, at, quiet: ticks - 1, from });
+  scale.ticks.push({ y, at, quiet: scale.only ? 0 : ticks - 1, from });
 }
 
 /** A row says the step reached at its end. @param {Scale} scale @param {number} step

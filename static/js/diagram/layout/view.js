@@ -37,6 +37,10 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {{layoutGhosts: typeof import("./ghosts.js").layoutGhosts, drawGhosts: (...args: any[]) => void}} [ghostCode]
  *   shows `previousRun`; it loads after the first diagram
  * @property {import("../../run/account.js").Line[]} faultRows their numbers stand at the margin
+ * @property {boolean} explains whether remarks may say where a bug acts and whom a node has counted
+ * @property {import("../../wire.js").ShortVersion | null} short of the harm at the playhead
+ * @property {boolean} offersShort whether it may replace a run whose story does not fit on the screen
+ * @property {boolean} wantsShort whether it then does
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("../../run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {boolean} textbookClocks
@@ -55,5 +59,6 @@ export function blankView() {
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
     clocks: "none", textbookClocks: false, steps: false, ruler: null, spot: null, cause: null, hovered: null, rows: "ticks",
     controls: true, faults: null, countdowns: true, rawFields: null, hideQuiet: false, faultRows: [],
+    explains: false, short: null, offersShort: false, wantsShort: false,
   };
 }

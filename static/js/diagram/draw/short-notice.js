@@ -1,0 +1,50 @@
+// Says that the diagram shows the short version, offers the other version, and lists the shown events for screen readers.
+import { sentBefore } from "../../run/messages-and-faults.js";
+import { plural } from "../../text/format.js";
+import { html, reconcile, setAttributes, write } from "../../ui/svg.js";
+
+/** Makes the notice, which `drawShortNotice` fills. */
+export const makeShortNotice = () =>
+  html("div", { class: "dg-short", hidden: true }, [
+    html("span", { role: "status" }),
+    html("button", { type: "button" }),
+    html("ol", { class: "visually-hidden", "aria-label": "The short version" }),
+  ]);
+
+/** Words each shown event. Of an arrival, only one with a label or a remark has more to say than its send.
+ * @param {import("../layout/view.js").View} view @param {ReadonlySet<number>} shown */
+function listed({ trace: { events }, short }, shown) {
+  const lines = [];
+  for (const seq of [...shown].sort((a, b) => a - b)) {
+    const { at, kind, text, marks, instead, quorum } = events[seq];
+    const remarks = [
+      instead && `This is a lie: ${instead}.`,
+      seq === short?.bug && "The bug acts here.",
+      short?.quorums.includes(seq) && `${quorum?.text}.`,
+    ].filter(Boolean);
+    if (kind === "message-delivered" && !(marks || remarks.length > 0 || short?.sides.includes(seq))) continue;
+    lines.push({ seq, text: [`Tick ${at}: ${text}`, ...remarks].join(" ") });
+  }
+  return lines;
+}
+
+/** @param {HTMLElement} notice @param {import("../layout/layout-types.js").Marks} marks
+ * @param {import("../layout/view.js").View} view @param {boolean} isOffered the other version can be shown */
+export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffered) {
+  setAttributes(notice, { hidden: !isOffered, "data-in-margin": lanes.margin, "data-short": Boolean(only) });
+  if (!isOffered) return;
+  const [sentence, button, list] = notice.children;
+  const shown = only?.events ?? new Set();
+  const arrows = [...shown].filter((seq) => view.trace.events[seq].arrow).length;
+  const all = plural(sentBefore(view.story.messages, view.count), "message");
+  write(sentence, only ? `Short version: ${arrows} of ${all}` : "");
+  write(button, only ? "Show everything" : "Show the short version");
+  setAttributes(list, { hidden: !only });
+  reconcile(
+    list,
+    listed(view, shown),
+    ({ seq }) => String(seq),
+    () => html("li"),
+    (item, { text }) => write(item, text),
+  );
+}
