@@ -265,8 +265,7 @@ class Dependencies:
                 continue
             if end == self.sending_step.get(message):
                 return earlier
-            if not self.is_quiet(earlier):
-                latest = earlier
+            latest = earlier
         return latest
 
     def counted(self, step: int) -> list[int]:

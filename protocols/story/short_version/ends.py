@@ -34,13 +34,13 @@ def harm_of(graph: Dependencies, violated: str) -> Harm:
     window, events = graph.window, graph.events
     last, violation = window.stop - 1, _violation(graph, violated)
     sides: list[int | None] = []
+    marked: list[int] = []
     if violation is None:
         subjects = window.beside(last).get("situation", {}).get("subjects", ())
         sides += [graph.last_change(*subject.split(".", 1)) for subject in subjects]
     else:
         last, news = violation, window.beside(violation)
         marked = list(dict.fromkeys(mark["seq"] for mark in news.get("marks", ())))
-        sides += marked
         if len(marked) < 2:
             nodes = {events[seq].node for seq in marked}
             between = [graph.named[name] for name in news["between"] if name in graph.named]
@@ -49,6 +49,7 @@ def harm_of(graph: Dependencies, violated: str) -> Harm:
             others = [seq for seq in others if events[seq].node not in nodes]
             sides += others[-1:] if marked else others
     found = {seq for seq in sides if seq is not None and events[seq].kind != "node-started"}
+    found.update(marked)
     if len(found) < 2 and all(events[seq].at != events[last].at for seq in found):
         changes = [seq for seq in graph.steps if seq <= last and events[seq].state]
         found.update(seq for seq in changes[-1:] if events[seq].at == events[last].at)

@@ -51,9 +51,10 @@ def quorum_awaited(noun: str, have: Sequence[str], needed: int, titles: Mapping[
 
 
 def _names(nodes: Sequence[str], titles: Mapping[str, str]) -> str:
-    """Lists the titles, and writes a word that they all begin with only once: “Replica 1, 2, 3”."""
-    names = [titles[node] for node in nodes]
-    stems = {name.rpartition(" ")[0] for name in names}
-    if len(stems) == 1 and "" not in stems:
-        names[1:] = [name.rpartition(" ")[2] for name in names[1:]]
+    """Lists the titles, without repeating the word that they begin with: “Replica 1, 2, 3”."""
+    names, stem_before = [], ""
+    for node in nodes:
+        stem, _, last_word = titles[node].rpartition(" ")
+        names.append(last_word if stem and stem == stem_before else titles[node])
+        stem_before = stem
     return ", ".join(names)

@@ -189,7 +189,7 @@ export function createDiagram(root, callbacks = {}) {
   function resize(hadPlayhead) {
     const wasShort = marks !== whole;
     measureAgain();
-    if (!hadPlayhead || view.rate > 0) return;
+    if (!(hadPlayhead || wasShort || marks !== whole) || view.rate > 0) return;
     sizePaper(frame, marks, view);
     revealStory(wasShort);
     revealPlayhead();

@@ -2,6 +2,7 @@
 // and one moment of “Play from the start”. Its card takes the place of the playback controls.
 import { frameAfter } from "../player/playback.js";
 import { stopsAt } from "../run/account.js";
+import { shortVersionAt } from "../run/short-version.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
 import { keyName } from "../ui/keyboard-layouts.js";
 import { scrollToPlayhead } from "../ui/scroll-to-playhead.js";
@@ -79,6 +80,7 @@ export function createWatch(parts, left) {
     plan = planOf(store.get());
     if (plan.moments.length === 0) return closeCard();
     mover.jump(plan.origin);
+    store.set({ showsWholeRun: false });
     turnTo("list");
   }
 
@@ -106,8 +108,9 @@ export function createWatch(parts, left) {
 
   /** The playhead stays where the link has it, so that the reader shares the same link. */
   function scrollDiagram() {
-    const { count } = store.get();
-    scrollToPlayhead(parts, plan && screen === "list" ? decisiveCount(plan.moments, plan.events, count) : count);
+    const { count, trace } = store.get();
+    const isAtHarm = shortVersionAt(trace, count)?.events.length;
+    scrollToPlayhead(parts, plan && screen === "list" && !isAtHarm ? decisiveCount(plan.moments, plan.events, count) : count);
   }
 
   /** Plays to a moment from the one before it. After the last, the reader gets the stage. @param {number} index */
