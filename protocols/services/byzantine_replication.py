@@ -288,12 +288,17 @@ def same_order(_: Any, view: View) -> str | None:
                 said = f"At position {place}, {one.title} has executed {one.unit} {mine}"
                 said = f"{said}, but {first.title} has executed {first.unit} {other}."
                 # A grid names the cell by position and replica, and a tree of blocks by its chain.
-                cells = {
-                    key: f"{each.title} executed {each.executed[place - 1]}"
-                    for each in (one, first)
-                    for key in ((place, each.id), tuple(each.executed[:place]))
-                }
-                return Violation(said, cells=cells)
+                cells, steps = dict[Any, str](), dict[Any, str]()
+                for replica in (one, first):
+                    chain = tuple(replica.executed[:place])
+                    cells[place, replica.id] = f"{replica.title} executed {chain[-1]}"
+                    # A tree knows only the step of the first replica that has executed a block.
+                    cells[chain] = f"executed {chain[-1]}"
+                    if len(replica.executed) == place:
+                        cells[chain] = cells[place, replica.id]
+                        steps[chain] = f"{replica.id}.executed"
+                subjects = (f"{one.id}.executed", f"{first.id}.executed")
+                return Violation(said, *subjects, cells=cells, steps=steps)
     return None
 
 

@@ -190,7 +190,10 @@ def mutual_exclusion(_: Any, view: View) -> str | None:
         one.conflict_cell(inside[at - 1]): f"{one.title} has entered"
         for at, one in enumerate(inside)
     }
-    return Violation(said, *(f"{one.id}.section" for one in inside), cells=cells)
+    entries = {
+        node.conflict_cell(inside[at - 1]): f"{node.id}.section" for at, node in enumerate(inside)
+    }
+    return Violation(said, *(f"{one.id}.section" for one in inside), cells=cells, steps=entries)
 
 
 @safety(
@@ -211,7 +214,9 @@ def in_order(_: Any, view: View) -> str | None:
                 two.conflict_cell(one): f"waits with timestamp {theirs[0]}",
                 one.conflict_cell(two): f"entered with timestamp {mine[0]}",
             }
-            return Violation(f"{waits}, but {enters}.", two.id, one.id, cells=cells)
+            asked, entered = f"{two.id}.section", f"{one.id}.section"
+            steps = {two.conflict_cell(one): asked, one.conflict_cell(two): entered}
+            return Violation(f"{waits}, but {enters}.", asked, entered, cells=cells, steps=steps)
     return None
 
 

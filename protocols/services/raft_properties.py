@@ -213,7 +213,9 @@ def _lacks(leader: AnyServer, witness: AnyServer, at: int) -> Violation:
         (witness.id, at): f"committed {entry} in term {since}",
         (leader.id, at): f"leads term {leader.term} without {entry}",
     }
-    return Violation(said, f"{witness.id}.applied", f"{leader.id}.led", cells=cells)
+    elected = f"{leader.id}.led"
+    steps = {(leader.id, at): elected}
+    return Violation(said, f"{witness.id}.applied", elected, cells=cells, steps=steps)
 
 
 def _applied_differently(at: int, *both: tuple[AnyServer, str]) -> Violation:

@@ -42,7 +42,7 @@ from protocols.views.rows import (
     with_retained_blocks,
 )
 from protocols.views.sorted_sets import thaw_sorted
-from protocols.views.view_state import MAIN, CellKey, ShownCell, ShownRow, ViewState
+from protocols.views.view_state import MAIN, CellKey, MarkedCell, ShownCell, ShownRow, ViewState
 from protocols.views.watched_nodes import copied_nodes, follows_unread
 
 STATES: Final = tuple(CellState)
@@ -52,12 +52,12 @@ class Update(NamedTuple):
     """What an event did to a view.
 
     `written`: a cell came, went, or changed its text or state. `marked`: the cells that the
-    diagram shows, each with its label as the note. `cost`: the rows and cells that were compared,
-    less the allowance for the events since the last update. It is negative for most views.
+    diagram shows. `cost`: the rows and cells that were compared, less the allowance for the events
+    since the last update. It is negative for most views.
     """
 
     written: bool
-    marked: list[ShownCell]
+    marked: list[MarkedCell]
     cost: int
 
 
@@ -114,7 +114,7 @@ class ViewTracker:
     def _update(self, number: int, event: Event) -> Update | None:
         if event.kind == "property-violated":
             reason = dict(event.more).get("reason")
-            return self._mark(reason.cells) if isinstance(reason, Violation) else None
+            return self._mark(reason.cells, reason.steps) if isinstance(reason, Violation) else None
         outdated = concerns_node(event) and self._refresh(event.node or "", event)
         if not (outdated or number == 0 or self.reads_message(event)):
             return None
@@ -243,7 +243,8 @@ class ViewTracker:
         if new:
             self._moments = self._moments.union(new)
             new = [] if sides_of(event) or copied_node(event) else new  # these are only inherited
-        return Update(written, [self._shown(content.moments[key], number) for key in new], cost)
+        marked = [MarkedCell(self._shown(content.moments[key], number)) for key in new]
+        return Update(written, marked, cost)
 
     def _faults_without_row(self) -> dict[str, str]:
         if not (self.past.faulty or self.past.paused):
@@ -338,13 +339,16 @@ class ViewTracker:
             for name, value in set(event.body.pairs()) - set(honest.pairs())
         )
 
-    def _mark(self, named: Mapping[Any, str]) -> Update | None:
+    def _mark(self, named: Mapping[Any, str], steps: Mapping[Any, str]) -> Update | None:
         """Marks the cells of a violation. A cell keeps its first mark until it changes."""
         if self.state is None:
             return None
         given: object = named
         if not isinstance(given, Mapping):
             raise TypeError("write `cells` of a Violation as `{(row, column): words}`")
+        given = steps
+        if not isinstance(given, Mapping):
+            raise TypeError('write `steps` of a Violation as `{(row, column): "node.field"}`')
         rows, marks, marked = dict(self.state.rows), dict(self.state.marks), []
         for name, words in named.items():
             if (found := _find(self.state, name)) and not marks.get(found):
@@ -354,7 +358,8 @@ class ViewTracker:
                 cells = _with_cells(self.state.content, rows[key].cells, {column: cell})
                 rows[key] = replace(rows[key], cells=cells)
                 marks[found] = _words(words)
-                marked.append(cell._replace(note=marks[found]))
+                subject = str(steps.get(name, ""))
+                marked.append(MarkedCell(cell._replace(note=marks[found]), subject))
         over = self.state.over
         if isinstance(self.state.content, Intervals):
             places = [_find(self.state, name) for name in named]

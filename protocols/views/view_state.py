@@ -35,6 +35,16 @@ class ShownCell(NamedTuple):
     of_twin: bool = False
 
 
+class MarkedCell(NamedTuple):
+    """A cell for the diagram, with its label as the note.
+
+    With a `subject` of a Violation, the label is about the step that last changed that subject.
+    """
+
+    cell: ShownCell
+    subject: str = ""
+
+
 @dataclass(frozen=True, eq=False, slots=True)
 class ShownRow:
     """A row. It stays the same object while it does not change, so its layout can be cached.

@@ -56,16 +56,26 @@ class Violation(str):
     with "". A cell is named `(row, column)`, in Intervals `(row, key)` and a Tally's subject
     `(row, phase)`; a row alone names its own cell, or else its last one. Words that begin with a
     small letter are shown after the title of the row. A block of a Dag is named by its key alone.
+
+    In the diagram, a cell's words stand at the step that made it final, or else wrote it. For words
+    about another step, `steps` maps the cell's name to the subject which that step changed last.
     """
 
-    __slots__ = ("cells", "subjects")
+    __slots__ = ("cells", "steps", "subjects")
     subjects: tuple[str, ...]
     cells: Mapping[Any, str]
+    steps: Mapping[Any, str]
 
-    def __new__(cls, sentence: str, *subjects: str, cells: Mapping[Any, str] | None = None) -> Self:
+    def __new__(
+        cls,
+        sentence: str,
+        *subjects: str,
+        cells: Mapping[Any, str] | None = None,
+        steps: Mapping[Any, str] | None = None,
+    ) -> Self:
         """`Violation("1 and 2 differ", "1.decision", "2.decision")`."""
         made = super().__new__(cls, sentence)
-        made.subjects, made.cells = subjects, cells or {}
+        made.subjects, made.cells, made.steps = subjects, cells or {}, steps or {}
         return made
 
 

@@ -177,7 +177,7 @@ def overdue(live: LiveRun, missing: str) -> str | None:
         return None
     said = f"{missing} No fault or request has happened for {alone} ticks."
     if isinstance(missing, Violation):
-        return Violation(said, *missing.subjects, cells=missing.cells)
+        return Violation(said, *missing.subjects, cells=missing.cells, steps=missing.steps)
     return said
 
 

@@ -93,8 +93,12 @@ def conflict(view: View, noun: str = "block", verb: str = "finalised") -> Violat
     one, a, two, b = found[0]
     other = "and later" if one is two else f"but {two.title} has {verb}"
     said = f"{one.title} has {verb} {noun} {a}, {other} the conflicting {noun} {b}."
-    cells = {a: f"{verb} by {one.title}", b: f"{verb} by {two.title}"}
-    return Violation(said, f"{one.id}.final", f"{two.id}.final", cells=cells)
+    # A joint view knows only the step of the first node that has finalised a block.
+    cells, steps = {a: verb, b: verb}, {}
+    for node, block in ((one, a), (two, b)):
+        if node.final[-1:] == [block] or node.reverted[1:] == [block]:
+            cells[block], steps[block] = f"{verb} by {node.title}", f"{node.id}.final"
+    return Violation(said, f"{one.id}.final", f"{two.id}.final", cells=cells, steps=steps)
 
 
 def nothing_final(view: View, noun: str = "block", verb: str = "finalised") -> Violation | None:

@@ -147,6 +147,7 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services import byzantine_replication, quorums
+from protocols.services.replicated_log import common_prefix
 from protocols.services.replicated_log import last_term as view_of
 from protocols.services.shortened_lists import still_missing
 
@@ -298,7 +299,8 @@ class HotStuff(Protocol, parts=(display, situation)):
         """One replica may have executed fewer blocks than another, but no different ones."""
         found = byzantine_replication.same_order.judge(self, view)
         if isinstance(found, Violation):
-            return Violation(found, cells=display.in_tree(self, found.cells))
+            cells, steps = (display.in_tree(self, named) for named in (found.cells, found.steps))
+            return Violation(found, *found.subjects, cells=cells, steps=steps)
         return found
 
     @safety(
@@ -314,7 +316,7 @@ class HotStuff(Protocol, parts=(display, situation)):
                     both = f"block {a[-1]} and for block {b[-1]}"
                     said = f"{one.title} has at least {self.quorum} votes for {both}."
                     cells = dict.fromkeys((a, b), f"certified in view {view_of(a)}")
-                    return Violation(said, cells=display.in_tree(self, cells))
+                    return Violation(said, f"{one.id}.votes", cells=display.in_tree(self, cells))
         return None
 
     @safety(
@@ -336,9 +338,18 @@ class HotStuff(Protocol, parts=(display, situation)):
                         done = done[:-1]  # the replica has gone on to execute the other branch
                     said = f"{one.title} has executed block {done[-1]}, but the certified block"
                     said = f"{said} {block[-1]} does not extend block {done[-1]}."
-                    cells = {done: f"executed by {one.title}", block: f"does not extend {done[-1]}"}
+                    executed = f"{one.id}.executed"
+                    # The tree knows only the step of the first replica that has executed a block.
+                    is_latest = len(done) == len(one.executed)
+                    cells = {
+                        done: f"executed by {one.title}" if is_latest else "executed",
+                        block: f"does not extend {done[-1]}",
+                    }
+                    fork = block[: common_prefix(block, done) + 1]
+                    cells.setdefault(fork, "begins the other branch")
+                    steps = display.in_tree(self, {done: executed} if is_latest else {})
                     cells = display.in_tree(self, cells)
-                    return Violation(said, f"{one.id}.executed", f"{two.id}.votes", cells=cells)
+                    return Violation(said, executed, f"{two.id}.votes", cells=cells, steps=steps)
         return None
 
     @liveness(

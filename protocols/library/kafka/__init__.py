@@ -329,9 +329,9 @@ class Kafka(Protocol, parts=(display, lies, situation)):
         if leader.log[offset:] and epoch_of(other := leader.log[offset]) == epoch_of(record):
             # The leader's cell keeps its mark of Log matching, so this mark must name both records.
             cells[PRODUCER, offset] += f", but {leader.title} has {other[-1]}"
-        return Violation(
-            f"{confirmed}, but {lacks}.", "p.confirmed", f"{leader.id}.role", cells=cells
-        )
+        said, elected = f"{confirmed}, but {lacks}.", f"{leader.id}.role"
+        steps = {(leader.id, offset): elected}
+        return Violation(said, "p.confirmed", elected, cells=cells, steps=steps)
 
     @safety(
         "Two logs are equal below the lower of their high watermarks",

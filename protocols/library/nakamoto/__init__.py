@@ -292,7 +292,8 @@ class Nakamoto(Protocol, parts=(display, situation)):
         old, new = odd.swap.split(" for ")
         chains = f"the chain of block {old} by that of block {new}"
         said = f"{odd.title} has replaced {chains}, which does not contain more work."
-        return Violation(said, cells={old: "", new: f"replaces {old} without more work"})
+        cells, swapped = {old: "", new: f"replaces {old} without more work"}, f"{odd.id}.swap"
+        return Violation(said, swapped, cells=cells, steps={new: swapped})
 
     @safety(
         "The shop delivers only after the required number of confirmations",

@@ -295,7 +295,8 @@ class Swim(Protocol, parts=(display, lies, situation)):
                 said = f"{one.title} has sent ping number {one.number} to {target}"
                 said += ", but accepts the Ack to another ping."
                 cells = {(one.id, one.target): "accepted the Ack to another ping"}
-                return Violation(said, f"{one.id}.answer", cells=cells)
+                answer = f"{one.id}.answer"
+                return Violation(said, answer, cells=cells, steps=dict.fromkeys(cells, answer))
         return None
 
     @liveness(

@@ -419,7 +419,9 @@ def _lost_operation(replicas: Sequence[Replica], primaries: Sequence[Replica]) -
             }
             if since == primary.view and _still_has_executed(one, at):  # no view change has lost it
                 cells = {(one.id, at + 1): f"executed {operation_of(entry)}"}
-            return Violation(said, f"{one.id}.executed", f"{primary.id}.last_normal", cells=cells)
+            began = f"{primary.id}.last_normal"
+            steps = {(primary.id, at + 1): began} if (EXECUTED, at + 1) in cells else {}
+            return Violation(said, f"{one.id}.executed", began, cells=cells, steps=steps)
     return None
 
 

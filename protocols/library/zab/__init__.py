@@ -454,7 +454,9 @@ def _lost_by(leader: Server, server: Server, client: Client) -> str | None:
     }
     if zxid_of(lost) in map(zxid_of, leader.history):  # no change of the leader has lost it
         del cells[leader.id, at + 1]
-    return Violation(said, f"{server.id}.ever_committed", f"{leader.id}.led", cells=cells)
+    elected = f"{leader.id}.led"
+    steps = {(leader.id, at + 1): elected}
+    return Violation(said, f"{server.id}.ever_committed", elected, cells=cells, steps=steps)
 
 
 def _lost_by_all(servers: list[Server], client: Client) -> str | None:

@@ -14,7 +14,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import islice, takewhile
+from itertools import takewhile
 from typing import Any, Final, Self
 
 from protocols.kernel.authoring.declarations import declared_in
@@ -25,7 +25,7 @@ from protocols.kernel.authoring.message import Message, Sending, instance_of
 from protocols.kernel.authoring.node import Node, Reason
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
-from protocols.kernel.authoring.state_view import MISSING, StateView
+from protocols.kernel.authoring.state_view import HELD, MISSING, StateView
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
@@ -56,7 +56,7 @@ from protocols.views.default_view import views_of
 from protocols.views.palette import Palette
 from protocols.views.past import ROUTINE, Past, Replay
 from protocols.views.tracker import ViewTracker
-from protocols.views.view_state import ShownCell, ViewState
+from protocols.views.view_state import MarkedCell, ViewState
 
 CHECKPOINT_EVENTS: Final = 512
 ARROWS_MAX: Final = 256
@@ -446,8 +446,7 @@ class _Reader:
                 change, cells = found
                 if change:
                     news.setdefault("views", {})[view.id] = change
-                between = news.get("between", ())
-                if cells and (marks := list(_marks(cells, events, number, between))):
+                if cells and (marks := list(_marks(cells, events, number))):
                     news.setdefault("marks", []).extend(marks)
 
     def _view(self, declared: StateView, node: str | None) -> ViewChanges:
@@ -536,30 +535,32 @@ def _subjects(machine: StateMachine, role: type[Node[Any]] | None) -> list[str |
     return [node for node, place in machine.places.items() if issubclass(place.seat.role, role)]
 
 
-def _marks(
-    cells: Sequence[ShownCell], events: Sequence[Event], number: int, between: Sequence[str]
-) -> Iterator[Shown]:
-    """The cells for the lifelines.
+def _marks(cells: Sequence[MarkedCell], events: Sequence[Event], number: int) -> Iterator[Shown]:
+    """Puts each cell on a lifeline, at the step that did what its words say.
 
-    A broken cell stands at its writer's event among `between`, or else where it was written.
+    Of a forgotten event it reads only what a long run keeps: its node, and a field's last change.
     """
-    changes = (at for at in range(number - 1, -1, -1) if events[at].state)
-    named = islice((at for at in changes if events[at].name in between), len(between))
-    involved = {events[at].node: at for at in sorted(named)}
-    for cell in cells:
-        if cell.wrote is None or not cell.note or events[cell.wrote].node is None:
-            continue
-        writers = [at for at in (cell.final, cell.wrote) if at is not None]
-        parts = (at for at in writers if events[at].node in involved)
-        written = next(parts, None if cell.state == MISSING else cell.wrote)
-        if written is None:
-            continue
-        seq, tick = max(written, involved.get(events[written].node, 0)), events[written].at
-        # Without its tick, an old decision would seem to be made by the later event.
-        label = cell.note + f" (tick {tick})" * (written == cell.final and tick < events[seq].at)
+    for cell, subject in cells:
+        seq = cell.wrote if cell.final is None else cell.final
         look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
-        words = {"label": label, "plural": in_plural(label)}
-        yield {"seq": seq, **look, **words, "broken": cell.broken}
+        if subject:
+            node, _, field = subject.partition(".")
+            seq = _number_of_last_change(events, number, node, field)
+            if seq not in (cell.wrote, cell.final):  # an older value would look like this step's
+                look = {"text": "", "hue": None, "state": str(HELD)}
+        elif cell.state == MISSING:  # no step has made what is missing
+            continue
+        if seq is not None and cell.note and events[seq].node is not None:
+            words = {"label": cell.note, "plural": in_plural(cell.note)}
+            yield {"seq": seq, **look, **words, "broken": cell.broken}
+
+
+def _number_of_last_change(
+    events: Sequence[Event], number: int, node: str, field: str
+) -> int | None:
+    name = _last_change(events, number, node, field)
+    changes = (at for at in range(number - 1, -1, -1) if events[at].state)
+    return next((at for at in changes if events[at].name == name), None) if name else None
 
 
 def _waiting(

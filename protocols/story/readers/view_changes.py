@@ -21,7 +21,7 @@ from protocols.views.layout.table import HEADER, Entry, Table
 from protocols.views.layout.view_layout import ViewLayout, lay_out
 from protocols.views.past import Past
 from protocols.views.tracker import ViewTracker
-from protocols.views.view_state import ShownCell, ViewState
+from protocols.views.view_state import MarkedCell, ViewState
 
 Json = dict[str, Any]
 Drawn = ViewLayout | ProtocolMistake
@@ -63,7 +63,7 @@ class ViewChanges:
 
     def read(
         self, number: int, event: Event, *, omits: bool
-    ) -> tuple[Json, list[ShownCell]] | None:
+    ) -> tuple[Json, list[MarkedCell]] | None:
         """The change that an event makes, which may be empty, and the cells for the diagram."""
         if self._stopped:
             return None

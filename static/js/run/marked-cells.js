@@ -23,7 +23,7 @@ export function markedCells(events) {
     const known = cells.read;
     for (const mark of events[known].marks ?? []) {
       if (isPlainAt(mark, known)) continue;
-      const same = mark.broken ? seqWithSameCell(events, mark) : -1;
+      const same = mark.broken && mark.text ? seqWithSameCell(events, mark) : -1;
       const seq = same < 0 ? mark.seq : same;
       cells.added.set(seq, [...(cells.added.get(seq) ?? []), { ...mark, known }]);
       cells.late = Math.max(known, seq);
@@ -43,6 +43,7 @@ export function cellsAt(events, seq) {
 const isPlainAt = (mark, seq) => mark.seq === seq && !mark.broken;
 
 /** A broken cell replaces the plain one that shows the same text at its node and tick.
+ * Cells without a text have nothing in common, so they stay at their own steps.
  * @param {WireEvent[]} events @param {import("../wire.js").CellMark} broken */
 function seqWithSameCell(events, { seq, text }) {
   const { at, node } = events[seq];
