@@ -193,7 +193,9 @@ class ElectionRing(Protocol):
             lead = f"{nodes_with_verb(leaders, 'leads', 'lead')} at the same time"
             old = [one for one in leaders if one not in current]
             why = f", because {nodes_with_verb(old)} missed election {latest}" if old else ""
-            return Problem("Inconsistent", f"{lead}{why}.", None if view.paused else way_out, why)
+            way_out = None if view.paused else way_out
+            sides = tuple(f"{leader.id}.leader" for leader in leaders)
+            return Problem("Inconsistent", f"{lead}{why}.", way_out, why, sides)
         messages = (one for one in view.in_flight(Message) if not isinstance(one.message, Ack))
         # The nodes at which the election can still go on; only a paused one has a timer.
         held = [one.receiver for one in messages if one.message.instance == latest]

@@ -99,7 +99,8 @@ def for_each_order(judge: Callable[[P, View], str | None]) -> Callable[[P, View]
             if said := judge(protocol, view_of_order(view, order)):
                 found = said if isinstance(said, Violation) else Violation(said)
                 cells = found.cells if order == latest else None
-                return Violation(f"Order {order}: {said}", *found.subjects, cells=cells, steps=found.steps)
+                sentence = f"Order {order}: {said}"
+                return Violation(sentence, *found.subjects, cells=cells, steps=found.steps)
         return None
 
     return judge_all

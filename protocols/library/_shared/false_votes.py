@@ -38,4 +38,5 @@ def needless_abort(view: NetworkView) -> Problem | None:
         return None
     aborts = f"Every site can commit, but transaction {coordinator.instance} aborts"
     said = f"{aborts}: {view.name_of(voters[0])} has sent a no instead of its yes."
-    return Problem("Lost", said, kind="needless abort")
+    sides = (f"{voters[0]}.log", f"{COORDINATOR}.state")
+    return Problem("Lost", said, kind="needless abort", subjects=sides)

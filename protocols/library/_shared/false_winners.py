@@ -8,6 +8,8 @@ from protocols.kernel import Lie, Message, NetworkView, Problem
 from protocols.services.election_ring import RingMember
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .subjects import field_of_each
+
 
 def with_wrong_winner(lie: Lie, previous_number: int | str) -> Message:
     """Names the traitor. A winner names the node before it, where the announcement then ends."""
@@ -32,7 +34,9 @@ def false_announcement(view: NetworkView, kind: type[Any]) -> str | Problem | No
         truth = f"but {winners[0].title} has" if winners else "but it has not"
         if misled := [one for one in members if one.leader == number]:
             who = nodes_with_verb(misled, "believes", "believe")
-            return Problem("Inconsistent", f"{who} that {claim}, {truth}.", kind="wrong winner")
+            said, sides = f"{who} that {claim}, {truth}.", (*winners[:1], *misled)
+            subjects = field_of_each(sides, "leader")
+            return Problem("Inconsistent", said, kind="wrong winner", subjects=subjects)
         if lie.fate == "in flight" and view.reaches(lie.sender, lie.receiver):
             return f"An announcement says that {claim}, {truth}."
         is_unaware = any(one.number == number and one.leader is None for one in members)

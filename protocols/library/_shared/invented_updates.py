@@ -15,6 +15,8 @@ from protocols.services.client_updates import (
 )
 from protocols.services.verb_agreement import with_verb
 
+from .subjects import field_of_each
+
 INVENTED: Final = "zz"  # clients write only single letters
 INVENTED_COLUMN: Final = "invented"
 
@@ -54,10 +56,11 @@ def rows_with_invented(
     return rows
 
 
-def invented_update(logs: Iterable[tuple[Node[Any], Sequence[str]]], noun: str) -> Problem | None:
-    """The problem if the log of one of these servers has an invented update or write."""
-    holders = [server.title for server, log in logs if _count_invented(log)]
+def invented_update(servers: Iterable[Node[Any]], field: str, noun: str) -> Problem | None:
+    """Finds the problem if a server has an invented update or write in its list `field`."""
+    holders = [server for server in servers if _count_invented(getattr(server, field))]
     if not holders:
         return None
-    said = f"{with_verb(holders)} applied {noun} {INVENTED}, which no client has sent."
-    return Problem("Inconsistent", said, kind="invented")
+    have = with_verb([server.title for server in holders])
+    said = f"{have} applied {noun} {INVENTED}, which no client has sent."
+    return Problem("Inconsistent", said, kind="invented", subjects=field_of_each(holders, field))

@@ -57,4 +57,5 @@ def _false_result(view: NetworkView) -> Problem | None:
         return None
     truth = "has expired" if server.result == "expired" else f"is {server.result or 'still open'}"
     said = f"The Customer was told “cancelled”, but order {server.instance} {truth}."
-    return Problem("Inconsistent", said, kind="false result")
+    sides = ("server.result" if server.result else "server.history", "customer.news")
+    return Problem("Inconsistent", said, kind="false result", subjects=sides)

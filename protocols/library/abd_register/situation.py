@@ -10,6 +10,7 @@ from protocols.services.shortened_lists import nodes_with_verb
 
 from .._shared.client_quorum import quorum_as_reason
 from .._shared.invented_updates import INVENTED
+from .._shared.subjects import field_of_each
 from .display import newest_value, result_of
 from .rules import ASKING, Client, Server, Value
 
@@ -39,8 +40,11 @@ def _invented_value(view: NetworkView) -> Problem | None:
     alike = [one for one in view.each(Server) if one.stamp == holders[0].stamp]
     if others := [one for one in alike if one not in holders]:
         said += f", but {nodes_with_verb(others, 'stores', 'store')} {others[0].value} "
-        return Problem("Inconsistent", f"{said}with the same timestamp.", kind="invented")
-    return Problem("Inconsistent", f"{said}, which no client wanted to write.", kind="invented")
+        said += "with the same timestamp."
+    else:
+        said += ", which no client wanted to write."
+    sides = field_of_each((*holders, *others), "value")
+    return Problem("Inconsistent", said, kind="invented", subjects=sides)
 
 
 def _ignored_lie(view: NetworkView) -> str:

@@ -8,6 +8,7 @@ from protocols.kernel import Message, NetworkView, Problem, SentLie, WayOut, sit
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
+from .._shared.subjects import field_of_each
 from .rules import Coordinator, Election, Peer
 
 if TYPE_CHECKING:
@@ -63,7 +64,8 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
     kind = ("leaders", *(one.id for one in leaders[:-1]))
     if view.broken:
         return Problem("Broken", said, way_out, kind)
-    return Problem("Inconsistent", said, None if is_ending else way_out, kind)
+    sides = field_of_each(leaders, "leader")
+    return Problem("Inconsistent", said, None if is_ending else way_out, kind, sides)
 
 
 def _followers(nodes: list[Peer], leader: Peer, ending: str) -> str:
@@ -77,7 +79,8 @@ def _false_leader(view: NetworkView, running: list[Peer]) -> Problem | None:
     claimants = {one.sender for one in view.lies(Coordinator) if one.fate == "delivered"}
     for one in (one for one in running[:-1] if one.id in claimants):
         if said := _followers(running, one, f", although {running[-1].title} is running."):
-            return Problem("Inconsistent", said, kind=("leaders", one.id))
+            sides = field_of_each((node for node in running if node.leader == one.id), "leader")
+            return Problem("Inconsistent", said, kind=("leaders", one.id), subjects=sides)
     return None
 
 

@@ -122,9 +122,13 @@ def _lost(view: NetworkView, gaps: list[tuple[Peer, Peer]]) -> Problem:
             said = f"{nodes_with_verb(nodes)} forgotten earlier broadcasts in a crash"
         elif all(one.id in view.faulty for one in nodes):
             said += ": a crash erases a node's memory"
-    return Problem(
-        "Lost", f"{said}. {NO_REPAIR}", kind=tuple(f"{one.id} {author.id}" for one, author in gaps)
-    )
+    sides = []
+    for node, author in gaps:
+        # Without a crash, the gap shows where a later broadcast has to wait.
+        field = "delivered" if _has_forgotten(view, node, author) else "buffer"
+        sides += [f"{author.id}.delivered", f"{node.id}.{field}"]
+    kind = tuple(f"{node.id} {author.id}" for node, author in gaps)
+    return Problem("Lost", f"{said}. {NO_REPAIR}", kind=kind, subjects=tuple(dict.fromkeys(sides)))
 
 
 def _lack(view: NetworkView, me: Peer, author: Peer) -> tuple[str, str]:

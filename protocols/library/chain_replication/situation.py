@@ -36,10 +36,14 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
         if removed := [one.title for one in outside if one.history]:
             said = f"The Master has removed {listed(removed)}, "
             said += "and no server of the chain has the history."
-        return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no history")
+        if view.up(Server):
+            return Problem("Stuck", said, kind="no history")
+        # The last step of a server that is down is its crash.
+        sides = tuple(server.id for server in view.each(Server))
+        return Problem("Lost", said, kind="no history", subjects=sides)
     chain = _chain(protocol, view, master)
     return (
-        invented_update(((one, one.history) for one in serving), "update")
+        invented_update(serving, "history", "update")
         or _unnoticed(protocol, view, master, chain)
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)

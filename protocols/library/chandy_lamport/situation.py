@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
+from .._shared.subjects import field_of_each
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
 from .snapshot import best_informed, complete_snapshot, in_latest_snapshot
@@ -18,11 +19,15 @@ if TYPE_CHECKING:
 @situation
 def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Problem:
     if harm := _lost_coins(protocol, view):
-        return Problem("Lost", harm, kind=harm)
+        payers = sorted({f"{transfer.sender}.money" for transfer in view.lost(Transfer)})
+        return Problem("Lost", harm, kind=harm, subjects=tuple(payers))
     if view.lies(Transfer) and (coins := _existing_coins(view)) > protocol.all_coins:
         said = f"The accounts and channels hold {in_coins(coins)}"
         began = f"the banks began with {in_coins(protocol.all_coins)}"
-        return Problem("Inconsistent", f"{said}, but {began}.", kind="too many coins")
+        lie = view.lies(Transfer)[-1]
+        sides = (f"{lie.sender}.money", f"{lie.receiver}.money")
+        said = f"{said}, but {began}."
+        return Problem("Inconsistent", said, kind="too many coins", subjects=sides)
     banks = in_latest_snapshot(view)
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)
@@ -34,7 +39,8 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if erased := _erased_after_completion(view, banks):
         lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
         said = f"All banks completed {name.lower()}, but {lost}."
-        return Problem("Lost", said, _new_snapshot(view, banks), tuple(one.id for one in erased))
+        ids, sides = tuple(bank.id for bank in erased), field_of_each(erased, "recorded")
+        return Problem("Lost", said, _new_snapshot(view, banks), ids, sides)
     if missed := [one for one in view.each(Bank) if _has_missed_a_marker(view, one, banks)]:
         why = f"{nodes_with_verb(missed)} missed a Marker, and no bank repeats it"
         kind = ("missed", *(one.id for one in missed))

@@ -118,6 +118,7 @@ from protocols.services.shared_accidents import accidents_of
 from protocols.services.side_effect_texts import repeated_effect
 from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.order_subjects import in_this_order
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
@@ -232,9 +233,8 @@ class Choreography(Protocol, parts=(display, lies, situation)):
         )
         said = "The order has led to {}, {} and {}.".format(*counts)
         told = f"was told “{news}”" if news else "has received no email"
-        return Violation(
-            f"{said} The customer {told}.", "payment.charged", "shipping.shipped", "customer.news"
-        )
+        effects = in_this_order(view, "payment.charged", "shipping.shipped")
+        return Violation(f"{said} The customer {told}.", *effects, "customer.news")
 
     @witness(
         "A situation to look for: the customer has paid for a parcel "

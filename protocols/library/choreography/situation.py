@@ -4,11 +4,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, NetworkView, Problem, View, WayOut, situation, try_this
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    View,
+    Violation,
+    WayOut,
+    situation,
+    try_this,
+)
 from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.repeated_orders import for_each_order, view_of_order
 from protocols.services.side_effect_texts import payment_in_words
 
+from .._shared.order_subjects import in_this_order
 from .._shared.workflow_lies import was_falsely_told
 from .display import message_name
 from .rules import (
@@ -35,6 +45,8 @@ if TYPE_CHECKING:
 DEDUPLICATE: Final = WayOut("Turn on “Deduplication”", parameters="dedup=1")
 COMPENSATE: Final = WayOut("Turn on “Compensation”", parameters="compensation=1")
 REDELIVER: Final = WayOut("Turn on “Redelivery”", parameters="redelivery=1")
+CHARGE: Final = "payment.charged"
+SHIPMENT: Final = "shipping.shipped"
 # The message that a service has processed -> how far the order is then; the latest step first
 NOT_ARRIVED: Final = "Order {} has not reached Order Service yet."
 STAGES: Final = {
@@ -61,28 +73,33 @@ def how_things_stand(protocol: Choreography, view: NetworkView) -> str | Problem
     records, has_lies = view_of_order(view, order), bool(view.lies(Message))
     if customer.news:
         if has_lies and (belief := _false_belief_in_any_order(protocol, view)):
-            return Problem("Inconsistent", str(belief), kind="false belief")
+            return _inconsistent(belief)._replace(kind="false belief")
         if customer.news == SHIPPED and was_falsely_told(view, Mail(CANCELLED).of_instance(order)):
             said = "The Customer was first told “cancelled”, but the parcel is shipped."
-            return Problem(
-                "Inconsistent", f"Order {order}: " * (order > 1) + said, kind="false belief"
-            )
+            said = f"Order {order}: " * (order > 1) + said
+            sides = (*in_this_order(records, SHIPMENT), "customer.news")
+            return Problem("Inconsistent", said, kind="false belief", subjects=sides)
         refusing = [one.title for one in view.each(Step) if one.refuses]
         said, payment = protocol.result_of(view), records.get("payment", Payment)
         if refusing and customer.news == CANCELLED:
             said = f"Order {order} is cancelled; {refusing[0]} refuses all orders."
             said = as_far_as_fits(said, payment_in_words(payment.charged, payment.refunded))
         if view.idle and (contradiction := _contradiction(protocol, view)):
-            return Problem("Inconsistent", str(contradiction), DEDUPLICATE)
+            return _inconsistent(contradiction)._replace(way_out=DEDUPLICATE)
         return said
     done = {one for service in records.each(Service) for one in service.done}
     stage = next((STAGES[one] for one in STAGES if one in done), NOT_ARRIVED)
     problem = _stopped(protocol, view, records, order)
     if has_lies and not problem and (belief := _false_belief(protocol, records)):
-        return Problem(
-            "Inconsistent", f"Order {order}: " * (order > 1) + belief, kind="false belief"
-        )
+        said = f"Order {order}: " * (order > 1) + belief
+        return _inconsistent(belief)._replace(sentence=said, kind="false belief")
     return problem or _repeated(view) or _from_outbox(view) or stage.format(order)
+
+
+def _inconsistent(found: str) -> Problem:
+    """Makes a problem of what `_false_belief` or `_contradiction` has found."""
+    assert isinstance(found, Violation)
+    return Problem("Inconsistent", str(found), subjects=found.subjects)
 
 
 def _from_outbox(view: NetworkView) -> str:
@@ -119,7 +136,8 @@ def _contradiction(protocol: Choreography, view: View) -> str | None:
     if not was_cancelled or not (shipped or payment.charged > payment.refunded):
         return None
     effect = "shipped" if shipped else "paid"
-    return f"The order was cancelled, but a duplicate event has left the order {effect}."
+    said = f"The order was cancelled, but a duplicate event has left the order {effect}."
+    return Violation(said, "order.done", *in_this_order(view, SHIPMENT if shipped else CHARGE))
 
 
 def _false_belief(protocol: Choreography, view: View) -> str | None:
@@ -128,16 +146,22 @@ def _false_belief(protocol: Choreography, view: View) -> str | None:
     inventory, shipped = view.get("inventory", Inventory), view.get("shipping", Shipping).shipped
     is_paid = payment.charged > payment.refunded
     truth = "the parcel is shipped" if shipped else "the payment is not refunded" * is_paid
+    effect = in_this_order(view, SHIPMENT if shipped else CHARGE)
     if shipped and payment.refunded:
-        return "The Customer has received a refund, but the parcel is shipped."
+        said = "The Customer has received a refund, but the parcel is shipped."
+        return Violation(said, "payment.refunded", *effect)
     if view.get("customer", Customer).news == CANCELLED and (truth or order.status != CANCELLED):
-        return f"The Customer was told “cancelled”, but {truth or 'the order is still open'}."
+        said = f"The Customer was told “cancelled”, but {truth or 'the order is still open'}."
+        return Violation(said, "customer.news", *(effect if truth else ["order.done"]))
     if order.status == CANCELLED and truth:
-        return f"Order Service has cancelled the order, but {truth}."
+        said = f"Order Service has cancelled the order, but {truth}."
+        return Violation(said, "order.status", *effect)
     if "OrderShipped failed" in inventory.done and shipped:
-        return "Inventory Service has released the goods, but the parcel is shipped."
+        said = "Inventory Service has released the goods, but the parcel is shipped."
+        return Violation(said, "inventory.done", *effect)
     if "InventoryReserved failed" in payment.done and inventory.reserved > 0:
-        return "The Customer has received a refund for missing goods, but the goods are reserved."
+        said = "The Customer has received a refund for missing goods, but the goods are reserved."
+        return Violation(said, "payment.done", *in_this_order(view, "inventory.reserved"))
     return None
 
 

@@ -123,6 +123,7 @@ from protocols.services.workflow_messages import WorkflowProtocol
 from protocols.services.workflow_orders import Client, GetResult
 from protocols.services.workflow_situation import next_customer
 
+from .._shared.order_subjects import in_this_order
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (
@@ -282,7 +283,8 @@ class CoffeeShop(WorkflowProtocol, parts=(display, lies, situation)):
         good = (1, 1) if result in (SERVED, EXPIRED) else (int(bool(late)), 0)
         if result not in (None, SERVED) and _was_picked_up(view.get("server", Counter).history):
             said = f"The result is “{result}”, but the customer has picked up the coffee."
-            return Violation(said, "server.result", *BOOKS, cells={"Coffee": "picked up"})
+            books = in_this_order(view, *BOOKS)
+            return Violation(said, "server.result", *books, cells={"Coffee": "picked up"})
         right_stock = used in (barista.brewed, min(barista.brewed, 1))
         if result is None or ((min(paid, 1), min(drinks, 1)) == good and right_stock):
             return None
@@ -297,7 +299,7 @@ class CoffeeShop(WorkflowProtocol, parts=(display, lies, situation)):
             wrong = f"the shop has brewed {brewed} and taken ingredients for {used}"
             cells = {"Ingredients": "not returned" if used > barista.brewed else "too few taken"}
         said = f"The result is “{result}”, but {wrong}."
-        return Violation(said, "server.result", *BOOKS, cells=cells)
+        return Violation(said, "server.result", *in_this_order(view, *BOOKS), cells=cells)
 
     @liveness("The order eventually ends", title="Termination")
     @for_each_order

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.workflow_situation import current_order
 
+from .._shared.order_subjects import in_this_order
 from .._shared.workflow_lies import situation_with_lies
 from .._shared.workflow_timeouts import answers_too_late
 from .rules import CANCELLED, EXPIRED, PICKED_UP, SERVED, Counter, Customer, Payment
@@ -34,17 +35,20 @@ def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None
     if payment.charged <= payment.refunded:
         return None
     order, loss = f"Order {server.instance}", "The Customer has paid, but gets no coffee."
+    sides = (*in_this_order(current, "payment.charged"), "server.result")
     if server.result == EXPIRED and not view.get("customer", Customer).was_called:
         untold = "the Customer has paid, but was never told that the coffee was ready"
-        return Problem("Lost", f"{order} has expired: {untold}.", kind=EXPIRED)
+        return Problem("Lost", f"{order} has expired: {untold}.", kind=EXPIRED, subjects=sides)
     if server.result == EXPIRED:
         way_out = None if 0 < protocol.comes <= protocol.pickup else COME_SOONER
-        return Problem("Lost", f"{order} has expired without a pickup. {loss}", way_out, EXPIRED)
+        said = f"{order} has expired without a pickup. {loss}"
+        return Problem("Lost", said, way_out, EXPIRED, sides)
     if server.result == SERVED and all(one.name != PICKED_UP for one in server.history):
-        return Problem("Lost", f"{order} is “served” without a pickup. {loss}", kind=SERVED)
+        said = f"{order} is “served” without a pickup. {loss}"
+        return Problem("Lost", said, kind=SERVED, subjects=sides)
     if server.result == CANCELLED and not protocol.refund_late:
         said = f"{order} was cancelled too late for a refund. {loss}"
-        return Problem("Lost", said, REFUND_LATE, CANCELLED)
+        return Problem("Lost", said, REFUND_LATE, CANCELLED, sides)
     return None
 
 

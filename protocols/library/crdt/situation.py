@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.subjects import field_of_each
 from .display import result_of
 from .rules import Replica, Seen, larger
 
@@ -32,7 +33,8 @@ def how_things_stand(protocol: Crdt, view: NetworkView) -> str | Problem:
         )
         said, values = "Some updates cannot reach every replica.", _values(live)
         said += f" {values}" if 0 < len(values) <= VALUES_MAX_CHARS else ""
-        return Problem("Inconsistent", said, view.repair(heal=True), ("out of reach", *differing))
+        kind, sides = ("out of reach", *differing), field_of_each(live, "seen")
+        return Problem("Inconsistent", said, view.repair(heal=True), kind, sides)
     if any(one.seen != known for one in live):
         return _not_converged(protocol, view, live)
     if ahead := [one for one in view.each(Replica) if _lacks(known, one.seen)]:
@@ -64,7 +66,7 @@ def _not_converged(protocol: Crdt, view: NetworkView, live: list[Replica]) -> st
         return f"{said} They spread with the next states."
     send = WayOut("Send all states", tuple(f"request:{one.id}:gossip" for one in live))
     said = "The replicas have seen different updates, and they send their states only on request."
-    return Problem("Inconsistent", said, send)
+    return Problem("Inconsistent", said, send, subjects=field_of_each(live, "seen"))
 
 
 def _sources(view: NetworkView, me: Replica) -> list[Replica]:

@@ -149,6 +149,7 @@ from protocols.services.workflow_orders import Client, GetResult, Service
 from protocols.services.workflow_situation import next_customer
 from protocols.services.workflow_view import wrong_effects
 
+from .._shared.order_subjects import in_this_order
 from .._shared.workflow_timeouts import Server
 from . import display, lies, situation
 from .presets import PRESETS
@@ -312,7 +313,7 @@ class DurableExecution(WorkflowProtocol, parts=(display, lies, situation)):
                 clause, cells[total] = (NOT_DONE if expected else NOT_UNDONE)[total]
                 clauses.append(clause)
         said = f"The result is “{result}”, but {listed(clauses)}."
-        return Violation(said, "server.result", *BOOKS, cells=cells)
+        return Violation(said, "server.result", *in_this_order(view, *BOOKS), cells=cells)
 
     @liveness(
         "The workflow eventually ends, and its email is sent unless the order is cancelled or the "

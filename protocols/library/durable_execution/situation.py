@@ -10,6 +10,7 @@ from protocols.services.workflow_messages import REFUSED
 from protocols.services.workflow_orders import Server
 from protocols.services.workflow_situation import current_order
 
+from .._shared.order_subjects import in_this_order
 from .._shared.workflow_lies import situation_with_lies, was_falsely_told
 from .._shared.workflow_timeouts import answers_too_late
 from .rules import (
@@ -55,7 +56,8 @@ def _false_email(view: NetworkView) -> Problem | None:
     if server.result != SHIPPED or not was_falsely_told(view, email):
         return None
     said = f"The Customer was first told “cancelled”, but order {server.instance} is shipped."
-    return Problem("Inconsistent", said, kind="false result")
+    sides = ("customer.news", "server.result")
+    return Problem("Inconsistent", said, kind="false result", subjects=sides)
 
 
 def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
@@ -66,11 +68,13 @@ def _no_email(protocol: DurableExecution, view: NetworkView) -> Problem | None:
         return None
     if any(one.detail == REFUSED for one in server.history):
         return None  # a refusal is no fault, and the usual sentence names it
+    sides = (*in_this_order(current, "shipping.shipped"), "server.result")
     if all(one.name != TELL for one in server.history):
         said = f"Order {server.instance} is shipped, but its workflow has ended without the email."
-        return Problem("Lost", said, kind="email skipped")
+        return Problem("Lost", said, kind="email skipped", subjects=sides)
     said = f"Order {server.instance} is shipped, but the Server has given up on the email about it."
-    return Problem("Lost", said, WayOut("Retry without a limit", parameters="attempts=0"))
+    retry = WayOut("Retry without a limit", parameters="attempts=0")
+    return Problem("Lost", said, retry, subjects=sides)
 
 
 @try_this("Worker crashes after the payment", "situation=Waiting", "situation~cannot continue")

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from protocols.kernel import NetworkView, Problem, WayOut, listed, quantity, situation, try_this
 from protocols.services.leader_situation import as_far_as_fits
 
+from .._shared.subjects import field_of_each
 from .anomalies import dropped_items, missed_put, returned_items
 from .client import Client
 from .display import keys_in_use, result_of, stale_homes
@@ -127,41 +128,55 @@ def _emptied_cart(view: NetworkView) -> Problem | None:
         if items := next(filter(None, dropped.values()), None):
             have = servers_named((one for one in dropped if dropped[one] == items), "has", "have")
             said = f"{have} lost {listed(items)} from cart {key}, although no client has removed"
-            return Problem("Lost", f"{said} {'them' if items[1:] else 'it'}.", kind="emptied")
+            said += f" {'them' if items[1:] else 'it'}."
+            stores = (f"{server}.store" for server in dropped if dropped[server] == items)
+            sides = (*_additions(view, key, items), *stores)
+            return Problem("Lost", said, kind="emptied", subjects=sides)
         for client in view.each(Client):
             if items := dropped_items(client.seen.get(key, ()), key, view):
                 said = f"{client.title} sees cart {key} without {listed(items)}, "
                 said += "which no client has removed."
-                return Problem("Inconsistent", said, kind="emptied")
+                sides = (*_additions(view, key, items), f"{client.id}.seen")
+                return Problem("Inconsistent", said, kind="emptied", subjects=sides)
     return None
+
+
+def _additions(view: NetworkView, key: str, items: Iterable[str]) -> tuple[str, ...]:
+    """Gives the subjects for the clients that have added these items to the cart."""
+    added = {(key, item) for item in items}
+    clients = (client for client in view.each(Client) if not added.isdisjoint(client.added))
+    return field_of_each(clients, "added")
 
 
 def _anomaly(protocol: Dynamo, view: NetworkView, client: Client) -> Problem | None:
     if client.action == GET and (missed := missed_put(client, view)):
-        return _stale_read(protocol, client, missed)
+        return _stale_read(protocol, view, client, missed)
     for item in returned_items(client, view):
         said = f"{client.title} has removed {item}, but a version without that removal "
         said += f"has brought {item} back."
         again = f"request:{client.id}:remove:key={client.key},item={item}"
+        sides = (f"{client.id}.removed", f"{client.id}.seen")
         is_down = client.id in view.down
         way_out = view.repair([client]) if is_down else WayOut(f"Remove {item} again", (again,))
-        return Problem("Inconsistent", said, way_out, "item returns")
+        return Problem("Inconsistent", said, way_out, "item returns", sides)
     return None
 
 
-def _stale_read(protocol: Dynamo, client: Client, said: str) -> Problem:
+def _stale_read(protocol: Dynamo, view: NetworkView, client: Client, said: str) -> Problem:
+    writers = (writer for writer in view.honest(Client) if writer.written)
+    sides = (*field_of_each(writers, "written"), f"{client.id}.records")
     n, r, w = protocol.n, protocol.r, protocol.w
     if r + w <= n:
         way_out = WayOut(f"Set R to {n - w + 1}", parameters=f"r={n - w + 1}")
         said += f", because R + W ≤ N ({r} + {w} ≤ {n})."
-        return Problem("Inconsistent", said, way_out, "stale read")
+        return Problem("Inconsistent", said, way_out, "stale read", sides)
     if not protocol.sloppy:
         return Problem("Broken")
     said += ": sloppy quorums need not overlap."
     # A strict put ends later, so the client may still be busy at the tick of the first get.
     again = (f"request:{client.id}:get:key={client.key}",)
     way_out = WayOut("Use strict quorums", again, "sloppy=0")
-    return Problem("Inconsistent", said, way_out, "stale read")
+    return Problem("Inconsistent", said, way_out, "stale read", sides)
 
 
 def _running(protocol: Dynamo, view: NetworkView, client: Client) -> str:

@@ -101,6 +101,7 @@ from protocols.services import publish_subscribe
 from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import QUEUE
 
+from .._shared.subjects import field_of_each
 from . import display, lies, situation
 from .narration import named
 from .presets import PRESETS
@@ -359,7 +360,8 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
             return None
         said = f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
         cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "The event is lost"}
-        return Violation(said, cells=display.in_view(cells))
+        owners = (owner for owner in view.each(Owner) if lost[0][1] in owner.committed)
+        return Violation(said, *field_of_each(owners, "committed"), cells=display.in_view(cells))
 
     @safety(
         "Each event takes effect at most once in each service",
@@ -415,7 +417,8 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
                 knows = "believes" if about in one.known else "does not know"
                 cells = {(one.id, _creation_of(about)): ""}
                 said = f"{one.title} {knows} that {named(about)} exists."
-                return Violation(said, cells=display.in_view(cells))
+                owner = "notes" if "/" in about else "users"
+                return Violation(said, f"{owner}.rows", f"{one.id}.known", cells=display.in_view(cells))
         return None
 
     @safety(
@@ -437,7 +440,7 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
         said = f"The note {lost[0]} still exists, but its author is deleted."
         deletion = ("Database", f"UserDeleted {owner_of(lost[0])}")
         cells = {deletion: "The author of a note is deleted"}
-        return Violation(said, cells=display.in_view(cells))
+        return Violation(said, "users.rows", "notes.rows", cells=display.in_view(cells))
 
     @liveness(
         "The client gets an answer to each command or gives up, and every subscriber processes "

@@ -9,6 +9,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Deliver, Publish
 
+from .._shared.subjects import field_of_each
 from .rules import NO_ANSWER, POISON, Broker, Client, Owner, Subscriber, event_for
 
 if TYPE_CHECKING:
@@ -182,13 +183,17 @@ def _wrong_answer(view: NetworkView) -> Problem | None:
             refused[command] = result
         elif command.startswith("Delete") and (later := f"Create{command[6:]}") in confirmed:
             said = f"The Client was told “ok” for {_quoted(later)}, but the row stays deleted."
-            return Problem("Inconsistent", said, kind=later)
+            owner = "notes" if "/" in command else "users"
+            sides = (f"{owner}.rows", "client.news")
+            return Problem("Inconsistent", said, kind=later, subjects=sides)
         else:
             confirmed.add(command)
     for command in sorted(refused.keys() - confirmed - unknown):
-        if any(event_for(command) in owner.committed for owner in view.each(Owner)):
+        if owners := [node for node in view.each(Owner) if event_for(command) in node.committed]:
             said = f"The Client was told “{refused[command]}” for {_quoted(command)}"
-            return Problem("Inconsistent", f"{said}, but the command was executed.", kind=command)
+            said += ", but the command was executed."
+            sides = (*field_of_each(owners, "committed"), "client.news")
+            return Problem("Inconsistent", said, kind=command, subjects=sides)
     return None
 
 

@@ -303,7 +303,8 @@ class Gossip(Protocol, parts=(display, lies, situation)):
             title, writer = view.nodes[node].title, view.nodes[str(age(item)[1])].title
             if is_invented(item, knows[node], self.n):
                 version = f"version {age(item)[0]} by {writer}"
-                return f"{title} accepts {version}, which {writer} never wrote."
+                said = f"{title} accepts {version}, which {writer} never wrote."
+                return Violation(said, f"{node}.known")
             return f"{title} knows {named([item])}, but {writer} does not."
         return None
 

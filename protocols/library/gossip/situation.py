@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import named_or_counted
 
+from .._shared.subjects import field_of_each
 from .display import invented_versions
 from .narration import named
 from .rules import ANTI_ENTROPY, BY_HAND, PULL, RANDOM, TELEPHONE, Peer, Person
-from .versions import age
+from .versions import age, is_invented
 
 if TYPE_CHECKING:
     from . import Gossip
@@ -32,7 +33,13 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     if not live:
         return protocol.result_of(view)
     if invented := invented_versions(view):
-        return Problem("Inconsistent", invented, kind="invented version")
+        misled = (
+            peer
+            for peer in view.each(Peer)
+            if peer.holds and is_invented(peer.holds, peer.known, protocol.n)
+        )
+        sides = field_of_each(misled, "holds")
+        return Problem("Inconsistent", invented, kind="invented version", subjects=sides)
     if not lacking:
         return protocol.result_of(view)
     if protocol.mode == TELEPHONE and protocol.schedule != RANDOM:
@@ -123,9 +130,11 @@ def _out_of_reach(
             holder = min(holders, key=lambda one: one.id in view.down)
             said = f"{named([item])} cannot reach {_names(apart)}"
             problem = view.blocked(said, holder, apart, kind=(item, *(one.id for one in apart)))
+            if problem is None or protocol.mode == TELEPHONE:
+                return problem
             # No write waits: a peer accepts it alone.
-            is_write = protocol.mode != TELEPHONE
-            return problem._replace(word="Inconsistent") if problem and is_write else problem
+            sides = field_of_each((holder, *apart), "known")
+            return problem._replace(word="Inconsistent", subjects=sides)
     return None
 
 

@@ -65,7 +65,9 @@ def _different_records(view: NetworkView) -> Problem | None:
             false, true = follower.log[at], sender.log[at]
             if epoch_of(false) == epoch_of(true):
                 both = f"{false} on {follower.title}, but {true} on {sender.title}"
-                return Problem("Inconsistent", f"The record at offset {at} is {both}.", kind="logs")
+                said = f"The record at offset {at} is {both}."
+                sides = (f"{sender.id}.log", f"{follower.id}.log")
+                return Problem("Inconsistent", said, kind="logs", subjects=sides)
     return None
 
 
@@ -83,7 +85,8 @@ def _false_offset(protocol: Kafka, view: NetworkView, leader: Broker) -> str | P
                 f"{leader.title} believes that {name} stores record {record}, but {name} does not."
             )
             risk = f"{name} may become the leader." if follower.id in leader.isr else ""
-            return Problem("Inconsistent", f"{said} {risk}".strip(), kind=("offset", follower.id))
+            said, sides = f"{said} {risk}".strip(), (f"{follower.id}.log", f"{leader.id}.fetched")
+            return Problem("Inconsistent", said, kind=("offset", follower.id), subjects=sides)
         is_rejected = believed < stored == len(leader.log) < fetch.offset
         if is_rejected and view.connected(leader, follower):
             claims = f"{follower.title} claims a record that {leader.title} does not have"

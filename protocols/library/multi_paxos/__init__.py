@@ -119,6 +119,7 @@ from protocols.services import paxos_ballots, quorums
 from protocols.services.paxos_acceptors import Nack
 from protocols.services.paxos_ballots import Vote
 
+from .._shared.subjects import field_of_each
 from . import display, lies, situation
 from .display import CHOSEN_ROW
 from .narration import commands_in_words
@@ -316,8 +317,11 @@ def _two_values(keepers: Replicas, majority: int) -> str | None:
             value: f"was chosen in ballot {b}" for b, value in _chosen(keepers, slot, majority)
         }
         chosen, cells = list(found), dict[tuple[str, int], str]()
+        voters = (replica for replica in keepers if slot in replica.votes)
+        sides = list(field_of_each(voters, "votes")) if chosen[1:] else []
         for one in keepers:
             if slot in one.learnt and (learnt := one.learnt[slot]) not in found:
+                sides.append(f"{one.id}.learnt")
                 found[learnt] = f"was learned by {one.title}"
                 cells[one.id, slot] = f"learned {learnt} for slot {slot}"
         if len(found) > 1:
@@ -326,7 +330,7 @@ def _two_values(keepers: Replicas, majority: int) -> str | None:
                 cells = {(CHOSEN_ROW, slot): f"Two commands in slot {slot}"}
             elif chosen:
                 cells[CHOSEN_ROW, slot] = f"Command {chosen[0]} is chosen"
-            return Violation(f"In slot {slot}, {said}.", cells=cells)
+            return Violation(f"In slot {slot}, {said}.", *sides, cells=cells)
     return None
 
 

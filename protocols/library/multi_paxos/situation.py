@@ -46,7 +46,7 @@ def _invented_command(view: NetworkView) -> Problem | None:
         all_agree = all(one.learnt.get(slot, command) == command for one in replicas)
         if all_agree and not any(first in one.asked.get(slot, ()) for one in replicas):
             learners = [one for one in replicas if one.chosen.get(slot) == command]
-            return never_requested(learners, f"learned command {command}")
+            return never_requested(learners, "chosen", f"learned command {command}")
     return None
 
 
@@ -58,7 +58,8 @@ def _invented_ballot(view: NetworkView) -> Problem | None:
         if is_latest and deposed.promised == claimed:
             stepped_down = f"{deposed.title} has stopped leading because of ballot {claimed}"
             sentence = f"{stepped_down}, which no replica has started."
-            return Problem("Inconsistent", sentence, kind="invented ballot")
+            sides = (f"{deposed.id}.promised",)
+            return Problem("Inconsistent", sentence, kind="invented ballot", subjects=sides)
     return None
 
 

@@ -307,7 +307,8 @@ class Nakamoto(Protocol, parts=(display, situation)):
         if shop.goods == STOCKED or shop.confirmed >= self.z:
             return None
         seen = quantity(shop.confirmed, "confirmation")
-        return f"The shop has delivered after {seen}, but {self.z} are required."
+        said = f"The shop has delivered after {seen}, but {self.z} are required."
+        return Violation(said, f"{SHOP}.goods")
 
     @liveness(
         "All live nodes have the same chain of the required length, and none of them hides a block",

@@ -41,7 +41,8 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
         return Problem("Broken", way_out=NO_ATTACK)
     if shop.served > 1 and last_payment(shop.whole_chain()) < shop.served:
         said = f"Payment {shop.served} was in a block that is now discarded"
-        return Problem("Inconsistent", f"{said}, but the shop has delivered.", kind="payment")
+        said, sides = f"{said}, but the shop has delivered.", (f"{SHOP}.served", f"{SHOP}.chain")
+        return Problem("Inconsistent", said, kind="payment", subjects=sides)
     honest = [one for one in view.up(Follower) if one.id != ATTACKER]
     forks = [(one, two) for one, two in combinations(honest, 2) if _have_forked(one, two)]
     for one, two in forks:
@@ -49,7 +50,8 @@ def how_things_stand(protocol: Nakamoto, view: NetworkView) -> str | Problem:
             tips = f"{view.name_of(one)} follows block {named(one.chain[-1])}"
             tips = f"{tips}, but {view.name_of(two)} follows block {named(two.chain[-1])}"
             said = f"The chain has forked: {tips}."
-            return Problem("Inconsistent", said, view.repair(heal=True))
+            sides = (f"{one.id}.chain", f"{two.id}.chain")
+            return Problem("Inconsistent", said, view.repair(heal=True), subjects=sides)
     miners = [one for one in view.each(Miner) if protocol.odds(one.id)]
     # Blocks need to travel only towards the shop.
     is_cut_off = miners and not any(view.reaches(one, shop) for one in miners)

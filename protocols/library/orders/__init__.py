@@ -371,10 +371,11 @@ class Orders(Protocol, parts=(display, lies, situation)):
             said += ", but its items have left the stock."
             cells = {(f"Order {one}", sku): "" for sku in self.items if (one, sku) in gone}
             cells[f"Order {one}", "status"] = f"{order.status[one]}, but keeps its items"
-            return Violation(said, cells=cells)
+            return Violation(said, "product.gone", "order.status", cells=cells)
         for one, said in display.wrong_payments(self, view):
             words = "wrong amount paid" if one in good else "paid, but not refunded"
-            return Violation(said, cells={(f"Order {one}", "pay"): words})
+            cells = {(f"Order {one}", "pay"): words}
+            return Violation(said, "payment.taken", "order.status", cells=cells)
         return None
 
     @liveness(
@@ -402,7 +403,8 @@ class Orders(Protocol, parts=(display, lies, situation)):
                     said = f"{client.title} was told “{told}”, but Order Service"
                     what = f"{'a' if key in good else 'no'} copy of the order"
                     said += f" has confirmed {'the order' if good.get(key) == key else what}."
-                    return Violation(said, cells={(f"Order {good.get(key, key)}", "status"): ""})
+                    cells = {(f"Order {good.get(key, key)}", "status"): ""}
+                    return Violation(said, "order.status", f"{client.id}.results", cells=cells)
         return None
 
     def confirmed(self, view: View) -> list[str]:

@@ -110,7 +110,8 @@ def _wrong_payment(protocol: Orders, view: NetworkView) -> Problem | None:
     """After a false answer, no compensation follows. Atomicity is judged only once all is idle."""
     if any((view.lies(Ok), view.lies(Refused))):
         for order, said in wrong_payments(protocol, view):
-            return Problem("Inconsistent", said, kind=f"payment for {order}")
+            sides = ("payment.taken", "order.status")
+            return Problem("Inconsistent", said, kind=f"payment for {order}", subjects=sides)
     return None
 
 
@@ -122,7 +123,8 @@ def _wrong_rejection(protocol: Orders, view: NetworkView) -> Problem | None:
         is_rejected = statuses.get(order) == REJECTED and key_of(order) in current
         if sender == "user" and is_rejected and fate == "delivered":
             said = f"{_end(protocol, view, order)} after the answer “inactive”"
-            return Problem("Inconsistent", f"{said}, but the customer is active.", kind=order)
+            said += ", but the customer is active."
+            return Problem("Inconsistent", said, kind=order, subjects=("order.status",))
     return None
 
 

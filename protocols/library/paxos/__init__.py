@@ -141,6 +141,7 @@ from protocols.services.paxos_ballots import Vote
 from protocols.services.shared_accidents import accidents_of
 from protocols.services.verb_agreement import with_verb
 
+from .._shared.subjects import field_of_each
 from . import display, initial_votes, lies, narration, situation
 from .initial_votes import NOTHING_ACCEPTED, Disk
 from .presets import PRESETS
@@ -356,7 +357,10 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
             return None
         votes = paxos_ballots.chosen_votes(_votes(view), self.quorum)
         said = narration.with_cause(f"{said[0].upper()}{said[1:]}.", self.sizes)
-        return Violation(said, cells=_cells_of(view, votes))
+        chosen = {value for _, value in votes}
+        misled = (node for node in learners if not chosen.issuperset(_learnt(node)))
+        sides = (*_voters_of(view, votes), *field_of_each(misled, "learnt"))
+        return Violation(said, *sides, cells=_cells_of(view, votes))
 
     @safety(
         "If a value is chosen in a ballot, every higher ballot proposes the same value",
@@ -398,7 +402,10 @@ class Paxos(AcceptorProtocol, parts=(display, lies, situation)):
             return None  # a traitor may have proposed any value
         wished = {value for one in view.each(Proposer) for value in one.wished}
         odd = [value for _, value in self.chosen(view) if value not in wished]
-        return f"Value {odd[0]} is chosen, but no proposer was asked for it." if odd else None
+        if not odd:
+            return None
+        voters = _voters_of(view, [vote for vote in self.chosen(view) if vote[1] == odd[0]])
+        return Violation(f"Value {odd[0]} is chosen, but no proposer was asked for it.", *voters)
 
     @liveness(
         "If a value is proposed, every live learner learns a value; without learners, every live "
@@ -461,6 +468,12 @@ def _learnt(node: Proposer | Learner[Paxos]) -> list[str]:
 
 def _asked(view: View) -> list[tuple[str, Vote]]:
     return [(one.id, vote) for one in view.honest(Proposer) for vote in one.proposed]
+
+
+def _voters_of(view: View, votes: list[Vote]) -> tuple[str, ...]:
+    """Gives the subjects for the acceptors that have cast one of these votes."""
+    voters = (node for node in view.each(Acceptor) if any(vote in node.votes for vote in votes))
+    return field_of_each(voters, "votes")
 
 
 def _cells_of(view: View, votes: list[Vote]) -> dict[tuple[int, str], str]:

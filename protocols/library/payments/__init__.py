@@ -115,6 +115,7 @@ from protocols.kernel import (
 )
 from protocols.services.service_calls import ServiceCalls
 
+from .._shared.subjects import field_of_each
 from . import display, lies, situation
 from .messages import (
     CAPTURED,
@@ -138,6 +139,12 @@ from .provider import Provider
 from .rules import AT, ENDED, Gateway
 
 MONTHS = ("december", "january", "february", "march")  # of the scheduled payments
+
+
+def _charges_of(view: View, key: str) -> tuple[str, ...]:
+    """Gives the subjects for the providers that have made this charge or refund."""
+    providers = (provider for provider in view.each(Provider) if provider.taken.get(key))
+    return field_of_each(providers, "taken")
 
 
 def _lines_of(view: View, key: str) -> dict[tuple[str, str, int], str]:
@@ -287,7 +294,10 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
                 if told == result and (times := p1.get(key, 0) + p2.get(key, 0)) != charges:
                     said = f"{one.title} was told that the payment {key} has {result}"
                     said += f", but the card was charged {quantity(times, 'time')}."
-                    return Violation(said, cells=_lines_of(view, key) or {display.CHARGED: ""})
+                    cells = _lines_of(view, key) or {display.CHARGED: ""}
+                    return Violation(
+                        said, *_charges_of(view, key), f"{one.id}.results", cells=cells
+                    )
         return None
 
     @safety(
@@ -302,7 +312,7 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
         if not twice:
             return None
         said = f"The payment {twice[0]} has been charged {charges.count(twice[0])} times."
-        return Violation(said, cells=_lines_of(view, twice[0]))
+        return Violation(said, *_charges_of(view, twice[0]), cells=_lines_of(view, twice[0]))
 
     @safety(
         "A payment that is reported as “succeeded” has been charged exactly once",
@@ -349,7 +359,8 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
                     said += f", but {one.title} has charged the card."
                     # A total loses its mark with the next payment, but a line keeps it.
                     cells = {**_lines_of(view, without_number(key)), (key, FAILED): ""}
-        return Violation(said, cells=cells)
+        charges_made = field_of_each(view.each(Provider), "taken")
+        return Violation(said, *charges_made, "gateway.book", cells=cells)
 
     @safety(
         "No refund is paid more than once",
@@ -364,7 +375,7 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
             return None
         payment = twice[0].removeprefix(REFUND)
         said = f"The refund of the payment {payment} has been paid {refunds.count(twice[0])} times."
-        return Violation(said, cells=_lines_of(view, twice[0]))
+        return Violation(said, *_charges_of(view, twice[0]), cells=_lines_of(view, twice[0]))
 
     @liveness(
         "Every payment ends as succeeded, failed, or in review, and every payer learns the result "

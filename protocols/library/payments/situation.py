@@ -121,9 +121,9 @@ def _unrecorded_charge(view: NetworkView) -> Problem | None:
         for one in view.each(Provider):
             if one.charges.get(key) == CAPTURED and not _will_report(view, one.id):
                 said = f"{one.title} has charged the card for {payment_of(key)}"
-                return Problem(
-                    "Inconsistent", f"{said}, but the payment stays in review.", kind=key
-                )
+                said += ", but the payment stays in review."
+                sides = (f"{one.id}.charges", "gateway.book")
+                return Problem("Inconsistent", said, kind=key, subjects=sides)
     return None
 
 

@@ -10,6 +10,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.invented_updates import invented_update
+from .._shared.subjects import field_of_each
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
 
@@ -32,10 +33,14 @@ def how_things_stand(protocol: PrimaryBackup, view: NetworkView) -> str | Proble
         if view.in_flight(State):
             return "The only copy of the log is on its way to the restarted server."
         said = "No server has the log any more: the log was only in memory."
-        return Problem("Stuck" if view.up(Server) else "Lost", said, kind="no log")
+        if view.up(Server):
+            return Problem("Stuck", said, kind="no log")
+        # The last step of a server that is down is its crash.
+        sides = tuple(server.id for server in view.each(Server))
+        return Problem("Lost", said, kind="no log", subjects=sides)
     return (
         _unanswered(protocol, view, with_log)
-        or invented_update(((one, one.log) for one in with_log), "update")
+        or invented_update(with_log, "log", "update")
         or _left_behind(protocol, view, with_log)
         or _without_log(protocol, view, with_log[0])
         or _running(view, with_log)
@@ -56,7 +61,8 @@ def _split_brain(protocol: PrimaryBackup, view: NetworkView, serving: list[Serve
         lacking = next((one for one in (other, keeper) if confirmed - {*one.log}), None)
         lacks = lacking and f"{said}, and {lacking.title} lacks a confirmed update."
         return Problem("Broken", lacks or "", way_out)
-    return Problem("Inconsistent", f"{said}, so their logs can diverge.", way_out, "split brain")
+    said += ", so their logs can diverge."
+    return Problem("Inconsistent", said, way_out, "split brain", field_of_each(serving, "duty"))
 
 
 def _as_backup(protocol: PrimaryBackup, view: NetworkView, server: Server) -> WayOut | None:
@@ -94,7 +100,8 @@ def _left_behind(
     alone, backup = duties[ALONE], duties[BACKUP]
     disagree = f"{alone.title} went on alone, but {backup.title} still acts as backup"
     said = f"The roles conflict: {disagree} and would miss updates."
-    return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind")
+    sides = (f"{alone.id}.duty", f"{backup.id}.log")
+    return Problem("Inconsistent", said, _as_backup(protocol, view, backup), "left behind", sides)
 
 
 def _without_log(protocol: PrimaryBackup, view: NetworkView, holder: Server) -> str | Problem:

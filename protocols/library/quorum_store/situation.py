@@ -9,9 +9,10 @@ from protocols.services.leader_situation import as_far_as_fits
 
 from .._shared.client_quorum import quorum_as_reason
 from .._shared.invented_updates import INVENTED
+from .._shared.subjects import field_of_each
 from .display import newest_value, result_of
 from .old_reads import reads_older_than
-from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Stored
+from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Server, Stored
 
 if TYPE_CHECKING:
     from . import QuorumStore
@@ -34,9 +35,9 @@ def how_things_stand(protocol: QuorumStore, view: NetworkView) -> str | Problem:
     if client.done and client.done[-1][2] == INVENTED:
         said = f"The Client has read value {INVENTED}, which it has never written."
         said = as_far_as_fits(said, newest_value(protocol, view))
-        return Problem("Inconsistent", said, kind="invented")
+        return Problem("Inconsistent", said, kind="invented", subjects=("c.done",))
     return (
-        _inversion(client)
+        _inversion(view, client)
         or _ignored_lie(protocol, view, client)
         or _settled(protocol, view, client)
     )
@@ -55,13 +56,16 @@ def _ignored_lie(protocol: QuorumStore, view: NetworkView, client: Client) -> st
     return ""
 
 
-def _inversion(client: Client) -> Problem | None:
+def _inversion(view: NetworkView, client: Client) -> Problem | None:
     """Of the latest request. No property is violated, so the newer write has not finished."""
     for first, second in reads_older_than("read", client):
         if second == len(client.done) - 1:
             new, old = client.done[first][2], client.done[second][2]
             said = f"The Client has read value {new}, then the older value {old}. "
-            return Problem("Inconsistent", f"{said}The write of value {new} never finished.")
+            said += f"The write of value {new} never finished."
+            holders = (server for server in view.each(Server) if server.value == new)
+            sides = (*field_of_each(holders, "value"), "c.done")
+            return Problem("Inconsistent", said, subjects=sides)
     return None
 
 

@@ -12,6 +12,7 @@ from protocols.services.raft_situation import RaftCluster
 from protocols.services.verb_agreement import with_verb
 
 from .._shared.raft_lies import warned_of_false_term
+from .._shared.subjects import field_of_each
 from .client import Client
 from .display import is_skipped_duplicate, result_of
 from .messages import AppendReply
@@ -81,6 +82,7 @@ class _Store(RaftCluster[Server]):
             "Inconsistent",
             f"{have_lost} and cannot catch up: {leader.title} never resends confirmed entries.",
             WayOut(f"Make {heir.title} the leader", (transfer,)),
+            subjects=(f"{leader.id}.match_index", *field_of_each(lost, "log")),
         )
 
     def isolated_client(self, leader: Server) -> Problem | None:

@@ -11,6 +11,7 @@ from protocols.services.shortened_lists import listed_or_counted, named_or_count
 from protocols.services.verb_agreement import quantity_with_verb, with_verb
 
 from .._shared.invented_updates import invented_update
+from .._shared.subjects import field_of_each
 from .client import Client
 from .display import result_of
 from .masters import current_master, is_loss_by_design, lost_writes, running_masters
@@ -41,7 +42,7 @@ def how_things_stand(protocol: RedisSentinel, view: NetworkView) -> str | Proble
         or _two_masters(protocol, view, master)
         or _isolated_client(protocol, view, master)
         or _lost(protocol, view, master)
-        or invented_update(((one, one.data) for one in view.up(Server)), "write")
+        or invented_update(view.up(Server), "data", "write")
         or _in_service(protocol, view, master)
     )
 
@@ -158,6 +159,15 @@ def _too_few_replicas(protocol: RedisSentinel, view: NetworkView, master: Server
     return view.blocked(consequence, master, replicas, protocol.min_replicas, kind="refusal")
 
 
+def _sides_of_masters(rival: Server, master: Server) -> tuple[str, ...]:
+    """Gives the subjects for each promotion, and for the writes that only one master has."""
+    sides = list(field_of_each((rival, master), "master"))
+    for server, other in ((rival, master), (master, rival)):
+        if not set(server.data) <= set(other.data):
+            sides.append(f"{server.id}.data")
+    return tuple(sides)
+
+
 def _unelected_master(view: NetworkView, master: Server) -> Problem | None:
     promoted = {one.receiver for one in view.lies(Promote)}
     for one in running_masters(view):
@@ -165,7 +175,8 @@ def _unelected_master(view: NetworkView, master: Server) -> Problem | None:
             said = f"{one.title} acts as a second master beside {master.title}."
             if own := [write for write in one.data if write not in master.data]:
                 said = as_far_as_fits(said, f"{master.title} lacks {writes_in_words(own)}.")
-            return Problem("Inconsistent", said, kind="second master")
+            sides = _sides_of_masters(one, master)
+            return Problem("Inconsistent", said, kind="second master", subjects=sides)
     return None
 
 
@@ -178,16 +189,17 @@ def _two_masters(protocol: RedisSentinel, view: NetworkView, master: Server) -> 
         both = f"{listed(sorted([old.title, master.title]))} are both masters"
         is_apart = not any(view.connected(one, old) for one in informed)
         repair = view.repair(protocol.sentinels, heal=True) if is_apart else None
-        stored = set(master.data)
+        stored, sides = set(master.data), _sides_of_masters(old, master)
         if own := [value_of(write) for write in old.data if write not in stored]:
             only = f"Of these, only the old {old.title} has {listed_or_counted(own, 'write')}."
             if not is_apart:
                 only = f"Only {old.title} has {listed_or_counted(own, 'write')}."
                 both = f"There are two masters until a Sentinel demotes {old.title}"
-            return Problem("Inconsistent", f"{both}. {only}", repair, "two masters")
+            return Problem("Inconsistent", f"{both}. {only}", repair, "two masters", sides)
         if is_apart and old.id not in view.paused and len(old.replicas) >= protocol.min_replicas:
             cause = "no Sentinel is connected to both"
-            return Problem("Inconsistent", f"{both}, because {cause}.", repair, "two masters")
+            said = f"{both}, because {cause}."
+            return Problem("Inconsistent", said, repair, "two masters", sides)
     return None
 
 
@@ -223,19 +235,25 @@ def _lost(protocol: RedisSentinel, view: NetworkView, master: Server) -> Problem
     if not lost:
         return None
     gone = f"{quantity_with_verb(len(lost), 'confirmed write', 'is', 'are')} gone"
-    if not protocol.persistence and master_of(lost[-1]) == master.id:
+    told = (client for client in view.each(Client) if lost[-1] in client.confirmed)
+    # The write is erased on the server that accepted it, or else it is down with that server.
+    writer = master_of(lost[-1])
+    erased = writer if writer in view.down else f"{writer}.data"
+    sides = (*field_of_each(told, "confirmed"), erased, f"{master.id}.master")
+    if not protocol.persistence and writer == master.id:
         sentence = f"{gone}: without persistence, {master.title} keeps its data only in memory."
-        return Problem("Lost", sentence, WayOut("Turn on persistence", parameters="persistence=1"))
+        persist = WayOut("Turn on persistence", parameters="persistence=1")
+        return Problem("Lost", sentence, persist, subjects=sides)
     them = "it" if len(lost) == 1 else "them"
     if not is_loss_by_design(lost, view):
         cause = f"{master.title}, the master, lacks {writes_in_words(lost)}"
-        return Problem("Lost", f"{gone}: {cause}.")
+        return Problem("Lost", f"{gone}: {cause}.", subjects=sides)
     cause = f"{master.title}, the new master, lacks {them}"
     sentence = f"{gone}: {cause}. Sentinel's design allows this."
     if protocol.min_replicas or not _were_written_alone(protocol, view, lost):
-        return Problem("Lost", sentence)
+        return Problem("Lost", sentence, subjects=sides)
     repair = WayOut("Require a replica", parameters="min_replicas=1")
-    return Problem("Lost", sentence, repair)
+    return Problem("Lost", sentence, repair, subjects=sides)
 
 
 def _were_written_alone(protocol: RedisSentinel, view: NetworkView, writes: list[str]) -> bool:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.subjects import field_of_each
 from .display import wrong_verdicts
 from .member_status import DEAD, MemberStatus
 from .rules import Ack, Member, Ping
@@ -69,7 +70,10 @@ def _declared_dead(
             )
     if reported := [one for one in wronged if _is_falsely_reported(view, live, one)]:
         said = f"{_are(reported)} up, but wrongly declared dead."
-        return Problem("Inconsistent", said, kind="false report")
+        ids = {member.id for member in reported}
+        judges = [member for member in live if not ids.isdisjoint(member.dead())]
+        sides = field_of_each(judges, "view")
+        return Problem("Inconsistent", said, kind="false report", subjects=sides)
     overrides = f"{said}. A higher incarnation number overrides that."
     return _unheard_restart(view, live, wronged) or overrides
 

@@ -258,7 +258,8 @@ class TokenRing(Protocol, parts=(display, lies, situation)):
                     ("resource", newer): f"written with token {newer}",
                     ("resource", older): f"overwritten with token {older}",
                 }
-                return Violation(f"Node {second} (token {older}) overwrote {lost}.", cells=cells)
+                said = f"Node {second} (token {older}) overwrote {lost}."
+                return Violation(said, "resource.ledger", cells=cells)
         return None
 
     @liveness(

@@ -50,7 +50,10 @@ def _state_of_the_ring(protocol: TokenRing, view: NetworkView) -> str | Problem:
     has_other_cause = protocol.ack or protocol.regeneration or view.lies(Token)
     if places[1:] and not (protocol.seqs or has_other_cause):
         said = f"{len(places)} tokens exist, because the nodes do not check for duplicates."
-        return Problem("Inconsistent", said, CHECK_DUPLICATES)
+        holders = [station.id for station in live if station.hand]
+        holders += [token.sender for token in view.in_flight(Token)]
+        sides = tuple(f"{node}.hand" for node in dict.fromkeys(holders))
+        return Problem("Inconsistent", said, CHECK_DUPLICATES, subjects=sides)
     if skipped := _skipped_for_ever(protocol, view, places):
         dead = f"{nodes_with_verb(skipped, 'was', 'were')} wrongly declared dead"
         return Problem(

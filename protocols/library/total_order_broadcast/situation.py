@@ -71,10 +71,13 @@ def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: list[Awaited])
     receivers = [view.name_of(one) for one in view.nodes if one in ids]
     lack = f"{with_verb(receivers, 'lacks', 'lack')} {in_words(view, gone)}"
     cause, lacks = f"{lack}, and nothing is resent.", (f"{kind.kind} {name}", *sorted(ids))
+    # A member that lacks a message has no step for it.
+    sides = (f"{sender_of(name)}.operations",)
     if protocol.ordering == "isis" and kind is not Agreed:
         return Problem("Stuck", f"No member can ever deliver {name}: {cause}", kind=lacks)
     if protocol.ordering == "sequencer" and protocol.sequencer_id in ids:
-        return Problem("Lost", f"{name} never gets a sequence number: {cause}", kind=lacks)
+        said = f"{name} never gets a sequence number: {cause}"
+        return Problem("Lost", said, kind=lacks, subjects=sides)
     never = f"{with_verb(receivers, 'never delivers', 'never deliver')} {name}"
     cause = f"{'they lack' if receivers[1:] else 'it lacks'} {in_words(view, gone)}."
     is_numbered = any(one.has_received(name) for one in view.each(Sequencer))
@@ -82,7 +85,8 @@ def _loss(protocol: TotalOrderBroadcast, view: NetworkView, gone: list[Awaited])
         return Problem(
             "Stuck", as_far_as_fits(f"{never} or later broadcasts: {cause}", NO_REPAIR), kind=lacks
         )
-    return Problem("Lost", as_far_as_fits(f"{never}: {cause}", NO_REPAIR), kind=lacks)
+    said = as_far_as_fits(f"{never}: {cause}", NO_REPAIR)
+    return Problem("Lost", said, kind=lacks, subjects=sides)
 
 
 def _next_broadcast(protocol: TotalOrderBroadcast, view: NetworkView) -> str:

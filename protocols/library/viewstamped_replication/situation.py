@@ -40,7 +40,7 @@ def _invented_operation(view: NetworkView) -> Problem | None:
         false, number = lie.message.entry, lie.message.number
         replicas = [one for one in view.each(Replica) if len(one.executed) >= number]
         if {one.executed[number - 1] for one in replicas} == {false}:
-            return never_requested(replicas, f"executed operation {value_of(false)}")
+            return never_requested(replicas, "executed", f"executed operation {value_of(false)}")
     return None
 
 

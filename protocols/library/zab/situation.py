@@ -42,7 +42,7 @@ def _invented_write(view: NetworkView) -> Problem | None:
         false = lie.message.transaction
         servers = [one for one in view.each(Server) if false in one.ever_committed]
         if servers and _commits_with_zxid_of(view, false) == {false}:
-            return never_requested(servers, f"committed {false}")
+            return never_requested(servers, "ever_committed", f"committed {false}")
     return None
 
 
@@ -53,7 +53,7 @@ def _invented_read(view: NetworkView) -> Problem | None:
     values = {one[-1] for server in view.each(Server) for one in server.ever_committed}
     read = seen if seen[-1] in values else f"value {seen[-1]}"
     sentence = f"The Reader has read {read}, which no server has committed."
-    return Problem("Inconsistent", sentence, kind="read")
+    return Problem("Inconsistent", sentence, kind="read", subjects=("client.seen",))
 
 
 def _commits_with_zxid_of(view: NetworkView, transaction: str) -> set[str]:
