@@ -50,6 +50,7 @@ from protocols.story.readers.situation import SituationReader
 from protocols.story.readers.step_labels import HANDLED, StepLabels
 from protocols.story.readers.steps import handled_message, held_by, step_of
 from protocols.story.readers.tries import Tries
+from protocols.story.readers.unsent_requests import UnsentRequests
 from protocols.story.readers.view_changes import ViewChanges
 from protocols.story.words.labels import NOT_SENT_IF_HONEST, instead_of
 from protocols.views.default_view import views_of
@@ -218,6 +219,7 @@ class _Reader:
         has_lies = any(machine.lies.values())
         self._lies = LieOffers(self._past, seed, is_live=is_live) if has_lies else None
         self._labels = StepLabels(type(protocol))
+        self._unsent = UnsentRequests()
         self._quiet = QuietTicks(machine, delay_max, is_live=is_live)
         self._phases = declared_in(type(protocol), DeclaredPhases)
         evidence = declared_in(type(protocol), DeclaredEvidence)
@@ -250,7 +252,7 @@ class _Reader:
         made._button = self._button.copy() if self._button else None
         made._further = self._further and self._further.copy()
         made._lies = self._lies and self._lies.copy(made._past)
-        made._ignored = dict(self._ignored)
+        made._ignored, made._unsent = dict(self._ignored), shallow_copy(self._unsent)
         made.views = [view.copy(made._past) for view in self.views]
         return made
 
@@ -264,6 +266,8 @@ class _Reader:
         """Most events of a long run change no field and have no words. Few readers need those."""
         event, past = events[number], self._past
         kind, self.entries = event.kind, ()
+        if event.node in past.traitors:
+            self._unsent.read(event)
         is_special = event.state or event.honest or past.twins or type(event.why) is not str
         if is_special or kind not in REPEATED:
             return self._read_fully(events, number, omits=omits)
@@ -314,6 +318,7 @@ class _Reader:
             news |= {"recalls": cause} if cause else {}
         step = None if held is None or not news else step_of(self._past, event, number, news, held)
         self._add_story(news, event, number, step)
+        news |= self._unsent.explained(news, event, self._past.titles)  # not for the account
         if node or not is_only_pending(self._past.machine.protocol, event, is_live=self._is_live):
             self._add_views(news, events, number, omits=omits)
         return self._completed(news, events, number, step)

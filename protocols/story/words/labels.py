@@ -36,6 +36,11 @@ def instead_of(said: Message, honest: Message, said_label: str, honest_label: st
     return ""
 
 
+def never_sent(label: str, request: str) -> str:
+    """Says why a liar's timer has run out: “gets no Ok and wins (it never sent “Election”)”."""
+    return f"{label} (it never sent “{request}”)"
+
+
 def quorum_reached(noun: str, have: Sequence[str], needed: int, titles: Mapping[str, str]) -> str:
     """Says whom a deciding step has counted: “3 votes needed: S2, S4, S5”."""
     names = _names(have, titles)
