@@ -15,6 +15,7 @@ from protocols.kernel import (
     Grid,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -27,6 +28,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 
 from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
@@ -84,6 +86,23 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
         leader = me.name_of(protocol.leader(was.epoch))
         return Cell(note=f"ends epoch {was.epoch} without {leader}'s block")
     return "" if step.timer else None
+
+
+@step_quorum
+def quorums(protocol: Streamlet, step: Step) -> Quorum | None:
+    """Names the votes for the newest block that the step notarises. A proposal counts as a vote."""
+    was, me, message = step.before, step.after, step.message
+    new = me.notarised.keys() - was.notarised.keys()
+    if not new or not isinstance(message, Propose | Vote):  # others have counted for a Chain
+        return None
+    block = max(sorted(new), key=epoch_of)
+    parent = me.notarised[block][0]
+    voters = set(was.votes.get((block, parent), ()))
+    if (message.block, message.parent) == (block, parent):
+        if me.answered > was.answered and was.ends_longest_chain(parent):
+            voters.add(me.id)
+        voters.add(step.sender)
+    return Quorum(f"votes for {block}", voters, protocol.quorum)
 
 
 def _had_no_proposal(me: Validator) -> bool:

@@ -16,6 +16,7 @@ from protocols.kernel import (
     Lasting,
     Message,
     Phase,
+    Quorum,
     Scene,
     Sending,
     Status,
@@ -28,6 +29,7 @@ from protocols.kernel import (
     quantity,
     state_view,
     step_label,
+    step_quorum,
 )
 from protocols.services.client_updates import value_of
 from protocols.services.leader_situation import as_far_as_fits
@@ -194,13 +196,39 @@ def labels(protocol: ViewstampedReplication, step: Step) -> str | None:
     if step.request:
         return f"wants operation {step.args['operation']}"
     was, me = step.before, step.after
-    if (
-        isinstance(step.message, StartViewChange | DoViewChange)
-        and me.is_primary()
-        and not was.is_primary()
-    ):
+    if isinstance(step.message, StartViewChange | DoViewChange) and _takes_over(was, me):
         return "becomes primary"
     return "" if step.timer == "heartbeat" else None
+
+
+@step_quorum
+def quorums(protocol: ViewstampedReplication, step: Step) -> Quorum | None:
+    """Names the majority that commits, leaves a view, starts one, or ends a recovery."""
+    was, me, message = step.before, step.after, step.message
+    if not isinstance(me, Replica):
+        return None
+    if isinstance(message, PrepareOk) and me.commit > was.commit:
+        return Quorum("copies", _copies(me, me.commit), protocol.majority)
+    if isinstance(message, Request) and me.commit > was.commit:  # only with a bug
+        return Quorum("copies", [me.id], 1)
+    if isinstance(message, RecoveryResponse) and was.status == RECOVERING != me.status:
+        return Quorum("answers", {*was.responses, step.sender}, protocol.majority)
+    if isinstance(message, StartViewChange | DoViewChange) and _takes_over(was, me):
+        last = step.sender if isinstance(message, DoViewChange) else me.id
+        return Quorum("logs", {*was.offers, last}, protocol.majority)
+    had_sent_log = was.has_sent_log and was.view == me.view
+    if isinstance(message, StartViewChange) and me.has_sent_log and not had_sent_log:
+        return _changing(me)
+    return None
+
+
+def _takes_over(was: Replica, me: Replica) -> bool:
+    return me.is_primary() and not was.is_primary()
+
+
+def _changing(me: Replica) -> Quorum:
+    """Counts the replica itself, because it has sent a StartViewChange too."""
+    return Quorum("StartViewChanges", [me.id, *me.changing], me.protocol.majority)
 
 
 @display_of(Client).shown_as
@@ -241,7 +269,10 @@ def replica_waits_for(me: Replica) -> Waits | None:
     """The messages that the replica needs for its next step."""
     if me.status == RECOVERING:
         what = f"answers from {me.protocol.majority} replicas, among them the primary"
-        return Waits(what, _peers_except(me, list(me.responses)) or tuple(me.peers()))
+        answers = Quorum("answers", list(me.responses), me.protocol.majority)
+        # With enough answers, it waits only for that of the primary.
+        quorum = answers if len(answers.have) < answers.needed else None
+        return Waits(what, _peers_except(me, list(me.responses)) or tuple(me.peers()), quorum)
     if me.status == TRANSFERRING:
         primary = me.protocol.primary_of(me.missed_view)
         return Waits(f"the log of view {me.missed_view}", (primary,))
@@ -251,14 +282,18 @@ def replica_waits_for(me: Replica) -> Waits | None:
         return Waits("the next message of the primary", (me.primary(),))
     if me.commit >= len(me.log):
         return None
-    return Waits(f"PrepareOk for op-number {len(me.log)}", _peers_except(me, _copies(me)))
+    copies = _copies(me, len(me.log))
+    quorum = Quorum("copies", copies, me.protocol.majority)
+    return Waits(f"PrepareOk for op-number {len(me.log)}", _peers_except(me, copies), quorum)
 
 
 def _waits_in_view_change(me: Replica) -> Waits:
     if not me.has_sent_log:
-        return Waits(f"StartViewChange for view {me.view}", _peers_except(me, me.changing))
+        silent = _peers_except(me, me.changing)
+        return Waits(f"StartViewChange for view {me.view}", silent, _changing(me))
     if me.primary() == me.id:
-        return Waits(f"DoViewChange for view {me.view}", _peers_except(me, list(me.offers)))
+        logs = Quorum("logs", list(me.offers), me.protocol.majority)
+        return Waits(f"DoViewChange for view {me.view}", _peers_except(me, list(me.offers)), logs)
     return Waits(f"StartView for view {me.view}", (me.primary(),))
 
 
@@ -266,9 +301,9 @@ def _peers_except(me: Replica, heard: Sequence[str]) -> tuple[str, ...]:
     return tuple(peer for peer in me.peers() if peer not in heard)
 
 
-def _copies(me: Replica) -> list[str]:
-    """The replicas that the primary knows to have its whole log, itself first."""
-    return [me.id, *(one for one, at in me.prepared.items() if at >= len(me.log))]
+def _copies(me: Replica, number: int) -> list[str]:
+    """Lists the replicas that the primary knows to have the log up to there, itself first."""
+    return [me.id, *(backup for backup, at in me.prepared.items() if at >= number)]
 
 
 def _short(entries: Sequence[str]) -> str:
@@ -347,5 +382,6 @@ def majorities(protocol: ViewstampedReplication, view: Scene) -> Tally:
             rows[one.id] = (Cell(f"view {one.view}"), logs)
         elif one.is_primary():
             newest = _cell(one.log[-1], one.commit == len(one.log)) if one.log else None
-            rows[one.id] = (newest, {"Copies": (_copies(one) if newest else [], protocol.majority)})
+            copies = _copies(one, len(one.log)) if newest else []
+            rows[one.id] = (newest, {"Copies": (copies, protocol.majority)})
     return Tally(rows or {"No primary": (None, {"Copies": ([], protocol.majority)})})
