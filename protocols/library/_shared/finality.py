@@ -97,7 +97,7 @@ def conflict(view: View, noun: str = "block", verb: str = "finalised") -> Violat
     cells, steps = {a: verb, b: verb}, {}
     for node, block in ((one, a), (two, b)):
         if node.final[-1:] == [block] or node.reverted[1:] == [block]:
-            cells[block], steps[block] = f"{verb} by {node.title}", f"{node.id}.final"
+            cells[block], steps[block] = f"{node.title} {verb} {block}", f"{node.id}.final"
     return Violation(said, f"{one.id}.final", f"{two.id}.final", cells=cells, steps=steps)
 
 

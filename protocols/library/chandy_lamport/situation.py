@@ -25,9 +25,10 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
         said = f"The accounts and channels hold {in_coins(coins)}"
         began = f"the banks began with {in_coins(protocol.all_coins)}"
         lie = view.lies(Transfer)[-1]
-        sides = (f"{lie.sender}.money", f"{lie.receiver}.money")
+        banks_with_lie = (lie.sender, lie.receiver) if lie.fate == "delivered" else (lie.sender,)
+        accounts = tuple(f"{bank}.money" for bank in banks_with_lie)
         said = f"{said}, but {began}."
-        return Problem("Inconsistent", said, kind="too many coins", subjects=sides)
+        return Problem("Inconsistent", said, kind="too many coins", subjects=accounts)
     banks = in_latest_snapshot(view)
     if complete_snapshot(view) or all(one.recorded is None for one in banks):
         return protocol.result_of(view)

@@ -152,7 +152,8 @@ def _false_belief(protocol: Choreography, view: View) -> str | None:
         return Violation(said, "payment.refunded", *effect)
     if view.get("customer", Customer).news == CANCELLED and (truth or order.status != CANCELLED):
         said = f"The Customer was told “cancelled”, but {truth or 'the order is still open'}."
-        return Violation(said, "customer.news", *(effect if truth else ["order.done"]))
+        other_side = effect if truth else in_this_order(view, "order.done")
+        return Violation(said, "customer.news", *other_side)
     if order.status == CANCELLED and truth:
         said = f"Order Service has cancelled the order, but {truth}."
         return Violation(said, "order.status", *effect)

@@ -418,7 +418,9 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
                 cells = {(one.id, _creation_of(about)): ""}
                 said = f"{one.title} {knows} that {named(about)} exists."
                 owner = "notes" if "/" in about else "users"
-                return Violation(said, f"{owner}.rows", f"{one.id}.known", cells=display.in_view(cells))
+                return Violation(
+                    said, f"{owner}.rows", f"{one.id}.known", cells=display.in_view(cells)
+                )
         return None
 
     @safety(

@@ -184,8 +184,8 @@ def _wrong_answer(view: NetworkView) -> Problem | None:
         elif command.startswith("Delete") and (later := f"Create{command[6:]}") in confirmed:
             said = f"The Client was told “ok” for {_quoted(later)}, but the row stays deleted."
             owner = "notes" if "/" in command else "users"
-            sides = (f"{owner}.rows", "client.news")
-            return Problem("Inconsistent", said, kind=later, subjects=sides)
+            row_and_answer = (f"{owner}.rows", "client.news")
+            return Problem("Inconsistent", said, kind=later, subjects=row_and_answer)
         else:
             confirmed.add(command)
     for command in sorted(refused.keys() - confirmed - unknown):

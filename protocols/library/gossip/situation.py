@@ -134,6 +134,8 @@ def _out_of_reach(
                 return problem
             # No write waits: a peer accepts it alone.
             sides = field_of_each((holder, *apart), "known")
+            if age(item)[0] == 1:  # its writer starts with it, so no step has changed `known`
+                sides = (holder.id, *sides[1:])
             return problem._replace(word="Inconsistent", subjects=sides)
     return None
 

@@ -342,7 +342,7 @@ class HotStuff(Protocol, parts=(display, situation)):
                     # The tree knows only the step of the first replica that has executed a block.
                     is_latest = len(done) == len(one.executed)
                     cells = {
-                        done: f"executed by {one.title}" if is_latest else "executed",
+                        done: f"{one.title} executed {done[-1]}" if is_latest else "executed",
                         block: f"does not extend {done[-1]}",
                     }
                     fork = block[: common_prefix(block, done) + 1]

@@ -275,8 +275,9 @@ class Nakamoto(Protocol, parts=(display, situation)):
         if shop.goods == STOCKED or shop.confirmations:
             return None
         said = "The shop has delivered the goods, but its chain no longer contains the payment."
-        cells = {shop.whole_chain()[0]: "spends the shop's money elsewhere"}
-        return Violation(said, f"{SHOP}.goods", f"{SHOP}.confirmations", cells=cells)
+        block, discarded = shop.whole_chain()[0], f"{SHOP}.confirmations"
+        cells = {block: f"Block {block} spends the shop's money elsewhere"}
+        return Violation(said, f"{SHOP}.goods", discarded, cells=cells, steps={block: discarded})
 
     @safety(
         "An honest node replaces its chain only by a chain with more work",

@@ -294,7 +294,8 @@ class Payments(ServiceCalls, parts=(display, lies, situation)):
                 if told == result and (times := p1.get(key, 0) + p2.get(key, 0)) != charges:
                     said = f"{one.title} was told that the payment {key} has {result}"
                     said += f", but the card was charged {quantity(times, 'time')}."
-                    cells = _lines_of(view, key) or {display.CHARGED: ""}
+                    cells: dict[Any, str] = _lines_of(view, key)
+                    cells = cells or {display.CHARGED: ""}
                     return Violation(
                         said, *_charges_of(view, key), f"{one.id}.results", cells=cells
                     )
