@@ -1,4 +1,4 @@
-"""Follows the manual's tutorials, and saves the pictures that they show."""
+"""Saves the pictures of the manual's tutorials, and the README's short version."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from pathlib import Path
 from typing import Final
 
 from PIL import Image
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, ViewportSize
 
+import protocols
 from tests.support.browser.tutorials import TUTORIALS, Reader
 
 GAP_PX: Final = 24
 SETTLING_MS: Final = 1_500
+LAPTOP: Final[ViewportSize] = {"width": 1366, "height": 768}
 
 
 def take_tutorial_pictures(browser: Browser, url: str, folder: Path) -> None:
@@ -30,6 +32,10 @@ def take_tutorial_pictures(browser: Browser, url: str, folder: Path) -> None:
     folder.mkdir(exist_ok=True)
     for tutorial, follow in TUTORIALS.items():
         follow(Reader(tutorial, partial(browser.new_page, base_url=url), save))
+    page = browser.new_page(base_url=url, viewport=LAPTOP)
+    page.goto(f"/{protocols.preset('raft', 'figure-8-broken').text}")
+    page.get_by_role("button", name="Show everything").wait_for()
+    save("short-version", page)
 
 
 def _side_by_side(shots: Sequence[Image.Image]) -> Image.Image:
