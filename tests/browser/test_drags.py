@@ -42,6 +42,14 @@ def head(stage: Stage, name: str = HEAD) -> Locator:
     return stage.page.locator(f'.dg-head[data-name="{name}"]')
 
 
+def expect_delivery_at_tick_9(stage: Stage) -> None:
+    """The delay makes two leaders before the message arrives, and the page pauses at that harm."""
+    expect(stage.page.locator("#situation")).to_contain_text(re.compile("Broken|Inconsistent"))
+    expect(stage.page.locator("#place")).to_contain_text("paused")
+    stage.seek(int(stage.scrubber.get_attribute("max")))
+    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at tick 9$"))
+
+
 def in_flight(stage: Stage, name: str = HEAD) -> Point:
     """Puts the playhead where the message is on its way, and says where its head is then."""
     lines = [line.decode() for line in promised(stage.text()).lines]
@@ -77,7 +85,7 @@ def test_a_head_drawn_down_its_receivers_lifeline_comes_later(opened: Callable[.
     expect(stage.page.locator(".dg-strip").first).to_be_visible()
     stage.after(stage.page.mouse.up)
     expect(said(stage)).to_be_hidden()
-    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at tick 9$"))
+    expect_delivery_at_tick_9(stage)
     assert any(one.startswith(f"delay:{HEAD}:") for one in stage.changes())
     stage.after(lambda: stage.page.keyboard.press("Control+z"))
     assert stage.digest() == before
@@ -183,7 +191,7 @@ def test_the_keys_do_what_the_hand_does(opened: Callable[..., Stage]):
     expect(at).to_be_focused()
     at.fill("9")
     stage.after(lambda: stage.page.keyboard.press("Enter"))
-    expect(stage.arrow(HEAD)).to_have_accessible_name(re.compile("delivered at tick 9$"))
+    expect_delivery_at_tick_9(stage)
 
 
 def touch(page: Page) -> Callable[..., None]:

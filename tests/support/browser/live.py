@@ -60,6 +60,8 @@ def let_ticks_pass(stage: Stage, wanted: int) -> None:
         at_rest = last["report"]["end"]["reason"] != "horizon" and count == length
         if at_rest or int(re.findall(r"\d+", text)[0]) >= wanted:
             return True
+        if "paused" in text:  # at a harm
+            stage.page.keyboard.press("k")
         stage.page.evaluate("skippedMs += 60_000")
         return False
 
