@@ -20,6 +20,8 @@ from protocols.pictures.timeline import Timeline
 from protocols.pictures.walls import separates
 
 DASHES: Final = {"lie": "7 3", "copy": "9 3 2 3"}
+LIE_PX: Final = 2.6
+LIE_SHARE: Final = 0.1  # of the traitor's colour, behind the label of a lie
 LIFELINE_CLEARANCE_PX: Final = 6
 PROOF_PX: Final = 9
 PROOF_SHARE: Final = 0.3  # of the traitor's colour
@@ -38,6 +40,8 @@ HELD_PX: Final = 8  # between a delayed message and the wall at which it waits
 HELD_FALL_PX: Final = 14  # on its way to the wall
 COVERED_MAX_COLUMNS: Final = 9
 FAULT_COVERED_MAX_COLUMNS: Final = 5  # on more of another arrow, “lie” would be said of that one
+LIE_COVERED_MAX_COLUMNS: Final = (FAULT_COVERED_MAX_COLUMNS, 24, 72)
+"""for a label of two lines; the wider limits apply only where no equal lie has a freer place"""
 EQUAL_ARROWS_MAX: Final = 3  # of one phase and tick, which each sender still labels
 BROADCAST_TRIES_MAX: Final = 4
 
@@ -112,13 +116,18 @@ def proof_mark(line: Line, theme: Theme) -> Line:
 
 
 def draw_arrows(routes: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:
-    """The lines and their ends, which it also enters in `space`."""
+    """Draws the lines and their ends, and enters them in `space`.
+
+    A lie has the traitor's colour, and only its head has that of its meaning.
+    """
     proofs = (line for one in routes if one.arrow.proof for line in one.lines)
     shapes: list[Shape] = [proof_mark(line, theme) for line in proofs]
     for arrow, style, lines, tails in routes:
         for tail in tails:
             shapes += [tail, Box(tail.x2, tail.y2, RING_PX, RING_PX, theme.panel, style.colour)]
-        shapes += [*lines, *arrow_end(lines[-1], arrow.fate, style, theme)]
+        for line in lines:
+            shapes.append(line._replace(stroke=theme.traitor, width=LIE_PX) if arrow.lie else line)
+        shapes += arrow_end(lines[-1], arrow.fate, style, theme)
         space.reserve(Box(lines[-1].x2, lines[-1].y2, 10, 6, ""))
         for line in lines if arrow.label else ():
             space.add_line(line)
@@ -136,9 +145,12 @@ def draw_labels(
     arrows = [one.arrow for one in routes]
     ends = Counter(_arrival(one) for one in arrows if one.look.weight == "reply" and one.end)
     starts = Counter((one.sent_at, one.label) for one in arrows if one.look.phase)
+    shapes, explained = _explained_lies(routes, shared, space, theme)
     groups: dict[tuple[str, Hashable], list[Route]] = {}
     for one in sorted(routes, key=_label_order):
         arrow = one.arrow
+        if arrow.sent in explained:
+            continue
         point: Hashable = arrow.sender, one.lines[0].y
         if arrow.proof:
             point = "proof", arrow.sent
@@ -150,7 +162,50 @@ def draw_labels(
             point = arrow.sent_at
         if label := arrow.label if arrow.proof else shared.get(arrow.sent, arrow.label):
             groups.setdefault((label, point), []).append(one)
-    return [one for (label, _), same in groups.items() for one in _label(label, same, space, theme)]
+    for (label, _), same in groups.items():
+        shapes += _label(label, same, space, theme)
+    return shapes
+
+
+def _explained_lies(
+    routes: list[Route], shared: Mapping[int, str], space: LabelSpace, theme: Theme
+) -> tuple[list[Shape], set[int]]:
+    """Labels the first of equal lies that has room, with what an honest node would have sent.
+
+    Also gives the `Arrow.sent` of the arrows that need no other label.
+    """
+    equal: dict[Hashable, dict[tuple[str, int], list[Route]]] = {}
+    for lie in routes:
+        if lie.arrow.instead:
+            label = lie.arrow.label if lie.arrow.proof else shared.get(lie.arrow.sent)
+            sending = label or lie.arrow.label, lie.arrow.sent_at
+            equal.setdefault(lie.arrow.lie_key, {}).setdefault(sending, []).append(lie)
+    shapes: list[Shape] = []
+    explained: set[int] = set()
+    for broadcasts in equal.values():
+        for covered_max, ((label, _), lies) in product(LIE_COVERED_MAX_COLUMNS, broadcasts.items()):
+            if found := _lie_label(label, lies, covered_max, space, theme):
+                shapes += found
+                explained.update(lie.arrow.sent for lie in lies)
+                break
+    return shapes, explained
+
+
+def _lie_label(
+    label: str, broadcast: list[Route], covered_max: int, space: LabelSpace, theme: Theme
+) -> list[Shape]:
+    """Draws the label above its `instead`, or nothing if they have no room."""
+    arrow, lines = broadcast[0].arrow, _labelled_lines(broadcast)
+    width = max(text_width(label, LABEL_PX, bold=True), text_width(arrow.instead, LABEL_PX)) + 8
+    size = width, 2 * LABEL_HEIGHT_PX
+    for is_level in (False, True):
+        boxes = _places(lines, size, theme.traitor_wash(LIE_SHARE), is_level)
+        if box := space.take_best(_before_wall(boxes, arrow, lines), covered_max):
+            dx, dy = (LABEL_HEIGHT_PX / 2 * turn(radians(box.angle)) for turn in (sin, cos))
+            like = Text(box.x + dx, box.y - dy, label, theme.traitor, True, size=LABEL_PX)
+            below = like._replace(x=box.x - dx, y=box.y + dy, text=arrow.instead, bold=False)
+            return [box, like._replace(angle=box.angle), below._replace(angle=box.angle)]
+    return []
 
 
 def _label_order(one: Route) -> tuple[bool, ...]:
@@ -169,23 +224,27 @@ def _labelled_line(one: Route) -> Line:
     return max(one.lines + one.tails, key=lambda line: abs(line.x2 - line.x))
 
 
+def _labelled_lines(broadcast: list[Route]) -> list[Line]:
+    """Chooses the shortest few, and last the longest."""
+    lines = sorted(map(_labelled_line, broadcast), key=lambda line: abs(line.x2 - line.x))
+    return [*lines[:-1][: BROADCAST_TRIES_MAX - 1], lines[-1]]
+
+
 def _label(label: str, broadcast: list[Route], space: LabelSpace, theme: Theme) -> list[Shape]:
     """The label, or a shorter form of it that has room, or nothing. No word is cut."""
     arrow, style, *_ = broadcast[0]
-    lines = [_labelled_line(one) for one in broadcast]
-    lines.sort(key=lambda line: abs(line.x2 - line.x))
-    lines = [*lines[:-1][: BROADCAST_TRIES_MAX - 1], lines[-1]]
+    lines = _labelled_lines(broadcast)
     room = max(abs(lines[-1].x2 - lines[-1].x), 110) + LABEL_OVERHANG_PX
     colour = theme.muted if style.weight == "quiet" else style.colour
+    colour = theme.traitor if arrow.lie else colour
     bold = style.weight == "request"
     texts = (label, arrow.label, arrow.label.partition(": ")[2], arrow.remarks)
     fitting = (one for one in texts if one and text_width(one, LABEL_PX, bold) <= room)
     is_traitors = (arrow.lie or arrow.fate == "withheld") and not arrow.proof
     covered_max = FAULT_COVERED_MAX_COLUMNS if is_traitors else COVERED_MAX_COLUMNS
     for text, is_level in product(dict.fromkeys(fitting), (False, True)):
-        boxes = _places(lines, text_width(text, LABEL_PX, bold) + 4, theme.panel, is_level)
-        if arrow.fate == "partition" and len({line.x2 for line in lines}) == 1:
-            boxes = (_before_cross(one, lines[0]) for one in boxes)
+        size = text_width(text, LABEL_PX, bold) + 4, LABEL_HEIGHT_PX
+        boxes = _before_wall(_places(lines, size, theme.panel, is_level), arrow, lines)
         if box := space.take_best(boxes, covered_max):
             background = box._replace(height=TEXT_PX)
             return [
@@ -195,6 +254,13 @@ def _label(label: str, broadcast: list[Route], space: LabelSpace, theme: Theme) 
     return []
 
 
+def _before_wall(boxes: Iterator[Box], arrow: Arrow, lines: list[Line]) -> Iterator[Box]:
+    """Keeps the boxes on the sender's side, if one wall stops all the lines."""
+    if arrow.fate == "partition" and len({line.x2 for line in lines}) == 1:
+        return (_before_cross(box, lines[0]) for box in boxes)
+    return boxes
+
+
 def _before_cross(box: Box, line: Line) -> Box:
     """The box, moved back as far as it reaches beyond the wall at which the line ends."""
     side = copysign(1, line.x2 - line.x)
@@ -202,17 +268,21 @@ def _before_cross(box: Box, line: Line) -> Box:
     return box._replace(x=box.x - back, y=box.y - back * tan(radians(box.angle)))
 
 
-def _places(lines: list[Line], width: float, fill: str, is_level: bool) -> Iterator[Box]:
+def _places(
+    lines: list[Line], size: tuple[float, float], fill: str, is_level: bool
+) -> Iterator[Box]:
     """Boxes above the lines, then below them. Beside a steep line they are always level."""
+    width, height = size
+    distance = LABEL_DISTANCE_PX + (height - LABEL_HEIGHT_PX) / 2
     for side, line, share in product((1, -1), lines, LABEL_POSITIONS):
         dx, dy = line.x2 - line.x, line.y2 - line.y
         if is_level or dy >= abs(dx) * LABEL_SLOPE_MAX:
             along = 0.3 + 0.4 * share  # near an end, it would seem to belong to another arrow
             x = line.x + dx * along + side * (width / 2 + LABEL_DISTANCE_PX)
-            yield Box(x, line.y + dy * along, width, LABEL_HEIGHT_PX, fill)
+            yield Box(x, line.y + dy * along, width, height, fill)
             continue
         along = 0.5 + (share - 0.5) * abs(1 - (width + 12) / hypot(dx, dy))
         angle = atan(dy / dx)
-        x = line.x + dx * along + side * LABEL_DISTANCE_PX * sin(angle)
-        y = line.y + dy * along - side * LABEL_DISTANCE_PX * cos(angle)
-        yield Box(x, y, width, LABEL_HEIGHT_PX, fill, angle=round(degrees(angle), 1))
+        x = line.x + dx * along + side * distance * sin(angle)
+        y = line.y + dy * along - side * distance * cos(angle)
+        yield Box(x, y, width, height, fill, angle=round(degrees(angle), 1))

@@ -9,7 +9,6 @@ from typing import Any, Final, NamedTuple
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.values import FrozenDict, FrozenList, text
-from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.cut_links import partition_text
 from protocols.run import Run
@@ -28,8 +27,8 @@ COUNTED_DISPLAYS: Final = ("grid", "history", "ledger", "list")
 
 class Note(NamedTuple):
     """A text on a lifeline, after its `sign`. `kind` is action, down, traitor, side, status,
-    field or muted; or moment or broken for the label of a `cell`, which is a dot if it has no text.
-    `plural` is as in a mark of `Run.beside`.
+    field, muted, quorum or bug; or moment or broken for the label of a `cell`, which is a dot if it
+    has no text. `plural` is as in a mark of `Run.beside`. `fault` is the number of a bug.
     """
 
     text: str
@@ -38,11 +37,18 @@ class Note(NamedTuple):
     cell: Look | None = None
     sign: str = ""
     plural: str = ""
+    fault: int = 0
+    has_ring: bool = False
 
     @property
     def words(self) -> str:
         """The sign and the text."""
         return f"{self.sign} {self.text}".strip()
+
+    @property
+    def numbered(self) -> str:
+        """Gives the text for a format that cannot draw the number: “(1) bug acts here”."""
+        return f"({self.fault}) {self.text}" if self.fault else self.text
 
 
 FAULT_NOTES: Final = {
@@ -130,18 +136,6 @@ def mark_notes(run: Run, shown: range) -> dict[int, list[Note]]:
             if cell.broken or cell.text not in of_event:
                 of_event[cell.text] = note
     return {number: list(notes.values()) for number, notes in marks.items()}
-
-
-def honest_values(lie: Event) -> str:
-    """The values that an honest node would have sent in place of the falsified ones.
-
-    For a message of another kind, the honest kind. Empty for a further message.
-    """
-    assert lie.honest is not None
-    assert lie.body is not None
-    if lie.honest.kind != lie.body.kind:
-        return "" if lie.honest is NO_MESSAGE else lie.honest.kind
-    return ", ".join(text(pair[1]) for pair in lie.honest.pairs() if pair not in lie.body.pairs())
 
 
 def raw_fields(protocol: Protocol, event: Event) -> Iterator[str]:

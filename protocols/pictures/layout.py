@@ -39,8 +39,9 @@ WITHHELD_DESCENT_PX: Final = 16  # for each message that a twin withholds in one
 GAP_PREFERRED_PX: Final = (150, 250)
 LABEL_PX: Final = 11.5
 CELL_HEIGHT_PX: Final = 19
-BROKEN_PADDING_PX: Final = 6  # around a cell, for the mark of a violation
+BROKEN_PADDING_PX: Final = 6  # around a cell, for the mark of a violation or a ring
 DOT_PX: Final = 10
+BUG_NUMBER_PX: Final = 15  # the diameter of the number in the note of a bug
 BAND_TITLE_MAX_PX: Final = 124
 BAND_INDENT_PX: Final = 7  # of its title
 FIRST_LIFELINE_PX: Final = 30  # at least, from the titles of the bands
@@ -56,6 +57,7 @@ QUIET_STEP_PX: Final = 2
 DESCENT_PX: Final = (18, 150)
 DESCENT_PER_LABEL_PX: Final = 6
 DESCENT_PER_ARROW_PX: Final = 2
+DESCENT_PER_LIE_PX: Final = 22  # for the second line of its label
 
 
 class Lanes(NamedTuple):
@@ -198,6 +200,7 @@ def place_events(
             rows.add_fold(fold, of_tick)
         else:
             rows.add_tick(tick, of_tick)
+    rows.add_awaited()
     in_flight = [rows.earliest_end(one.sent) for one in timeline.arrows if one.end is None]
     rows.layout.bottom = max([rows.lowest() + 12, rows.margin_bottom, *in_flight])
     rows.add_moments()
@@ -231,6 +234,9 @@ class _Rows:
         for (tick, _, label), arrows in labels.items():
             if label:
                 self._descents[tick] += DESCENT_PER_LABEL_PX + DESCENT_PER_ARROW_PX * arrows
+        first_lies = {arrow.lie_key: arrow for arrow in reversed(timeline.arrows) if arrow.instead}
+        for lie in first_lies.values():
+            self._descents[lie.sent_at] += DESCENT_PER_LIE_PX
 
     def lowest(self) -> float:
         return max(self._free.values())
@@ -290,6 +296,13 @@ class _Rows:
         for number in numbers:
             side = 1 if number in self._sends else -1
             layout.y[number] = layout.folds[-1][1] + side * FOLD_PX / 2
+
+    def add_awaited(self) -> None:
+        """Adds a last row that says whom the waiting nodes have counted."""
+        if awaited := self._timeline.story.explanations.awaited:
+            self._free, self._last = dict.fromkeys(self._free, self.lowest() + 6), {}
+            for node, note in awaited.items():
+                self.add_notes(node, [note])
 
     def add_moments(self) -> None:
         """A number stands at its event, or below the number before it."""
@@ -422,7 +435,7 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes, towards: float) -> Plac
     if note.cell:
         words = min(text_width(note.cell.text, NOTE_PX, True), room)
         size = (words + 14, CELL_HEIGHT_PX) if note.cell.text else (DOT_PX, DOT_PX)
-        padding = 2 * BROKEN_PADDING_PX * note.cell.broken
+        padding = cell_padding(note)
         cell = Box(x, 0, size[0] + padding, size[1] + padding, "")
         cell = cell._replace(x=_within(x, cell.width, lanes))
         room = max(room - cell.width / 2, NOTE_ROOM_MIN_PX)
@@ -430,6 +443,8 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes, towards: float) -> Plac
         _side_lines(note.text, room) if note.kind == "side" else _note_lines(note.words, room, bold)
     )
     width = max((text_width(line, NOTE_PX, bold) + 12 for line in lines), default=0)
+    if note.fault:
+        width += BUG_NUMBER_PX
     if cell and lines:
         width -= 6
         reach = (cell.width + width) / 2 + 2
@@ -439,6 +454,11 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes, towards: float) -> Plac
         x = cell.x - reach if is_left else cell.x + reach
     box = Box(_within(x, width, lanes), 0, width, len(lines) * NOTE_LINE_PX + 3, "")
     return PlacedNote(box, lines, note, cell)
+
+
+def cell_padding(note: Note) -> int:
+    """Gives what the frame of a violation, or a ring, adds to the width and height of a cell."""
+    return 2 * BROKEN_PADDING_PX if note.has_ring or (note.cell and note.cell.broken) else 0
 
 
 def _side_room(lanes: Lanes) -> float:
@@ -476,4 +496,4 @@ def _note_lines(text: str, width: float, bold: bool) -> list[str]:
 
 def is_bold(kind: str) -> bool:
     """Whether notes of this kind are set in bold."""
-    return kind not in ("action", "field", "muted", "side")
+    return kind not in ("action", "field", "muted", "side", "quorum")

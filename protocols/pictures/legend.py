@@ -69,7 +69,11 @@ def _entries(timeline: Timeline, styles: list[ArrowStyle], theme: Theme) -> Iter
     for arrow in timeline.arrows:
         if arrow.lie or arrow.copy:
             name = "lie" if arrow.lie else "copy"
-            yield ArrowStyle(name, theme.muted), "delivered", DASHES[name]
+            yield (
+                ArrowStyle(name, theme.traitor if arrow.lie else theme.muted),
+                "delivered",
+                DASHES[name],
+            )
     for kind in BARS:
         periods = [one for one in timeline.periods if one.kind == kind]
         if names := dict.fromkeys(one.status["name"] if one.status else kind for one in periods):

@@ -17,15 +17,17 @@ from protocols.pictures.event_labels import former_liars
 from protocols.pictures.layout import (
     AXIS_PX,
     BAND_INDENT_PX,
-    BROKEN_PADDING_PX,
+    BUG_NUMBER_PX,
     CUT_LINK_PX,
     MARGIN_PX,
     NOTE_LINE_PX,
     NOTE_PX,
     Lanes,
     Layout,
+    cell_padding,
     is_bold,
 )
+from protocols.pictures.story_shapes import draw_number
 from protocols.pictures.themes import Theme
 from protocols.pictures.timeline import Period, Timeline
 from protocols.pictures.twins import TWIN_STATUS, twins_among
@@ -36,6 +38,7 @@ TITLE_PX: Final = 13
 TITLE_LINE_PX: Final = 17
 LINK_BELOW_CAPTION_PX: Final = 20
 WALL_PX: Final = 2.4
+RING_PX: Final = 2.2
 ONE_WAY_STEP_PX: Final = 44
 BAR_ORDER: Final = ("cut", "held", "traitor", "twin", "waiting", "holding", "paused", "down")
 
@@ -147,6 +150,8 @@ def _note_colours(kind: str, hue: int | None, theme: Theme) -> tuple[str, str, s
         "broken": (theme.bad, theme.panel, ""),
         "traitor": (theme.panel, theme.traitor, theme.traitor),
         "side": (theme.traitor, theme.panel, theme.traitor),
+        "quorum": (theme.text, theme.panel, theme.edge),
+        "bug": (theme.bad, theme.panel, theme.bad),
     }[kind]
 
 
@@ -157,9 +162,18 @@ def draw_notes(layout: Layout, theme: Theme) -> Iterator[Shape]:
         if lines:
             yield box._replace(fill=fill, stroke=border)
             like = Text(box.x, box.y, "", colour, is_bold(note.kind), size=NOTE_PX)
+            if note.fault:
+                x = box.x - (box.width - BUG_NUMBER_PX) / 2 + 1
+                yield from draw_number(note.fault, x, box.y, BUG_NUMBER_PX, theme)
+                like = like._replace(x=box.x + BUG_NUMBER_PX / 2)
             yield from centred(lines, like, NOTE_LINE_PX)
         if note.cell and place:
-            padding = 2 * BROKEN_PADDING_PX * note.cell.broken
+            if note.has_ring:
+                ring = place._replace(width=place.width - RING_PX, height=place.height - RING_PX)
+                yield ring._replace(
+                    fill=theme.panel, stroke=theme.amber, radius=10, stroke_width=RING_PX
+                )
+            padding = cell_padding(note)
             width, height = place.width - padding, place.height - padding
             shapes = cell_shapes(note.cell, width, height, NOTE_PX, 4 if note.cell.text else 5)
             cell = Group(-width / 2, -height / 2, shapes)

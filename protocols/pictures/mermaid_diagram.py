@@ -16,7 +16,7 @@ from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.beginning import first_part
 from protocols.pictures.drawn_exports import drawn_figure, drawn_mermaid
-from protocols.pictures.event_labels import action_note, honest_values, mark_notes
+from protocols.pictures.event_labels import action_note, mark_notes
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import headline, selected_events
@@ -121,6 +121,7 @@ class _Writer:
         }
         self.in_transit: dict[str | None, Event] = {}
         self.labels: dict[str | None, str] = {}
+        self.insteads: dict[str | None, str] = {}
         self.statuses: dict[str | None, str] = {}
         self.round = 0
 
@@ -145,6 +146,8 @@ class _Writer:
             lines = [*self._event(number, event)]
             status = [*self._status(number, event)]
             status += [self.note(one.text, event.node) for one in marks.get(number, ())]
+            labels = self.story.explanations.steps.get(number, ())
+            status += [self.note(label.numbered, event.node) for label in labels]
             sent = sent_at.setdefault(event.message, event.at)
             if fold := self.story.fold_at(number):
                 is_earlier = event.message and sent < fold.first_tick
@@ -164,6 +167,8 @@ class _Writer:
         for one in self.in_transit.values():
             if not any(fold.first_tick <= one.at <= fold.last_tick for fold in self.story.folds):
                 yield events[-1].at, self._arrow(one, "--)", f"in transit since tick {one.at}")
+        for node, label in self.story.explanations.awaited.items():
+            yield events[-1].at, self.note(label.text, node)
         if events and events[-1].kind == "run-ended":
             yield events[-1].at, self.note(self.run.tell(len(events) - 1))
 
@@ -178,6 +183,7 @@ class _Writer:
     def _event(self, number: int, event: Event) -> Iterator[str]:
         if look := self.run.beside(number).get("arrow"):
             self.labels[event.message] = look["label"]
+            self.insteads[event.message] = self.run.beside(number).get("instead", "")
         if instance := self.run.beside(number).get("instance"):
             yield self.note(instance)
         if event.kind in ("message-sent", "message-duplicated"):
@@ -233,8 +239,8 @@ class _Writer:
         if sent.kind == "message-duplicated":
             remark += ", duplicate"
         if sent.body is not None and sent.honest is not None:
-            honest = honest_values(sent)
-            remark += f", lie instead of “{honest}”" if honest else ", lie"
+            instead = self.insteads[sent.message]
+            remark += f", lie: {instead}" if instead else ", lie"
         if proof := self.guilt.marks.get(sent.message):
             remark += f", {proof}"
         ends = f"{self.ids[sent.sender or '']}{arrow}{wall or self.ids[sent.receiver or '']}"

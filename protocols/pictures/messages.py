@@ -23,7 +23,8 @@ class Arrow:
     """A message. `fate` is in flight, delivered, withheld, or why it was dropped (`Event.by`).
 
     `sent_at` and `end_at` are the ticks of the events `sent` and `end`. `proof` is such as
-    “proof 1” if the message is one of two that prove its sender guilty.
+    “proof 1” if the message is one of two that prove its sender guilty. `instead` says what
+    an honest node would have sent in place of a lie.
     """
 
     sender: str
@@ -39,10 +40,16 @@ class Arrow:
     end_at: int | None = None
     fate: str = "in flight"
     proof: str = ""
+    instead: str = ""
 
     def last_tick(self, now: int) -> int:
         """The tick of its end, or the tick after `now` if it is still in flight."""
         return now + 1 if self.end_at is None else self.end_at
+
+    @property
+    def lie_key(self) -> tuple[str, str, str]:
+        """Gives what equal lies have in common."""
+        return self.sender, self.look.label, self.instead
 
     @property
     def faults(self) -> str:

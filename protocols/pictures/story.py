@@ -8,10 +8,11 @@ from typing import NamedTuple
 
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_notes import tick_of_key
+from protocols.pictures.explanations import Explanations, read_explanations
 from protocols.pictures.options import DecisiveOptions, PictureOptions, sender_notes
 from protocols.pictures.selection import headline, selected_events
 from protocols.pictures.story_ticks import decisive_folds
-from protocols.run import Run, account_of, count_after_tick
+from protocols.run import Run, account_of, count_after_tick, short_version_at
 from protocols.story.facts.fault_moments import FaultMoment
 from protocols.story.facts.folds import Fold, folds
 from protocols.story.report.account import NOTHING, Told
@@ -55,6 +56,7 @@ class Story(NamedTuple):
     stops: tuple[Moment, ...] = ()
     folds: tuple[Fold, ...] = ()
     warned: frozenset[int] = frozenset()
+    explanations: Explanations = Explanations()
 
     def fold_at(self, number: int) -> Fold | None:
         """The fold that hides an event."""
@@ -89,13 +91,19 @@ def read_story(run: Run, options: PictureOptions) -> Story:
     stops.sort(key=lambda one: one.seq)
     shows_all = options.show_all or options.ticks is not None
     quiet = () if shows_all else folds(run.events, run.beside, selected.stop)
+    short = short_version_at(run, selected.stop)
+    word = headline(run, options, with_causes=False).word
+    explanations = read_explanations(run, selected.stop, word, short)
     title = sent.title
     if isinstance(options, DecisiveOptions):
         title = title or told.title
         ticks = [one.tick for one in (*(moments if has_faults else stops), *added)]
         quiet = decisive_folds(run, selected.stop, ticks, quiet)
     warned = frozenset(one.number for one in told.lines if one.number and one.warning)
-    return Story(title, told.title, (*moments, *added), tuple(stops), tuple(quiet), warned)
+    moments += added
+    return Story(
+        title, told.title, tuple(moments), tuple(stops), tuple(quiet), warned, explanations
+    )
 
 
 def _at_its_tick(run: Run, line: Line) -> str:

@@ -20,19 +20,19 @@ LINES_MAX: Final = 24  # enough for the longest note in the widest letters
 TOOTH_PX: Final = 8  # of the torn edges of a fold
 
 
-def draw_number(moment: Moment, x: float, y: float, diameter: float, theme: Theme) -> list[Shape]:
-    """A dark circle for a fault, and nothing for any other moment."""
-    if not moment.number:
+def draw_number(number: int, x: float, y: float, diameter: float, theme: Theme) -> list[Shape]:
+    """Draws a fault's number in a dark circle, and nothing for the 0 of any other moment."""
+    if not number:
         return []
-    size = diameter * (0.62 if moment.number < 100 else 0.42)
+    size = diameter * (0.62 if number < 100 else 0.42)
     circle = Box(x, y, diameter, diameter, theme.text, theme.text, radius=diameter / 2)
-    return [circle, Text(x, y, str(moment.number), theme.panel, True, size=size)]
+    return [circle, Text(x, y, str(number), theme.panel, True, size=size)]
 
 
 def draw_margin(layout: Layout, x: float, theme: Theme) -> Iterator[Shape]:
     """The number of each fault, at the height of its event."""
     for moment, y in layout.moments:
-        yield from draw_number(moment, x, y, NUMBER_PX, theme)
+        yield from draw_number(moment.number, x, y, NUMBER_PX, theme)
 
 
 def draw_list(
@@ -44,7 +44,7 @@ def draw_list(
     room = left + width - x
     for moment in moments:
         y += size / 2
-        yield from draw_number(moment, left + diameter / 2, y + pitch / 2, diameter, theme)
+        yield from draw_number(moment.number, left + diameter / 2, y + pitch / 2, diameter, theme)
         ink = {"violation": theme.bad, "problem": theme.warn}.get(moment.sort, theme.text)
         for line in wrap(moment.text, room, size, moment.is_intervention, LINES_MAX):
             yield Text(x, y + pitch / 2, line, ink, moment.is_intervention, "start", size)

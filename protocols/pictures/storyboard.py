@@ -232,7 +232,9 @@ def _draw_panels(
             ink = theme.bad if Topic.VIOLATION in panels[n].caption.values() else theme.text
             numbered = [one for one in panels[n].moments if one.number][:NUMBERS_MAX]
             for place, moment in enumerate(numbered):
-                yield from draw_number(moment, x + NUMBER_STEP * place + 13, y + 10, 26, theme)
+                yield from draw_number(
+                    moment.number, x + NUMBER_STEP * place + 13, y + 10, 26, theme
+                )
             after = x + NUMBER_STEP * len(numbered) + 4 * bool(numbered)
             yield Text(after, y + 11, f"Tick {panels[n].tick}", theme.muted, False, "start", 20)
             yield Line(x, y + 27, x + width, y + 27, ink)

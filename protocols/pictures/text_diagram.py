@@ -12,13 +12,7 @@ from protocols.kernel.common.fault_words import FAULT_WORDS
 from protocols.kernel.common.twins import is_second_copy, second_copy
 from protocols.kernel.simulation.event import Event, sides_of
 from protocols.pictures.drawn_exports import drawn_figure, drawn_text
-from protocols.pictures.event_labels import (
-    action_note,
-    hardware_note,
-    honest_values,
-    mark_notes,
-    raw_fields,
-)
+from protocols.pictures.event_labels import action_note, hardware_note, mark_notes, raw_fields
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_notes
 from protocols.pictures.proofs import read_guilt
 from protocols.pictures.selection import headline, is_violation, selected_events
@@ -71,6 +65,7 @@ class Drawing:
         self.canvas.lines |= dict.fromkeys(filter(is_second_copy, self.places), DOWN)
         self.sent: dict[str, Event] = {}
         self.looks: dict[str | None, dict[str, Any]] = {}
+        self.insteads: dict[str | None, str] = {}
         self.sent_at: dict[str | None, int] = {}
         self.traitors: set[str] = set()
         self.statuses: dict[str, str] = {}
@@ -94,6 +89,7 @@ class Drawing:
                 rows.append(
                     self.canvas.mark(str(event.at), event.node or "", sign, mark.text, tone)
                 )
+            rows += self._explanations(number, event)
             if fold := self.story.fold_at(number):
                 band = self.canvas.across("", "┄", fold.text, "faint")
                 rows = band * (number == fold.start) + rows * self._ends_loud(event, fold)
@@ -105,7 +101,23 @@ class Drawing:
             self.since_head += len(rows)
         if 0 < selected.stop < len(self.run.events):
             self.rows.extend(self._in_transit(self.run.events[selected.stop - 1].at))
+            self.rows.extend(self._awaited(self.run.events[selected.stop - 1].at))
         return self.rows
+
+    def _explanations(self, number: int, event: Event) -> list[Row]:
+        rows = []
+        for label in self.story.explanations.steps.get(number, ()):
+            sign, tone = ("!", "bad") if label.kind == "bug" else ("◆", "")
+            rows.append(
+                self.canvas.mark(str(event.at), event.node or "", sign, label.numbered, tone)
+            )
+        return rows
+
+    def _awaited(self, tick: int) -> list[Row]:
+        return [
+            self.canvas.mark(str(tick), node, "…", label.text, "warn")
+            for node, label in self.story.explanations.awaited.items()
+        ]
 
     def _ends_loud(self, event: Event, fold: Fold) -> bool:
         """Whether a folded event ends the run, or a labelled message from before the fold."""
@@ -136,6 +148,7 @@ class Drawing:
     def _rows(self, number: int, event: Event) -> list[Row]:
         if look := self.run.beside(number).get("arrow"):
             self.looks[event.message], self.sent_at[event.message] = look, event.at
+            self.insteads[event.message] = self.run.beside(number).get("instead", "")
         match event.kind.partition("-")[0]:
             case "message":
                 return self._message(number, event) + self._state(number, event)
@@ -208,7 +221,7 @@ class Drawing:
         shown = f"{said} (copy {copy})" if copy else said
         if sent is not None and sent.honest is not None:
             signs = {"stroke": "═", "tone": "warn", **signs}
-            note = note or (f"(not {honest})" if (honest := honest_values(sent)) else "(lie)")
+            note = note or f"({self.insteads[sent.message] or 'lie'})"
         if event.message in self.proofs:
             signs, note = signs | {"tone": "warn"}, f"{note} (proof: {event.message})".lstrip()
         tick = f"{event.at}" if sent is None else f"{sent.at}→{event.at}"
@@ -289,7 +302,7 @@ class Drawing:
 
     def _end(self, number: int, event: Event) -> list[Row]:
         ending = self.canvas.across(str(event.at), "─", self.run.tell(number), "faint")
-        return [*self._in_transit(event.at), *ending]
+        return [*self._in_transit(event.at), *self._awaited(event.at), *ending]
 
     def _in_transit(self, tick: int) -> list[Row]:
         signs = {"right": "┄", "left": "┄", "tone": "faint"}

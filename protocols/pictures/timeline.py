@@ -112,11 +112,20 @@ def read_timeline(run: Run, shown: range, story: Story = NO_STORY) -> Timeline:
         reader.read(number)
     reader.share_labels()
     reader.mark_proofs()
+    _explain(reader.timeline)
     _read_sides(reader.timeline)
     _leave_out_folded(reader.timeline)
     _label_exchanges(reader.timeline)
     _share_crosses(reader.timeline)
     return reader.timeline
+
+
+def _explain(timeline: Timeline) -> None:
+    """Adds the labels of the story's explanations, after equal notes have shared their words."""
+    explanations = timeline.story.explanations
+    for number in {*explanations.steps, *explanations.ringed}:
+        if number in timeline.shown:
+            timeline.notes[number] = explanations.added_to(timeline.notes.get(number, []), number)
 
 
 def _read_sides(timeline: Timeline) -> None:
@@ -279,9 +288,10 @@ class _Reader:
         elif event.kind in SENDS:
             copy = event.kind == "message-duplicated"
             lie = self._arrows[name.partition("*")[0]].lie if copy else event.honest is not None
-            look = ArrowLook(**self.timeline.run.beside(number)["arrow"])
+            news = self.timeline.run.beside(number)
+            look = ArrowLook(**news["arrow"])
             ends = (event.sender or "", event.receiver or "")
-            arrow = Arrow(*ends, look, number, event.at, lie, copy)
+            arrow = Arrow(*ends, look, number, event.at, lie, copy, instead=news.get("instead", ""))
             if event.kind == "message-withheld":
                 arrow.end, arrow.end_at = number, event.at
                 arrow.fate, arrow.lie = "withheld", False

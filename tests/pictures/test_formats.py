@@ -65,7 +65,7 @@ def test_mermaid_has_an_arrow_for_every_message_of_every_preset(slug):
     ("scenario", "pattern"),
     [
         (MERE_DROP, r"n2-xn1: .*dropped"),
-        (MERE_DROP, r"n3-->>n1: .*retreat.*lie instead of .*attack"),
+        (MERE_DROP, r"n3-->>n1: .*retreat.*lie: instead of .*attack"),
         (MERE_DROP, r"Broken: Lieutenant 1 retreats"),
         ("byzantine-generals/?do=delay:0~1.Order:6", r"n0-xn1: .*delayed, too late"),
         ("raft/?do=crash:s1@3", r"over n0: Tick 3: S1 crashes"),

@@ -194,7 +194,7 @@ def test_each_arrow_joins_the_nodes_and_ticks_of_its_message():
 def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
     run, theme = run_of(name), THEMES["light"]
     events = folded([], frames(RunStream(1, lambda: StartedRun(run, 0), None)))
-    looks = [one["arrow"] for one in events if "arrow" in one]
+    sends = [event for event in events if "arrow" in event]
     picture = svg(run)
     labels = {
         (
@@ -204,15 +204,18 @@ def test_arrows_have_the_labels_colours_and_weights_that_the_page_gets(name):
         )
         for one in elements(picture, "text")
     }
-    for look, line in zip(looks, arrows(picture), strict=True):
+    for event, line in zip(sends, arrows(picture), strict=True):
+        look = event["arrow"]
         quiet = look["weight"] == "quiet"
         colour = theme.lane if quiet else theme.hue(look["hue"])
-        assert line.get("stroke") == colour
-        assert float(line.get("stroke-width")) == arrow_styles.WIDTHS_PX[look["weight"]]
+        width, is_bold = arrow_styles.WIDTHS_PX[look["weight"]], look["weight"] == "request"
+        if "instead" in event:
+            colour, width, is_bold = theme.traitor, arrow_shapes.LIE_PX, True
+        assert (line.get("stroke"), float(line.get("stroke-width"))) == (colour, width)
         in_band = look.get("phase", {}).get("replaces_label")
-        assert quiet or in_band or (look["label"], colour, look["weight"] == "request") in labels
+        assert quiet or in_band or (look["label"], colour, is_bold) in labels
     for text in (pictures.mermaid(run), pictures.text(run, width=200)):
-        assert all(look["label"] in text for look in looks)
+        assert all(event["arrow"]["label"] in text for event in sends)
 
 
 def test_phases_are_named_and_their_arrows_and_equal_moments_share_labels():

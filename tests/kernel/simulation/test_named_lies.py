@@ -138,12 +138,13 @@ def test_a_crash_after_one_of_its_messages_ends_the_lie(office):
     assert sends(run) == [("b~c1.Order", "go", False)]
 
 
-@pytest.mark.parametrize(("result", "honest"), [(HALF, "go"), ("Stop()", "Order"), (FURTHER, "")])
-def test_pictures_draw_every_kind_of_lie(office, result, honest):
+@pytest.mark.parametrize("result", [HALF, "Stop()", FURTHER])
+def test_pictures_draw_every_kind_of_lie(office, result):
     run = office(ORDER, TRAITOR, result=result)
     assert 'stroke-dasharray="7 3"' in pictures.svg(run)
-    assert (f"(not {honest})" if honest else "(lie)") in pictures.text(run)
-    assert (f", lie instead of “{honest}”" if honest else ", lie)") in pictures.mermaid(run)
+    instead = next(filter(None, (run.beside(n).get("instead") for n in range(len(run.events)))))
+    assert instead in pictures.svg(run) and f"({instead})" in pictures.text(run, width=200)
+    assert f", lie: {instead}" in pictures.mermaid(run)
 
 
 def test_the_lie_follows_the_status_and_ends_with_the_strategy_person(office):
