@@ -91,7 +91,8 @@ def _draw(
     theme, protocol = THEMES[options.theme], run.scenario.protocol
     situation = caption(run, options)
     story = read_story(run, options)
-    timeline = read_timeline(run, _within_limits(run, selected_events(run, options), story), story)
+    selected = story.narrowed(selected_events(run, options))
+    timeline = read_timeline(run, _within_limits(run, selected, story), story)
     lanes = place_lanes(timeline)
     room = lanes.width - 2 * MARGIN_PX
 
@@ -100,7 +101,11 @@ def _draw(
     heading = title._replace(y=_lowest(fixed) + 28, text=situation.text, size=HEADLINE_PX)
     opening = heading._replace(text=shorten(protocol.title, room, HEADLINE_PX, bold=True))
     result: list[Shape] = [*_paragraph(heading._replace(fill=situation.colour(theme)), room)]
-    fixed += lifeline_shapes.draw_titles(timeline, lanes, _lowest(result) + 36, theme)
+    y = _lowest(result)
+    if story.excerpt:
+        y += 24
+        fixed.append(Text(MARGIN_PX, y, story.excerpt.title, theme.muted, True, "start", LIST_PX))
+    fixed += lifeline_shapes.draw_titles(timeline, lanes, y + 36, theme)
 
     layout = place_events(timeline, lanes, _lowest(fixed) + 14)
     too_low = [n for n in timeline.shown if layout.y.get(n, 0) > DIAGRAM_HEIGHT_MAX_PX]
@@ -229,7 +234,8 @@ def _summary(timeline: Timeline) -> str:
     protocol = timeline.run.scenario.protocol
     nodes = ", ".join(place.seat.title for place in timeline.lifelines.values())
     messages = quantity(sum(arrow.fate != "withheld" for arrow in timeline.arrows), "message")
-    return f"{protocol.title}: a sequence diagram with {messages}. Nodes: {nodes}."
+    summary = f"{protocol.title}: a sequence diagram with {messages}. Nodes: {nodes}."
+    return f"{summary} {excerpt.title}." if (excerpt := timeline.story.excerpt) else summary
 
 
 def _footer(run: Run, options: PictureOptions, width: int, y: float) -> Iterator[Shape]:

@@ -30,6 +30,7 @@ MARGIN_PX: Final = 20
 AXIS_PX: Final = 82  # has room for the number of a moment and the largest tick
 NUMBER_PX: Final = 18  # the diameter of a moment's number
 FOLD_PX: Final = 22
+WORDLESS_FOLD_PX: Final = 5
 CUT_LINK_PX: Final = 12  # the height of each link below the caption of a partial partition
 LANES_MIN_PX: Final = 680
 LANES_PREFERRED_MAX_PX: Final = 1500
@@ -262,7 +263,10 @@ class _Rows:
                 self.add_caption(number)
             if number in turns[:1]:
                 self.add_sides(turns)
-            if (node := self._events[number].node) is not None and number not in turns:
+            node = self._events[number].node
+            if self._timeline.story.omits(number):  # a bar or a wall may begin or end here
+                self.layout.y.setdefault(number, self._free[node] if node else self.lowest())
+            elif node is not None and number not in turns:
                 self._add_event(number, node)
         self._divide_bands(tick, numbers, is_end=bool(ending))
         self._add_exchanges(tick)
@@ -283,19 +287,19 @@ class _Rows:
 
     def add_fold(self, fold: Fold, numbers: list[int]) -> None:
         """Arrows end at the top of its band, and begin at its bottom."""
-        layout = self.layout
+        layout, height = self.layout, fold_height(fold)
         if not layout.folds or layout.folds[-1][0] != fold:
             inside = (one for one in self._arrivals.values() if one.end and one.sent < fold.start)
             ends = [self.earliest_end(one.sent) for one in inside if (one.end or 0) >= fold.start]
             titles = [one.bottom + 4 for one in layout.bands[-1:]]
             top = max(self.lowest() + 12, self._next_tick - 4, *ends, *titles)
             top += self._stretch / 2 if layout.ticks else 0
-            layout.folds.append((fold, top + FOLD_PX / 2))
-            self._free = dict.fromkeys(self._free, top + FOLD_PX)
-            self._next_tick, self._last = top + FOLD_PX + 14, {}
+            layout.folds.append((fold, top + height / 2))
+            self._free = dict.fromkeys(self._free, top + height)
+            self._next_tick, self._last = top + height + 14, {}
         for number in numbers:
             side = 1 if number in self._sends else -1
-            layout.y[number] = layout.folds[-1][1] + side * FOLD_PX / 2
+            layout.y[number] = layout.folds[-1][1] + side * height / 2
 
     def add_awaited(self) -> None:
         """Adds a last row that says whom the waiting nodes have counted."""
@@ -305,10 +309,13 @@ class _Rows:
                 self.add_notes(node, [note])
 
     def add_moments(self) -> None:
-        """A number stands at its event, or below the number before it."""
+        """A number stands at its event, or below the number before it; once for each tick."""
         layout, y = self.layout, self.layout.top - NUMBER_PX / 2
-        for moment in self._timeline.story.moments:
-            if moment.number and moment.seq in self._timeline.shown:
+        placed: set[tuple[int, int]] = set()
+        for moment in self._timeline.story.numbered:
+            key = moment.number, self._events[moment.seq].at
+            if moment.seq in self._timeline.shown and key not in placed:
+                placed.add(key)
                 at = layout.note_y.get(moment.seq) or layout.y.get(moment.seq)
                 y = max(at or layout.ticks.get(self._events[moment.seq].at, y), y + NUMBER_PX + 2)
                 layout.moments.append((moment, y))
@@ -454,6 +461,11 @@ def _placed_at_zero(note: Note, node: str, lanes: Lanes, towards: float) -> Plac
         x = cell.x - reach if is_left else cell.x + reach
     box = Box(_within(x, width, lanes), 0, width, len(lines) * NOTE_LINE_PX + 3, "")
     return PlacedNote(box, lines, note, cell)
+
+
+def fold_height(fold: Fold) -> int:
+    """Gives the height of its band, which is thin if it has no words."""
+    return FOLD_PX if fold.words else WORDLESS_FOLD_PX
 
 
 def cell_padding(note: Note) -> int:

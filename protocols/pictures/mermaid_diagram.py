@@ -59,6 +59,7 @@ def mermaid(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     writer = _Writer(run, selected, story)
     title = [f"title {_escaped(story.title)}"] if story.title else []
     lines = [*head, *title, *writer.participants()]
+    lines += [writer.note(story.excerpt.title)] if story.excerpt else []
     situation = headline(run, part)
     result = situation.text
     ending = (
@@ -143,13 +144,16 @@ class _Writer:
         sent_at: dict[str | None, int] = {}
         marks = mark_notes(self.run, selected)
         for number, event in enumerate(events):
-            lines = [*self._event(number, event)]
+            is_omitted = self.story.omits(number)
+            lines = [*(self._change_walls(event) if is_omitted else self._event(number, event))]
             status = [*self._status(number, event)]
             status += [self.note(one.text, event.node) for one in marks.get(number, ())]
             labels = self.story.explanations.steps.get(number, ())
             status += [self.note(label.numbered, event.node) for label in labels]
             sent = sent_at.setdefault(event.message, event.at)
-            if fold := self.story.fold_at(number):
+            if is_omitted:
+                status = []
+            elif fold := self.story.fold_at(number):
                 is_earlier = event.message and sent < fold.first_tick
                 lines = [self.note(fold.text)] * (number == fold.start) + (
                     lines if is_earlier else []
@@ -164,6 +168,10 @@ class _Writer:
                 yield from ((event.at, line) for line in (*lines, *status))
             elif event.kind.startswith(("node", "clock", "network")):
                 yield from ((event.at, line) for line in lines)
+        yield from self._last_statements(events)
+
+    def _last_statements(self, events: list[Event]) -> Iterator[tuple[int, str]]:
+        """Writes the messages in transit, the quorums that nodes wait for, and the run's end."""
         for one in self.in_transit.values():
             if not any(fold.first_tick <= one.at <= fold.last_tick for fold in self.story.folds):
                 yield events[-1].at, self._arrow(one, "--)", f"in transit since tick {one.at}")
@@ -191,7 +199,7 @@ class _Writer:
         elif event.kind == "message-withheld":
             yield self._arrow(event, "--x", f"tick {event.at}, withheld")
         elif event.kind in ("message-delivered", "message-dropped"):
-            yield from self._ended(self.in_transit.pop(event.message), number)
+            yield from self._ended(self.in_transit.pop(event.message, None), number)
         elif action := action_note(self.run, number):
             yield self.note(f"Tick {event.at}: {action.text}", event.node)
         elif sides_of(event):
@@ -220,8 +228,10 @@ class _Writer:
             yield from (f"deactivate w{gap}" for gap in self.walls)
             self.walls = []
 
-    def _ended(self, sent: Event, number: int) -> Iterator[str]:
+    def _ended(self, sent: Event | None, number: int) -> Iterator[str]:
         """Of a broadcast that a wall stops, only the first message has an arrow."""
+        if sent is None:  # the short version has this step without its message
+            return
         end, cross = self.run.events[number], self.crosses.get(number)
         remark = f"ticks {sent.at}→{end.at}"
         if sent.message in self.timing:
@@ -230,7 +240,7 @@ class _Writer:
             yield self._arrow(sent, "->>" if sent.honest is None else "-->>", remark)
         elif cross is None:
             yield self._arrow(sent, "-x", f"{remark}, {WHY_DROPPED[end.by or 'loss']}")
-        elif number == cross.drops[0]:
+        elif number == next(seq for seq in cross.drops if not self.story.omits(seq)):
             receivers = (self.run.events[n].receiver or "" for n in cross.drops)
             remark += f", to {nodes_named(self.protocol, receivers)}, {WHY_DROPPED['partition']}"
             yield self._arrow(sent, "-x", remark, f"w{cross.gap}")

@@ -68,7 +68,7 @@ class PictureOptions:
 
 
 class DecisiveOptions(PictureOptions):
-    """For “Copy picture and link”: only the decisive ticks, below the title of the account."""
+    """For “Copy picture and link”: the short version, or without one the decisive ticks."""
 
 
 def sender_notes(options: PictureOptions) -> Notes:

@@ -93,7 +93,7 @@ def headline(run: Run, options: PictureOptions, *, with_causes: bool = True) -> 
     if found is None:
         return Headline(run.scenario.protocol.title)
     causes = ""
-    # Below the decisive ticks, the account names the causes.
+    # The title of this picture and its account name the causes.
     if with_causes and found["word"] and not isinstance(options, DecisiveOptions):
         causes = account_of(run, count).causes(count - 1, run.events[count - 1].at)["text"]
     return Headline(found["text"], found["word"], causes)

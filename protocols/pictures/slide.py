@@ -62,6 +62,8 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     source = f"{protocol.title}, tick {run.events[number].at}"
     if mutation := protocol.mutations.get(protocol.mutation):
         source += f". {mutation.plate()}"
+    if story.excerpt:
+        source += ". Short version"  # without the count, since only its latest part may fit
     site = site_name(options)
     room = view_width - 2 * MARGIN if left < WIDTH else WIDTH / 2
     guilt = wrap(read_guilt(run, selected.stop).text, room, SOURCE_SIZE, bold=True)
@@ -71,7 +73,7 @@ def slide_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     like = Text(WIDTH - MARGIN, bottom + 10, "", theme.muted, False, "end", SOURCE_SIZE)
     top = TITLE_HEIGHT if story.title else 0
     size = left, (SITUATION_TOP if left < WIDTH else bottom) - top
-    diagram, shown = draw_latest(run, selected, story, size, theme)
+    diagram, shown = draw_latest(run, story.narrowed(selected), story, size, theme)
     listed = [_placed(one, run.events[min(shown.start, number)].at) for one in story.moments]
     shapes = [
         *_title(story.title, theme),

@@ -153,7 +153,7 @@ def _laid_out(
 def _indent(timeline: Timeline) -> float:
     """The part of the axis that the numbers of its ticks and moments do not need."""
     last = timeline.run.events[max(timeline.shown.stop - 1, 0)].at
-    has_moments = any(one.number and one.seq in timeline.shown for one in timeline.story.moments)
+    has_moments = any(moment.seq in timeline.shown for moment in timeline.story.numbered)
     return max(AXIS_PX - 22 - text_width(str(last), NOTE_PX) - has_moments * (NUMBER_PX + 2), 0)
 
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
 from typing import NamedTuple
 
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.link_notes import tick_of_key
+from protocols.pictures.excerpt import Excerpt, read_excerpt
 from protocols.pictures.explanations import Explanations, read_explanations
 from protocols.pictures.options import DecisiveOptions, PictureOptions, sender_notes
 from protocols.pictures.selection import headline, selected_events
@@ -47,7 +48,7 @@ class Story(NamedTuple):
 
     `stops` are in the order of their events: the same without details and verdicts, the requests
     and violations, and in a run without faults the decisive steps. `warned` has the numbers of the
-    faults that exceed what the protocol tolerates.
+    faults that exceed what the protocol tolerates. With an `excerpt`, only its events are drawn.
     """
 
     title: str = ""
@@ -57,6 +58,7 @@ class Story(NamedTuple):
     folds: tuple[Fold, ...] = ()
     warned: frozenset[int] = frozenset()
     explanations: Explanations = Explanations()
+    excerpt: Excerpt | None = None
 
     def fold_at(self, number: int) -> Fold | None:
         """The fold that hides an event."""
@@ -64,8 +66,30 @@ class Story(NamedTuple):
         return self.folds[place] if place >= 0 and number < self.folds[place].stop else None
 
     def unfolded(self, numbers: range) -> list[int]:
-        """Those of these events that no fold hides."""
-        return [number for number in numbers if not self.fold_at(number)]
+        """Those of these events that neither a fold nor the excerpt hides."""
+        return [number for number in numbers if not (self.omits(number) or self.fold_at(number))]
+
+    def omits(self, number: int) -> bool:
+        """Tells whether the excerpt leaves out an event."""
+        return self.excerpt is not None and number not in self.excerpt.events
+
+    def narrowed(self, selected: range) -> range:
+        """Leaves out the ticks before the excerpt."""
+        return range(self.excerpt.start, selected.stop) if self.excerpt else selected
+
+    @property
+    def numbered(self) -> list[Moment]:
+        """Lists the faults whose numbers stand at a drawn event.
+
+        In an excerpt, a cause stands at each event where it acts instead of where it begins.
+        """
+        causes = self.excerpt.causes if self.excerpt else ()
+        placed = []
+        for moment in self.moments:
+            acts = [seq for number, seq in causes if number == moment.number] or [moment.seq]
+            placed += [moment._replace(seq=seq) for seq in acts if not self.omits(seq)]
+        faults = [moment for moment in placed if moment.number]
+        return sorted(faults, key=lambda moment: moment.seq) if self.excerpt else faults
 
 
 def read_story(run: Run, options: PictureOptions) -> Story:
@@ -90,19 +114,23 @@ def read_story(run: Run, options: PictureOptions) -> Story:
     stops = [one for one in (*stops, *added) if one.seq in selected]
     stops.sort(key=lambda one: one.seq)
     shows_all = options.show_all or options.ticks is not None
-    quiet = () if shows_all else folds(run.events, run.beside, selected.stop)
+    quiet: Sequence[Fold] = () if shows_all else folds(run.events, run.beside, selected.stop)
     short = short_version_at(run, selected.stop)
     word = headline(run, options, with_causes=False).word
     explanations = read_explanations(run, selected.stop, word, short)
-    title = sent.title
+    title, excerpt = sent.title, None
     if isinstance(options, DecisiveOptions):
         title = title or told.title
-        ticks = [one.tick for one in (*(moments if has_faults else stops), *added)]
-        quiet = decisive_folds(run, selected.stop, ticks, quiet)
+        if short and short.events and short.events[0] in selected:
+            excerpt = read_excerpt(run.events[: selected.stop], short)
+            quiet = excerpt.gaps
+        else:
+            ticks = [one.tick for one in (*(moments if has_faults else stops), *added)]
+            quiet = decisive_folds(run, selected.stop, ticks, quiet)
     warned = frozenset(one.number for one in told.lines if one.number and one.warning)
     moments += added
     return Story(
-        title, told.title, tuple(moments), tuple(stops), tuple(quiet), warned, explanations
+        title, told.title, tuple(moments), tuple(stops), tuple(quiet), warned, explanations, excerpt
     )
 
 

@@ -8,7 +8,15 @@ from typing import Final
 from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
 from protocols.graphics.text_width import shorten, text_width, wrap
 from protocols.kernel.common.wording import quantity
-from protocols.pictures.layout import AXIS_PX, FOLD_PX, MARGIN_PX, NOTE_PX, NUMBER_PX, Layout
+from protocols.pictures.layout import (
+    AXIS_PX,
+    FOLD_PX,
+    MARGIN_PX,
+    NOTE_PX,
+    NUMBER_PX,
+    Layout,
+    fold_height,
+)
 from protocols.pictures.story import Moment
 from protocols.pictures.text_direction import directed, is_right_to_left, labelled_note
 from protocols.pictures.themes import Theme
@@ -68,14 +76,16 @@ def draw_folds(layout: Layout, theme: Theme) -> Iterator[Shape]:
     teeth = int((layout.lanes.width - AXIS_PX - MARGIN_PX / 2) // TOOTH_PX)
     half = TOOTH_PX // 2
     there, back = (f"l{sign}{half} -2l{sign}{half} 2" * teeth for sign in ("", "-"))
-    for _, y in layout.folds:
-        path = f"M0 0{there}v{FOLD_PX}{back}Z"
-        yield Symbol(AXIS_PX, y - FOLD_PX / 2 + 1, path, theme.line, theme.hover, width=1)
+    for fold, y in layout.folds:
+        path = f"M0 0{there}v{fold_height(fold)}{back}Z"
+        yield Symbol(AXIS_PX, y - fold_height(fold) / 2 + 1, path, theme.line, theme.hover, width=1)
 
 
 def draw_fold_titles(layout: Layout, theme: Theme) -> Iterator[Shape]:
     """Such as “ticks 19–28: heartbeats”."""
     for fold, y in layout.folds:
+        if not fold.words:
+            continue
         words = shorten(fold.text, layout.lanes.width - AXIS_PX - 2 * MARGIN_PX, NOTE_PX)
         width = text_width(words, NOTE_PX) + 10
         yield Box(AXIS_PX + 3 + width / 2, y, width, FOLD_PX - 7, theme.hover, radius=0)

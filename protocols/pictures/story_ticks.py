@@ -1,4 +1,7 @@
-"""The decisive ticks of a run: those around its latest faults and what they have led to."""
+"""The decisive ticks of a run: those around its latest faults and what they have led to.
+
+They stand in for the short version where a run has none, as with a wait, a twin or no problem.
+"""
 
 from __future__ import annotations
 

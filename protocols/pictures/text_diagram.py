@@ -77,6 +77,8 @@ class Drawing:
         """The rows of the selected events, starting with the names of the nodes."""
         selected = self.selected
         self.rows = self.canvas.heads({node: one.seat.title for node, one in self.places.items()})
+        if self.story.excerpt:
+            self.rows += self.canvas.across("", "┄", self.story.excerpt.title, "faint")
         marks = mark_notes(self.run, selected)
         for number, event in enumerate(self.run.events[: selected.stop]):
             rows = self._rows(number, event)  # earlier events also change the lifelines
@@ -90,7 +92,9 @@ class Drawing:
                     self.canvas.mark(str(event.at), event.node or "", sign, mark.text, tone)
                 )
             rows += self._explanations(number, event)
-            if fold := self.story.fold_at(number):
+            if self.story.omits(number) and event.kind != "run-ended":
+                rows = []
+            elif fold := self.story.fold_at(number):
                 band = self.canvas.across("", "┄", fold.text, "faint")
                 rows = band * (number == fold.start) + rows * self._ends_loud(event, fold)
             rows += self._moments(number) + self._guilt(number)
@@ -101,8 +105,7 @@ class Drawing:
             self.since_head += len(rows)
         if 0 < selected.stop < len(self.run.events):
             self.rows.extend(self._in_transit(self.run.events[selected.stop - 1].at))
-            self.rows.extend(self._awaited(self.run.events[selected.stop - 1].at))
-        return self.rows
+        return self.rows + self._awaited()
 
     def _explanations(self, number: int, event: Event) -> list[Row]:
         rows = []
@@ -113,9 +116,9 @@ class Drawing:
             )
         return rows
 
-    def _awaited(self, tick: int) -> list[Row]:
+    def _awaited(self) -> list[Row]:
         return [
-            self.canvas.mark(str(tick), node, "…", label.text, "warn")
+            self.canvas.mark("", node, "…", label.text, "warn")
             for node, label in self.story.explanations.awaited.items()
         ]
 
@@ -185,6 +188,9 @@ class Drawing:
 
     def _message(self, number: int, event: Event) -> list[Row]:
         name = event.message or ""
+        # The short version may have a step without the message that it handles.
+        if self.story.omits(number) or (event.kind in ARRIVALS and name not in self.sent):
+            return []
         match event.kind:
             case "message-sent" | "message-duplicated":
                 self.sent[name] = event
@@ -199,7 +205,8 @@ class Drawing:
                     return self._arrow(event, sent, note, **lost)
                 receivers = ", ".join(self.run.events[n].receiver or "" for n in cross.drops)
                 note = f"(to {receivers})"
-                return self._arrow(event, sent, note, cross, **lost) * (number == cross.drops[0])
+                first = next(seq for seq in cross.drops if not self.story.omits(seq))
+                return self._arrow(event, sent, note, cross, **lost) * (number == first)
             case _:
                 silence = {"stroke": "┄", "right": "▷", "left": "◁", "tone": "warn"}
                 return self._arrow(event, None, "(withheld)", **silence)
@@ -302,7 +309,7 @@ class Drawing:
 
     def _end(self, number: int, event: Event) -> list[Row]:
         ending = self.canvas.across(str(event.at), "─", self.run.tell(number), "faint")
-        return [*self._in_transit(event.at), *self._awaited(event.at), *ending]
+        return [*self._in_transit(event.at), *ending]
 
     def _in_transit(self, tick: int) -> list[Row]:
         signs = {"right": "┄", "left": "┄", "tone": "faint"}

@@ -110,6 +110,7 @@ def read_timeline(run: Run, shown: range, story: Story = NO_STORY) -> Timeline:
     reader.keep_what_continues()
     for number in shown:
         reader.read(number)
+    reader.keep_excerpt()
     reader.share_labels()
     reader.mark_proofs()
     _explain(reader.timeline)
@@ -124,7 +125,7 @@ def _explain(timeline: Timeline) -> None:
     """Adds the labels of the story's explanations, after equal notes have shared their words."""
     explanations = timeline.story.explanations
     for number in {*explanations.steps, *explanations.ringed}:
-        if number in timeline.shown:
+        if number in timeline.shown and not timeline.story.omits(number):
             timeline.notes[number] = explanations.added_to(timeline.notes.get(number, []), number)
 
 
@@ -245,6 +246,25 @@ class _Reader:
                 is_over = stops_lying(timeline.run.events[one.start], timeline.run.scenario.do)
                 notes.append(Note(FAULT_WORDS["truthful"].past if is_over else one.kind, one.kind))
 
+    def keep_excerpt(self) -> None:
+        """Forgets what the excerpt leaves out, so that no shared label speaks of it.
+
+        The bars of the nodes stay, and so do the headings of the ticks that are drawn.
+        """
+        timeline, story, events = self.timeline, self.timeline.story, self.timeline.run.events
+        if story.excerpt is None:
+            return
+        timeline.arrows = [arrow for arrow in timeline.arrows if not story.omits(arrow.sent)]
+        timeline.omitted = 0
+        timeline.notes = {n: notes for n, notes in timeline.notes.items() if not story.omits(n)}
+        timeline.periods = [
+            period for period in timeline.periods if period.node or not story.omits(period.start)
+        ]
+        self._headings &= {events[number].at for number in story.excerpt.events}
+        for number in list(filter(story.omits, timeline.captions)):
+            if events[number].kind.startswith(("network", "property")):
+                del timeline.captions[number]
+
     def share_labels(self) -> None:
         """Adds the marks and the bands, once all events are read, and removes repeated words."""
         timeline, shown = self.timeline, self.timeline.shown
@@ -252,7 +272,8 @@ class _Reader:
         if not shown:
             return
         for number, marks in mark_notes(run, shown).items():
-            timeline.notes.setdefault(number, []).extend(marks)
+            if not timeline.story.omits(number):
+                timeline.notes.setdefault(number, []).extend(marks)
         # The steps of a traitor with a named lie are true, so they keep their words.
         traitors = (one for one in timeline.periods if one.kind == "traitor")
         turns = {
@@ -264,7 +285,7 @@ class _Reader:
         twins = {one.node: one.start for one in timeline.periods if one.kind == "twin"}
         timeline.notes = with_shared_notes(run, timeline.notes, twins)
         first, now = events[shown.start].at, events[shown.stop - 1].at
-        arrows = list(self._arrows.values())
+        arrows = [arrow for arrow in self._arrows.values() if not timeline.story.omits(arrow.sent)]
         bands = find_bands(arrows, self._headings, now)
         timeline.shared = shared_arrow_labels(self._protocol, arrows, bands, now)
         timeline.bands = [one for one in bands if one.end >= first]

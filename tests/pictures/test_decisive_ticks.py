@@ -1,4 +1,4 @@
-"""The picture of “Copy picture and link” has the title, the whole account, and few ticks."""
+"""Without a short version, “Copy picture and link” has the title, the account, and few ticks."""
 
 import re
 
