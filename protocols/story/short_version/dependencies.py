@@ -151,8 +151,12 @@ class Dependencies:
                 arrivals = [self.events[self.end[message]] for message in self._waiting[node]]
                 inbox = [(identity(sent.sender or ""), sent.body) for sent in arrivals]
                 return Rounded(more["round"], cast("Any", tuple(inbox)))
+            case "node-started":
+                return Started()
+            case "node-recovered":
+                return Recovered()
             case _:
-                return {"node-started": Started(), "node-recovered": Recovered()}.get(event.kind)
+                return None
 
     def look(self, message: int) -> Mapping[str, Any]:
         """Gives the label and the weight of the message's arrow."""

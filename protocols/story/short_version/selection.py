@@ -64,7 +64,7 @@ def selected_events(
     if earlier := [step for step in requests if step <= first]:
         wishes.append((REQUEST, max(earlier)))
     wishes += _context(graph, first, to_harm)
-    return _granted(graph, [*wishes, *_broadcasts(graph, wishes)])
+    return _with_whole_broadcasts(graph, _granted(graph, wishes))
 
 
 def _chain(graph: Dependencies, step: int | None) -> Iterator[Wish]:
@@ -138,8 +138,8 @@ def _context(graph: Dependencies, first: int, to_harm: Mapping[int, Link]) -> It
 
 def _of_step(graph: Dependencies, step: int, *, is_related: bool) -> Iterator[Wish]:
     """`is_related`: the harm depends on the step."""
-    event, status = graph.events[step], graph.window.beside(step).get("status")
-    takes_office = status and status["lasts"] == "holding" and status["since"] == event.at
+    event, status = graph.events[step], graph.window.beside(step).get("status") or {}
+    takes_office = status.get("lasts") == "holding" and status["since"] == event.at
     if takes_office and step in graph.labelled and status.get("office") is not False:
         yield OFFICE, step
     if not is_related:
@@ -152,31 +152,38 @@ def _of_step(graph: Dependencies, step: int, *, is_related: bool) -> Iterator[Wi
         yield from ((COUNTED_FOR_LABELLED, message) for message in graph.counted(step))
 
 
-def _broadcasts(graph: Dependencies, wishes: Iterable[Wish]) -> Iterator[Wish]:
-    """Wishes for the rest of each broadcast, or it would seem to go to only some nodes."""
-    for priority, seq in wishes:
-        if priority < CONTEXT or graph.events[seq].kind not in SENDS:
-            continue
-        others = graph.broadcast_of(seq)
-        if len(others) > 1 and not graph.is_all_to_all(seq):
-            yield from ((min(priority, WAY_TO_HARM) - 1, other) for other in others)
-
-
 def _granted(graph: Dependencies, wishes: Iterable[Wish]) -> set[int]:
     by_priority = defaultdict(list)
     for priority, seq in wishes:
         by_priority[priority].append(seq)
     kept: set[int] = set()
+    for seq in by_priority.pop(NEEDED, ()):
+        kept.update(_shown_with(graph, seq, is_needed=True))
     for priority in sorted(by_priority, reverse=True):
-        more = set(kept)
-        for seq in by_priority[priority]:
-            more.update(_shown_with(graph, seq, is_needed=priority == NEEDED))
-        most = LINES_MAX if priority >= CONTEXT else LINES_FOR_CONTEXT
-        most = max(most, _lines(graph, kept))
-        messages = sum(graph.events[seq].kind in SENDS for seq in more)
-        if priority == NEEDED or (_lines(graph, more) <= most and messages <= MESSAGES_MAX):
-            kept = more
+        lines_max = LINES_MAX if priority >= CONTEXT else LINES_FOR_CONTEXT
+        kept = _with_more(graph, kept, by_priority[priority], lines_max)
     return kept
+
+
+def _with_whole_broadcasts(graph: Dependencies, kept: set[int]) -> set[int]:
+    """Adds the rest of each broadcast, or it would seem to go to only some nodes."""
+    for seq in sorted(kept, reverse=True):
+        others = graph.broadcast_of(seq) if graph.events[seq].kind in SENDS else []
+        if not kept.issuperset(others) and not graph.is_all_to_all(seq):
+            kept = _with_more(graph, kept, others, LINES_MAX)
+    return kept
+
+
+def _with_more(
+    graph: Dependencies, kept: set[int], wished: Iterable[int], lines_max: int
+) -> set[int]:
+    """Adds all these wishes if they fit, and else none."""
+    more = set(kept)
+    for seq in wished:
+        more.update(_shown_with(graph, seq, is_needed=False))
+    has_room = _lines(graph, more) <= max(lines_max, _lines(graph, kept))
+    messages = sum(graph.events[seq].kind in SENDS for seq in more)
+    return more if has_room and messages <= MESSAGES_MAX else kept
 
 
 def _lines(graph: Dependencies, kept: Iterable[int]) -> int:

@@ -9,7 +9,7 @@ import { currentPath, siteOrigin } from "../ui/site.js";
  * @property {string} theme
  * @property {string} part of the run: `events=N`, `ticks=A-B` or empty
  * @property {boolean} [showsAll] quiet ticks are not folded
- * @property {boolean} [isDecisive] only the ticks around the faults and their effects are drawn
+ * @property {boolean} [isDecisive] only the short version is drawn, or else the ticks around the faults
  * @property {string} [panels] the ticks of a storyboard as typed, or empty for the default
  */
 /**

@@ -110,7 +110,10 @@ export function createWatch(parts, left) {
   function scrollDiagram() {
     const { count, trace } = store.get();
     const isAtHarm = shortVersionAt(trace, count)?.events.length;
-    scrollToPlayhead(parts, plan && screen === "list" && !isAtHarm ? decisiveCount(plan.moments, plan.events, count) : count);
+    scrollToPlayhead(
+      parts,
+      plan && screen === "list" && !isAtHarm ? decisiveCount(plan.moments, plan.events, count) : count,
+    );
   }
 
   /** Plays to a moment from the one before it. After the last, the reader gets the stage. @param {number} index */

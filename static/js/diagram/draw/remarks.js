@@ -8,6 +8,7 @@
  * @typedef {import("../../wire.js").ShortVersion} ShortVersion
  */
 
+import { markedCells } from "../../run/marked-cells.js";
 import { reconcile, svg } from "../../ui/svg.js";
 import { TEXT_LINE_PX } from "../layout/label-placement.js";
 import { xAt } from "../layout/lifelines.js";
@@ -70,11 +71,21 @@ function causeBands(marks, short) {
   return bands;
 }
 
+/** Tells whether a violation has a cell at the step's node in its tick. @param {Marks} marks @param {number} seq */
+function markedByViolation({ events }, seq) {
+  const { node, at } = events[seq];
+  for (const [marked, cells] of markedCells(events).added) {
+    if (events[marked].node === node && events[marked].at === at && cells.some(({ broken }) => broken)) return true;
+  }
+  return false;
+}
+
 /** @param {Marks} marks @param {ShortVersion} short */
 function sideRings(marks, short) {
   const { events, lanes, scale, byKey } = marks;
   const rings = [];
-  for (const seq of short.harm[0] === "Broken" ? [] : short.sides) {
+  for (const seq of short.sides) {
+    if (markedByViolation(marks, seq)) continue;
     const cell = byKey.get(`cell ${seq}`);
     const x = xAt(lanes, events[seq].node, seq);
     if (x === undefined || !isPlaced(marks, seq)) continue;
@@ -95,7 +106,7 @@ export function drawRemarks({ layers }, marks, short, remarks) {
   }));
   redraw(layers.causes, bands, (band) => svg("rect", { class: "dg-cause-band", ...band }));
   redraw(layers.sides, short ? sideRings(marks, short) : [], (ring) =>
-    svg("rect", { class: "dg-side-ring", rx: DOT_PX + 1, ...ring }),
+    svg("rect", { class: "dg-side-ring", "data-broken": short?.harm[0] === "Broken", rx: DOT_PX + 1, ...ring }),
   );
   redraw(layers.remarks, remarks, makeRemark);
 }

@@ -8,7 +8,7 @@
  * @typedef {import("./boxes.js").Box} Box
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./visible.js").Sight} Sight
- * @typedef {{kind: "lie" | "bug" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number}} Remark
+ * @typedef {{kind: "lie" | "bug" | "side" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number}} Remark
  *   `number`: of the fault
  * @typedef {{kind: Remark["kind"], seq: number, text: string, x: number, y: number, number?: number}} Wanted
  */
@@ -52,6 +52,11 @@ function ofSteps(marks, view) {
   if (short && short.bug !== null) {
     const number = short.causes.find(([, seq]) => seq === short.bug)?.[0];
     wanted.push({ kind: "bug", text: BUG_ACTS, number, ...at(short.bug) });
+  }
+  for (const seq of short?.sides ?? []) {
+    const { status, note } = events[seq];
+    const hasWords = note || marks.byKey.has(`cell ${seq}`) || marks.byKey.has(`broken ${seq}`);
+    if (status && !hasWords) wanted.push({ kind: "side", text: `now ${status.name}`, ...at(seq) });
   }
   for (const seq of new Set([...(short?.quorums ?? []), selectedStep(view)])) {
     const quorum = events[seq]?.quorum;
