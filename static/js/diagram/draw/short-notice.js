@@ -1,5 +1,6 @@
 // Says that the diagram shows the short version, offers the other version, and lists the shown events for screen readers.
 import { sentBefore } from "../../run/messages-and-faults.js";
+import { wholeFrom } from "../../run/trace.js";
 import { plural } from "../../text/format.js";
 import { html, reconcile, setAttributes, write } from "../../ui/svg.js";
 
@@ -37,7 +38,9 @@ export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffe
   const shown = only?.events ?? new Set();
   const arrows = [...shown].filter((seq) => view.trace.events[seq].arrow).length;
   const all = plural(sentBefore(view.story.messages, view.count), "message");
-  write(sentence, only ? `Short version: ${arrows} of ${all}` : "");
+  // A newcomer in a class does not know how many messages the skipped past has.
+  const share = wholeFrom(view.trace.events) > 0 ? plural(arrows, "message") : `${arrows} of ${all}`;
+  write(sentence, only ? `Short version: ${share}` : "");
   write(button, only ? "Show everything" : "Show the short version");
   setAttributes(list, { hidden: !only });
   reconcile(

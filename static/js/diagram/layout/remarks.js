@@ -158,7 +158,7 @@ function placedAtLies(marks, lies, ground) {
  * @param {Sight} sight @param {number} now the height of the playhead @param {Box[]} taken by texts that have moved
  * @returns {Remark[]} */
 export function remarksIn(marks, view, labels, sight, now, taken) {
-  const lies = labels.filter(
+  const lies = (view.hidesHonest ? [] : labels).filter(
     ({ arrow, label }) => marks.events[arrow.seq].instead && arrow.seq < view.count && !label.margin,
   );
   const all = view.explains ? [...ofSteps(marks, view), ...ofWaits(marks, view, sight, now)] : [];

@@ -37,6 +37,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {{layoutGhosts: typeof import("./ghosts.js").layoutGhosts, drawGhosts: (...args: any[]) => void}} [ghostCode]
  *   shows `previousRun`; it loads after the first diagram
  * @property {import("../../run/account.js").Line[]} faultRows their numbers stand at the margin
+ * @property {boolean} [hidesHonest] a class's question could ask what an honest node would have sent
  * @property {boolean} explains whether remarks may say where a bug acts and whom a node has counted
  * @property {import("../../wire.js").ShortVersion | null} short of the harm at the playhead
  * @property {boolean} offersShort whether it may replace a run whose story does not fit on the screen
