@@ -5,16 +5,19 @@ import { readFileSync } from "node:fs";
 import { openingAt } from "../../static/js/diagram/layout/folds.js";
 import { layout } from "../../static/js/diagram/layout/layout.js";
 import { bandsIn } from "../../static/js/diagram/layout/rounds-and-faults.js";
+import { shortSettings } from "../../static/js/diagram/layout/short-fit.js";
+import { barsIn } from "../../static/js/diagram/layout/status-bars.js";
 import { linesAt } from "../../static/js/run/account.js";
 import { foldText } from "../../static/js/run/folds.js";
 import { periodAt, periodsOf } from "../../static/js/run/lasting-statuses.js";
 import { explainedAt, latestAnnotation, troubleSince } from "../../static/js/run/latest-annotation.js";
 import { readStory, stateAt } from "../../static/js/run/messages-and-faults.js";
+import { canBeDrawn, shortVersionAt } from "../../static/js/run/short-version.js";
 import { applyTrace, emptyTrace } from "../../static/js/run/trace.js";
 import { viewsAt } from "../../static/js/state-view/views-at.js";
 
 const PHONE_PX = { width: 390, height: 700 };
-const { description, lists, counts } = JSON.parse(readFileSync(0, "utf8"));
+const { description, lists, counts, withShortVersion } = JSON.parse(readFileSync(0, "utf8"));
 
 function diagram(trace, count) {
   const { events } = trace;
@@ -36,6 +39,20 @@ function diagram(trace, count) {
   };
 }
 
+function shortVersion(trace, count) {
+  const short = shortVersionAt(trace, count);
+  if (!short || !canBeDrawn(short, trace.events)) return null;
+  const story = readStory(trace);
+  const settings = shortSettings({ trace, story, count }, short, { width: PHONE_PX.width, description }, PHONE_PX.height);
+  const marks = layout(trace, story, settings);
+  const places = ({ y0, y1 }) => `${Math.round(y0)} ${Math.round(y1)}`;
+  return [
+    ...[...marks.byKey.values()].map((thing) => `${thing.key} ${places(thing)}`),
+    ...bandsIn(marks, story, 0, marks.height).map((band) => `${band.kind} ${band.text} ${places(band)}`),
+    ...barsIn(marks, 0, marks.height).map((bar) => `bar ${bar.period.node} ${places(bar)}`),
+  ].sort();
+}
+
 function screen(trace, count) {
   const { events } = trace;
   const { nodes, properties, inFlight } = stateAt(trace, count);
@@ -43,6 +60,7 @@ function screen(trace, count) {
   const periods = periodsOf(events).filter(({ from, to }) => from < count && (to ?? count) >= count);
   return {
     ...diagram(trace, count),
+    ...(withShortVersion && { shortVersion: shortVersion(trace, count) }),
     nodes: Object.values(nodes).map((one) => ({ ...one, timers: one.timers.map(JSON.stringify).sort() })),
     properties,
     inFlight: [...inFlight].sort(),

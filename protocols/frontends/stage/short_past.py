@@ -2,7 +2,8 @@
 
 The diagram shows the last screen before the playhead, and draws each quiet stretch in it as a band.
 So the client needs neither what lies above that screen, nor what lies in those bands. Of such a gap
-it gets only what is still in force at the gap's end. Every event keeps its number.
+it gets only what is still in force at the gap's end, and what the short version of the harm at the
+playhead draws. Every event keeps its number.
 """
 
 from __future__ import annotations
@@ -14,10 +15,11 @@ from itertools import pairwise
 from typing import Any, Final
 
 from protocols.frontends.stage.diff import FRAME_BYTES
+from protocols.frontends.stage.stream import is_tick_whole
 from protocols.frontends.stage.view_windows import whole_views
 from protocols.kernel.common.values import json_writer
 from protocols.kernel.simulation.event import Event
-from protocols.run import Run, with_untagged
+from protocols.run import Run, short_version_at, with_untagged
 from protocols.story.facts.folds import Fold, folds, round_starts
 from protocols.story.readers.quiet import ROUND_MAX_DELAYS
 
@@ -37,13 +39,14 @@ OF_ONE_EVENT: Final = frozenset(
     | {"loud", "could_lie", "honest_label", "instead", "quorum"}
 )
 """annotations that say nothing about later events. Any other holds until the next one of its key"""
+ENDS: Final = frozenset({"message-delivered", "message-dropped"})
 LASTING: Final = ("node-", "network-", "clock-", "property-violated")
 """beginnings of the kinds of events that always stay"""
 _encode: Final = json_writer(sort_keys=False)
 
 
 class ShortPast:
-    """The first `length` events, as entries of frames. It reads no event from `playhead` on.
+    """The first `length` events, as entries of frames. It has no event from `playhead` on.
 
     An entry of the kind `skipped` stands for `times` events, or for one. The first entry has
     `whole_from`, which is `length`: only from there on is the state after each event right.
@@ -56,7 +59,7 @@ class ShortPast:
         back_ticks = BACK_TICKS + ROUND_MAX_DELAYS * delay_max
         self.length = _tick_start(events, events[playhead - 1].at - back_ticks)
         gaps = _gaps(events, folds(events, run.beside, playhead), self.length)
-        kept = dict(_kept(run, gaps, self.length))
+        kept = dict(_kept(run, gaps, self.length, _of_short_version(run, playhead)))
         if kept:
             kept[0]["whole_from"] = self.length
             kept[self.length - 1]["views"] = whole_views(run, self.length - 1)["changes"][0]
@@ -109,19 +112,32 @@ def _inside(events: Sequence[Event], band: Fold, stop: int) -> range:
     return range(_tick_start(events, band.first_tick + 1), max(round_starts(events, band, last)))
 
 
-def _kept(run: Run, gaps: list[range], stop: int) -> Iterator[tuple[int, Json]]:
+def _of_short_version(run: Run, playhead: int) -> set[int]:
+    """Finds the events that the page draws in the short version of the harm at the playhead."""
+    short = short_version_at(run, playhead) if is_tick_whole(run, playhead) else None
+    if short is None or not short.events:
+        return set()
+    events = run.events
+    # A message that was in flight at the harm would otherwise never arrive.
+    messages = {events[seq].message for seq in short.events} - {None}
+    later = range(short.events[0], playhead)
+    ends = (seq for seq in later if events[seq].kind in ENDS and events[seq].message in messages)
+    return {*short.events, *ends}
+
+
+def _kept(run: Run, gaps: list[range], stop: int, drawn: set[int]) -> Iterator[tuple[int, Json]]:
     place = 0
     for gap in [*gaps, range(stop, stop)]:
         for seq in range(place, gap.start):
             yield seq, _event(run, seq, {"views"})
         if gap:
-            yield from (_in_force(run, gap) if gap.start else _as_band(run, gap)).items()
+            yield from (_in_force if gap.start else _as_band)(run, gap, drawn).items()
         place = gap.stop
 
 
-def _as_band(run: Run, gap: range) -> dict[int, Json]:
+def _as_band(run: Run, gap: range, drawn: set[int]) -> dict[int, Json]:
     """What lies above the screen. The band goes on if the next event is quiet."""
-    kept = _in_force(run, gap)
+    kept = _in_force(run, gap, drawn)
     for one in kept.values():
         one.pop("quiet", None)
     kept[0]["quiet"] = EARLIER
@@ -133,8 +149,11 @@ def _as_band(run: Run, gap: range) -> dict[int, Json]:
     return kept
 
 
-def _in_force(run: Run, gap: range) -> dict[int, Json]:
-    """Its first and last event, and those whose effect lasts beyond it, in their order."""
+def _in_force(run: Run, gap: range, drawn: set[int]) -> dict[int, Json]:
+    """Gives its first and last event, those whose effect lasts beyond it, and those that are
+    `drawn` in a short version, in their order.
+    """
+    statuses: set[int] = set()  # for the bars on the lifelines of a short version
     acts: dict[Hashable, int] = {}  # events that stay what they are
     values: dict[Hashable, int] = {"first": gap[0], "last": gap[-1]}  # only for what they set
     periods: dict[
@@ -151,11 +170,15 @@ def _in_force(run: Run, gap: range) -> dict[int, Json]:
                 subject, period = _period(key, event.node, beside[key])
                 before = periods.get(subject, (period, seq, seq))
                 periods[subject] = before if before[0] == period else (period, before[2], seq)
-    whole = set(acts.values())
-    seqs = {*whole, *values.values(), *(seq for one in periods.values() for seq in one[1:])}
+        if seq in drawn:
+            statuses.update(start for node, known in periods.items() if node for start in known[1:])
+    left_out = {seq: {"views", "marks", "loud"} for seq in acts.values()}
+    left_out |= {seq: {"views", "loud"} for seq in drawn if seq in gap}
+    starts = (seq for known in periods.values() for seq in known[1:])
+    seqs = {*left_out, *values.values(), *starts, *statuses}
     asked = {run.beside(seq).get("situation", {}).get("asked") for seq in seqs}
     return {
-        seq: _event(run, seq, {"views", "marks", "loud"}) if seq in whole else _values(run, seq)
+        seq: _event(run, seq, left_out[seq]) if seq in left_out else _values(run, seq)
         for seq in sorted(seqs | {one for one in asked if one is not None and one in gap})
     }
 
@@ -164,7 +187,7 @@ def _note_act(acts: dict[Hashable, int], seq: int, event: Event) -> None:
     kind = event.kind
     if kind in ("message-sent", "message-duplicated"):
         acts[event.message] = seq
-    elif kind in ("message-delivered", "message-dropped"):
+    elif kind in ENDS:
         if acts.pop(event.message, None) is None:  # it was sent before the gap
             acts[seq] = seq
     elif kind.startswith("timer-"):

@@ -23,6 +23,7 @@ from protocols.frontends.stage import (
     account_part,
     fault_rows,
     final_report,
+    is_tick_whole,
 )
 
 SKIPPED_MIN_EVENTS: Final = 1_024
@@ -83,7 +84,7 @@ class FrameWriter:
         first = progress.sent is None
         keep = min(self.diff.common_start(), most) if first else cast(int, progress.sent)
         if progress.near and (not first or progress.near - keep > SKIPPED_MIN_EVENTS):
-            if known >= progress.near:
+            if known >= progress.near and (paused or is_tick_whole(self.run, progress.near)):
                 if (past := self.past_for(progress.near)).length:
                     return self._of_past(past, progress)
             elif not self.run.done:

@@ -211,8 +211,10 @@ class Member:
         if state.curtain is not None:
             self.own = ""
         held_since = state.held.since if state.held else None
-        playhead = state.playhead.count
-        return self.run.next(state.scenario, state.curtain, monotonic(), held_since, playhead)
+        count, playing = state.playhead.count, state.playhead.playing
+        return self.run.next(
+            state.scenario, state.curtain, monotonic(), held_since, count, playing=playing
+        )
 
     def stalled(self, now: float) -> bool:
         """Whether a frame has been unacknowledged for too long."""

@@ -22,7 +22,7 @@ from protocols import errors
 
 NOTHING = Start(None, 0)
 NEAR_STEP_EVENTS: Final = 256
-"""newcomers share their frames while the playhead moves by fewer events"""
+"""newcomers share their frames while the playhead plays on by fewer events"""
 
 
 class RunSubscription:
@@ -58,6 +58,8 @@ class RunSubscription:
         now: float,
         held_since: int | None = None,
         playhead: int = 0,
+        *,
+        playing: bool = False,
     ) -> str | None:
         """The next frame of this run, of which the client may see `limit` events (None: all).
 
@@ -76,7 +78,8 @@ class RunSubscription:
         start, progress = self._position(run, limit)
         if progress.sent is None and self.skips and live_until(text):
             seen = min(one for one in (playhead, limit, held_since) if one is not None)
-            progress = progress._replace(near=seen - seen % NEAR_STEP_EVENTS)
+            # A class that rests may do so at a harm, whose short version needs the exact place.
+            progress = progress._replace(near=seen - seen % NEAR_STEP_EVENTS if playing else seen)
         frame = run.frame(start, progress, self.waker)
         return self._sent(run, start, frame, now) if frame else None
 

@@ -13,7 +13,9 @@ import protocols
 from playground.features.rooms.live.run_cache import RunCache
 from playground.features.rooms.session.run_subscription import RunSubscription
 from protocols import Refused, Run
+from protocols.run import short_version_at
 from tests.support.library.long_play import after_each_press, free_play
+from tests.support.rooms.late_loss import LATE_LOSS, LATE_LOSS_TICKS
 from tests.support.stage_in_node import NODE, SCRIPTS
 
 UNLIKE = ["raft", "pbft", "streamlet", "swim", "kafka"]
@@ -64,6 +66,17 @@ def skipped(found):
     return sum(one.get("times", 0) for frame in found for one in frame["events"])
 
 
+def screens(slug, **given):
+    """Pairs what two phones show, for each count."""
+    given["description"] = protocols.describe(slug)
+    command = [NODE, SCRIPTS / "screens.mjs"]
+    shown = subprocess.run(
+        command, input=json.dumps(given), capture_output=True, text=True, check=False
+    )
+    assert not shown.stderr
+    return list(zip(*json.loads(shown.stdout), strict=True))
+
+
 def compare_screens(slug, seed):
     """How many events were skipped, and how many faults took effect."""
     rng = Random(f"{slug} {seed}")
@@ -77,13 +90,7 @@ def compare_screens(slug, seed):
         return [await frames(cache, scenario.text, counts[0], skips=one) for one in (True, False)]
 
     short, whole = lists = asyncio.run(both())
-    given = {"description": protocols.describe(slug), "lists": lists, "counts": counts}
-    command = [NODE, SCRIPTS / "screens.mjs"]
-    shown = subprocess.run(
-        command, input=json.dumps(given), capture_output=True, text=True, check=False
-    )
-    assert not shown.stderr
-    for late, early in zip(*json.loads(shown.stdout), strict=True):
+    for late, early in screens(slug, lists=lists, counts=counts):
         for part in early:
             assert late[part] == early[part], f"{part} in {scenario.text}"
     assert short[-1]["digest"] == whole[-1]["digest"]
@@ -101,6 +108,26 @@ def test_the_screen_is_that_of_a_phone_with_all_events(name):
 @pytest.mark.parametrize("name", protocols.catalogue())
 def test_the_screen_is_the_same_in_every_protocol(name, seed):
     compare_screens(name, seed)
+
+
+@pytest.mark.parametrize("ticks_after_harm", [0, 120])
+def test_a_newcomer_draws_the_same_short_version_without_the_past(ticks_after_harm):
+    scenario = protocols.parse(LATE_LOSS).extended(LATE_LOSS_TICKS + ticks_after_harm)
+    run = Run(scenario).finish()
+    harm = short_version_at(run, len(run.events))
+    tick = run.events[harm.seq].at + ticks_after_harm
+    count = bisect_right(run.events, tick, key=lambda event: event.at)
+
+    async def both():
+        cache = RunCache()
+        return [await frames(cache, scenario.text, count, skips=skips) for skips in (True, False)]
+
+    lists = asyncio.run(both())
+    [(late, early)] = screens("sentinel", lists=lists, counts=[count], withShortVersion=True)
+    assert early["shortVersion"]
+    assert late["shortVersion"] == early["shortVersion"]
+    assert late == early
+    assert skipped(lists[0]) > count / 5
 
 
 def test_a_newcomer_gets_nothing_beyond_a_hold():
