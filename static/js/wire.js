@@ -1543,7 +1543,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * How many events are shown, whether it plays, how fast, and since when.
  *
  * `at` is the server's time in ms, from which a client works out how far the playhead has come.
- * `fraction`: in a live run, how far it was on the way to the next event.
+ * `fraction`: in a live run, how far it was on the way to the next event. `whole`: no short
+ * version replaces the run. A playhead that the server chooses, as in a reveal, never has it.
  *
  * @typedef {object} Playhead
  * @property {number} count
@@ -1551,6 +1552,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} speed
  * @property {number} at
  * @property {number} [fraction]
+ * @property {boolean} [whole]
  */
 
 /**

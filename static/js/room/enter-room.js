@@ -22,7 +22,7 @@ import { createProjector } from "./projector/view.js";
 import { createRoomRun } from "./run.js";
 import { createRoomSocket } from "./socket.js";
 import { watchForStall } from "./stalled-run.js";
-import { isPlayed } from "./state.js";
+import { isOpen, isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
@@ -177,6 +177,7 @@ export function enterRoom(stage, inRoom) {
   }
 
   function showAsFound() {
+    stage.store.set({ showsWholeRun: false });
     const shown = stage.store.get();
     const { count, playing, speed } = shown;
     leader?.known(shown);
@@ -270,6 +271,8 @@ export function enterRoom(stage, inRoom) {
       actor === place.me?.seat && ["show", "playhead", "holds"].includes(kind));
     if (!isEcho && !sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ state });
+    // The room has reset this with the question, so that its answer comes with the short version.
+    if (isOpen(state)) stage.store.set({ showsWholeRun: false });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
     const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
     if (leader && (stepped || (parted && played) || changedByOthers(actions, place.me?.seat))) {

@@ -23,7 +23,7 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
     const curtain = held && free ? held.count : state?.curtain;
     const countdowns = Boolean(over) || curtain === null;
     const controls = free && (mode === "host" || exploring || (mode === "viewer" && Boolean(over)));
-    diagram.update({ curtain, countdowns, controls, marksCurrent: free });
+    diagram.update({ curtain, countdowns, controls, marksCurrent: free, hidesHonest: !free });
     store.set({ hidesSituation: !(free && countdowns), offersActions: controls && (Boolean(over) || !state?.lesson) });
     const shown = showsFuture(place) && !held;
     if (shown === applied) return;

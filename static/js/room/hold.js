@@ -83,6 +83,7 @@ export function createHold({ store, session, playback }, isWanted) {
       const { held } = store.get();
       if (!held || before) return;
       session.seek(held.count);
+      store.set({ showsWholeRun: false }); // the harm may come without any playing
       hold.take(null);
       session.showConsequence(held.changes);
     },

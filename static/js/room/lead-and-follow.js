@@ -114,6 +114,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
     const wasPlaying = playback.playing;
     if (until > 0) moveInLiveRun(playhead);
     else move(playhead);
+    store.set({ showsWholeRun: Boolean(playhead.whole) }); // the move has counted as one by this page's user
     if (wasPlaying) store.set({ stepping: false }); // the move to where the host has paused is no step
     settled();
   }
@@ -144,22 +145,24 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
 
-/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held">} Told */
+/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held" | "showsWholeRun">} Told */
 
 /** No more often: a drag along the axis is many places a second, and each is kept in the room. */
 const LEAST_MS = 140;
 
 /** @param {RoomState} state @returns {Told} */
-export const shownIn = ({ scenario, until, held, playhead: { count, playing, speed } }) =>
-  ({ scenario, until, count, playing, speed, held });
+export const shownIn = ({ scenario, until, held, playhead: { count, playing, speed, whole = false } }) =>
+  ({ scenario, until, count, playing, speed, held, showsWholeRun: whole });
 
 /** What the room must be told, after it was told something else. While it plays, everybody works
  * out by themselves how far it has come. Pure.
  * @param {Told} told @param {Told} now @returns {import("../connection/reconnecting-socket.js").What | null} */
 export function updateFor(told, now, fraction = 0) {
   const { scenario, until, count, playing, speed } = now;
-  const playhead = { count, playing, speed, ...(fraction > 0 && until > 0 && { fraction }) };
-  const moved = (!playing && count !== told.count) || playing !== told.playing || speed !== told.speed;
+  const whole = now.showsWholeRun && !playing;
+  const playhead = { count, playing, speed, ...(fraction > 0 && until > 0 && { fraction }), ...(whole && { whole }) };
+  const showsOtherEvents = count !== told.count || now.showsWholeRun !== told.showsWholeRun;
+  const moved = (!playing && showsOtherEvents) || playing !== told.playing || speed !== told.speed;
   const show = { scenario: joinUntil(now), playhead, ...(now.held && { held: now.held }) };
   if (!sameHold(now.held, told.held)) return { show };
   if (!moved && continues(now, told)) return { show: { ...show, longer: true } };
@@ -201,7 +204,7 @@ export function createLeader(store, say, may, fraction = () => 0) {
     say(news);
   }
 
-  store.watch(["scenario", "trace", "count", "playing", "speed", "held"], look);
+  store.watch(["scenario", "trace", "count", "playing", "speed", "held", "showsWholeRun"], look);
   return {
     /** The room knows this by now. @param {Told} known */
     known: (known) => { told = known; },

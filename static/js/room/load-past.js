@@ -14,6 +14,7 @@ const readsAll = ({ unfolded, selection, causality, clocks, axis }) =>
 export function loadPastWhenNeeded({ store, toast }, load, follows) {
   const [scroller] = byId("diagram").getElementsByClassName("dg-scroll");
   const isShort = () => wholeFrom(store.get().trace.events) > 0;
+  const showsShortVersion = () => byId("diagram").querySelector(".dg-short[data-short]:not([hidden])") !== null;
   let top = 0;
   /** The distance from the end of the paper, while the user waits for what lies above. @type {number | null} */
   let fromEnd = null;
@@ -22,7 +23,8 @@ export function loadPastWhenNeeded({ store, toast }, load, follows) {
     "scroll",
     () => {
       const hasBand = store.get().trace.events[0]?.quiet !== undefined;
-      const isNearTop = hasBand && scroller.scrollTop < Math.min(top, NEAR_TOP_PX);
+      // A short version begins at the top of the paper, and has all its events.
+      const isNearTop = hasBand && !showsShortVersion() && scroller.scrollTop < Math.min(top, NEAR_TOP_PX);
       top = scroller.scrollTop;
       if (!isShort() || !(isNearTop || fromEnd !== null)) return;
       if (fromEnd === null) toast("Loading the earlier part of the run…");

@@ -89,6 +89,15 @@ test("the room is told what changed, and nothing while it plays", () => {
   assert.ok(updateFor(told, { ...told, scenario: "b" })?.show);
 });
 
+test("a step tells the room in the same frame that the whole run is shown", () => {
+  const told = { scenario: "a", count: 3, playing: false, speed: 1, showsWholeRun: false };
+  const playhead = { count: 4, playing: false, speed: 1, whole: true };
+  const stepped = { ...told, count: 4, showsWholeRun: true };
+  assert.deepEqual(updateFor(told, stepped), { playhead });
+  assert.deepEqual(updateFor({ ...told, count: 4 }, stepped), { playhead });
+  assert.equal(foldRoom(STATE, change(1, "playhead", playhead)).playhead.whole, true);
+});
+
 test("the room gets a live run's text with its until", () => {
   const told = { scenario: "a/?seed=1&live=1", until: 40, count: 3, playing: true, speed: 1 };
   const playhead = { count: 3, playing: true, speed: 1 };

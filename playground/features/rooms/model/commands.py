@@ -84,7 +84,8 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
 
 def _plain(playhead: PlayheadSet) -> dict[str, Any]:
     body = {"count": playhead.count, "playing": playhead.playing, "speed": playhead.speed}
-    return body | {"fraction": playhead.fraction} if playhead.fraction else body
+    optional = {"fraction": playhead.fraction, "whole": playhead.whole}
+    return body | {key: value for key, value in optional.items() if value}
 
 
 def _show(state: RoomState, asked: Request) -> Decision:

@@ -80,13 +80,15 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
 class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
     """The host's playhead: how many events are shown, whether it plays, how fast.
 
-    `fraction`: in a live run, how far it is on the way to the next event.
+    `fraction`: in a live run, how far it is on the way to the next event. `whole`: the host has
+    stepped, scrubbed or asked for everything, so no short version replaces the run.
     """
 
     count: Count
     playing: bool = False
     speed: Annotated[float, Meta(ge=0.25, le=8)] = 1.0
     fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
+    whole: bool = False
 
 
 class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):

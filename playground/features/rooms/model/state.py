@@ -37,7 +37,8 @@ class Playhead(Struct, frozen=True):
     """How many events are shown, whether it plays, how fast, and since when.
 
     `at` is the server's time in ms, from which a client works out how far the playhead has come.
-    `fraction`: in a live run, how far it was on the way to the next event.
+    `fraction`: in a live run, how far it was on the way to the next event. `whole`: no short
+    version replaces the run. A playhead that the server chooses, as in a reveal, never has it.
     """
 
     count: int = 0
@@ -45,6 +46,7 @@ class Playhead(Struct, frozen=True):
     speed: float = 1.0
     at: int = 0
     fraction: float | UnsetType = UNSET
+    whole: bool | UnsetType = UNSET
 
 
 class RoomHold(Struct, forbid_unknown_fields=True, frozen=True):
@@ -152,8 +154,8 @@ def _held(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 
 def _playhead(body: dict[str, Any], at: int) -> Playhead:
-    fraction = body.get("fraction", UNSET)
-    return Playhead(int(body["count"]), bool(body["playing"]), float(body["speed"]), at, fraction)
+    optional = {key: body[key] for key in ("fraction", "whole") if key in body}
+    return Playhead(int(body["count"]), bool(body["playing"]), float(body["speed"]), at, **optional)
 
 
 def _show(state: RoomState, change: RoomChange) -> dict[str, Any]:

@@ -81,6 +81,7 @@ export function createRevealingFollower(stage, now, bring, settled, tell) {
       way.begun = false;
       playback.pause();
       session.seek(Math.min(way.to, playback.length));
+      store.set({ showsWholeRun: false });
     }
     release();
   }

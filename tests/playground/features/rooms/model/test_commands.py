@@ -280,3 +280,17 @@ def test_a_live_run_that_grows_does_not_undo_the_change_or_pause_of_another_host
     assert after(f"{run}40", playing=False) == (longer, 5)
     for kept in (f"{run}80", f"{run}40&do=crash:s1@9"):
         assert after(kept, playing=True) == (parse(kept).text, 5)
+
+
+def test_the_room_keeps_whether_the_host_shows_the_whole_run_until_the_playhead_is_set_again():
+    def after(state: RoomState, playhead: PlayheadSet) -> RoomState:
+        command = RoomCommand("c", playhead=playhead)
+        kind, body = decide(state, Request(COHOST, "playhead", command))
+        return fold(state, RoomChange(state.revision + 1, kind, COHOST.number, 0, body))
+
+    stepped = after(STATE, PlayheadSet(9, whole=True))
+    assert stepped.playhead == Playhead(9, whole=True)
+    assert after(stepped, PlayheadSet(9)).playhead == Playhead(9)
+    question = {"count": 9, "text": "What now?", "options": ["this", "that"], "made": "hand"}
+    asking = RoomChange(stepped.revision + 1, "ask", COHOST.number, 0, question)
+    assert fold(stepped, asking).playhead == Playhead(9)
