@@ -26,6 +26,8 @@ from protocols.story.readers.quiet import ROUND_MAX_DELAYS
 Json = dict[str, Any]
 BACK_TICKS: Final = 12
 """by which the playhead can go back before the client needs another past"""
+CUT_STEP_EVENTS: Final = 256
+"""the past is cut at the same place while the playhead moves by fewer events"""
 SCREEN_TICKS: Final = 48
 """ticks with a line in the diagram that fill more than a screen; a band counts as BAND_TICKS"""
 BAND_TICKS: Final = 2
@@ -57,8 +59,9 @@ class ShortPast:
         events, delay_max = run.events, run.scenario.network.hi
         # A later loud event may take its cause out of a fold.
         back_ticks = BACK_TICKS + ROUND_MAX_DELAYS * delay_max
-        self.length = _tick_start(events, events[playhead - 1].at - back_ticks)
-        gaps = _gaps(events, folds(events, run.beside, playhead), self.length)
+        cut = playhead - playhead % CUT_STEP_EVENTS or playhead
+        self.length = _tick_start(events, events[cut - 1].at - back_ticks)
+        gaps = _gaps(events, folds(events, run.beside, cut), self.length)
         kept = dict(_kept(run, gaps, self.length, _of_short_version(run, playhead)))
         if kept:
             kept[0]["whole_from"] = self.length
