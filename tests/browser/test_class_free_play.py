@@ -146,6 +146,8 @@ def test_only_the_hosts_break_pauses_the_class(profile: Profile):
     host, explorer, phone = lesson.host, lesson.phone(), lesson.phone()
     host.page.locator("#speed").select_option("4")
     host.page.locator("#play").click()
+    # A copy that is taken before the Play has arrived stays paused in the first transaction.
+    expect(explorer.page.locator("#place")).not_to_contain_text("paused")
     explorer.page.get_by_role("button", name="Explore").click()
     explorer.switch("c").dispatch_event("click")
     explorer.page.locator("#usual-request").click()
