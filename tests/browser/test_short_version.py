@@ -39,7 +39,7 @@ def test_figure_8_shows_its_causes_and_both_sides_on_one_screen(
         expect(page.locator(".dg-fault-numbers").get_by_text(number)).to_be_in_viewport()
     for side in page.locator("#diagram .dg-mark[data-broken]").all():
         expect(side).to_be_in_viewport(ratio=0.99)
-    expect(remark(page, "bug")).to_have_text("1bug acts here")
+    expect(remark(page, "bug")).to_contain_text("1bug acts here")
     expect(remark(page, "quorum").last).to_contain_text("S2, S4, S5")
     assert page.locator(".dg-scroll").evaluate("scroller => scroller.scrollTop") < 20
     lines = page.get_by_role("list", name="The short version").get_by_role("listitem")

@@ -272,6 +272,13 @@ class Dependencies:
             latest = earlier
         return latest
 
+    def answers_before_window(self, seq: int) -> bool:
+        """Tells whether this event sends the reply to a message from before the window."""
+        step = self.sending_step.get(seq)
+        if step is None or self.look(seq)["weight"] != "reply":
+            return False
+        return self.events[step].kind == "message-delivered" and not self.inbox[step]
+
     def counted(self, step: int) -> list[int]:
         """Finds the messages that a step handles, and the equal ones that are counted with it."""
         found = list(self.inbox[step])

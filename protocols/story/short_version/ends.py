@@ -50,10 +50,20 @@ def harm_of(graph: Dependencies, violated: str) -> Harm:
             sides += others[-1:] if marked else others
     found = {seq for seq in sides if seq is not None and events[seq].kind != "node-started"}
     found.update(marked)
-    if len(found) < 2 and all(events[seq].at != events[last].at for seq in found):
+    is_by_crash = violation is not None and _follows_crash(graph, violation)
+    if (
+        len(found) < 2
+        and not is_by_crash
+        and all(events[seq].at != events[last].at for seq in found)
+    ):
         changes = [seq for seq in graph.steps if seq <= last and events[seq].state]
         found.update(seq for seq in changes[-1:] if events[seq].at == events[last].at)
     return Harm(tuple(sorted(found)), violation)
+
+
+def _follows_crash(graph: Dependencies, violation: int) -> bool:
+    last_step = max((step for step in graph.steps if step < violation), default=violation)
+    return any(graph.events[seq].kind == "node-crashed" for seq in range(last_step, violation))
 
 
 def _violation(graph: Dependencies, name: str) -> int | None:
@@ -123,16 +133,28 @@ def _bug_step(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Lin
 
     The bug acts in a step if the correct handler does something else in the same state. That may
     hold for several steps on which the harm depends. It is then certain only if one of them is a
-    side of the conflict, or if they all handle the same kind of event. Of these the first counts,
-    because the later ones may start from a state that only the bug can reach.
+    side of the conflict, or if they all handle the same kind of event. A step that starts from a
+    state which the bug has made wrong does not count, but the earlier step does.
     """
     correct = scenario.mended().protocol.places
-    acting = [step for step in to_harm if _differs(graph, step, correct)]
+    compared = {step: _wrong_fields(graph, step, correct) for step in sorted(to_harm)}
+    acting = {step: fields for step, fields in compared.items() if fields is not None}
     sides = [step for step in acting if to_harm[step].distance == 0]
     if sides:
-        return [max(sides)]
+        side = max(sides)
+        earlier = [step for step in acting if _last_until(graph, acting[step], step, side)]
+        return [min(earlier, default=side)]
     kinds = {_kind_of_step(graph, step) for step in acting}
     return [min(acting)] if len(kinds) == 1 else []
+
+
+def _last_until(graph: Dependencies, fields: set[str], step: int, later: int) -> bool:
+    """Tells whether one of these fields of a step's node is unchanged at its later step."""
+    events, node = graph.events, graph.events[step].node
+    if later <= step or events[later].node != node:
+        return False
+    between = (events[seq] for seq in range(step + 1, later) if events[seq].node == node)
+    return bool(fields - {name for event in between for name, _ in event.state})
 
 
 def _kind_of_step(graph: Dependencies, step: int) -> object:
@@ -140,24 +162,31 @@ def _kind_of_step(graph: Dependencies, step: int) -> object:
     return event.body.kind if event.body else (event.kind, stimulus[:1])
 
 
-def _differs(graph: Dependencies, step: int, correct: Mapping[str, Place]) -> bool:
+def _wrong_fields(graph: Dependencies, step: int, correct: Mapping[str, Place]) -> set[str] | None:
+    """Finds the fields in which the correct handler differs; None if it differs in nothing."""
     node = graph.events[step].node or ""
+    if node not in correct:
+        return None
     try:
-        buggy = _deeds(graph.window.machine.places[node], graph, step)
-        return node in correct and buggy != _deeds(correct[node], graph, step)
+        changes, effects = _deeds(graph.window.machine.places[node], graph, step)
+        right_changes, right_effects = _deeds(correct[node], graph, step)
     except Interrupted:
         raise
     except (Exception, SystemExit, Toss):
-        return False  # the correct handler may never meet this state
+        return None  # the correct handler may never meet this state
+    fields = {
+        name for name in changes | right_changes if changes.get(name) != right_changes.get(name)
+    }
+    return fields if changes != right_changes or effects != right_effects else None
 
 
-def _deeds(place: Place, graph: Dependencies, step: int) -> object:
-    """Gives what a handler changes, sends and sets, without its reasons and history variables."""
+def _deeds(place: Place, graph: Dependencies, step: int) -> tuple[dict[str, object], list[object]]:
+    """Gives a handler's changes, sends and timers, without reasons and history variables."""
     outcome = run_handler(place, *graph.steps[step])
     if outcome is None:
-        return None
+        return {}, []
     ghosts = {field.name for field in place.seat.role.fields if field.ghost}
-    changes = [change for change in outcome.changed if change[0] not in ghosts]
+    changes = {name: value for name, value in outcome.changed if name not in ghosts}
     sends = [effect[:2] for effect in outcome.effects if isinstance(effect, Send)]
     timers = [effect[:3] for effect in outcome.effects if isinstance(effect, SetTimer)]
-    return changes, sends, timers
+    return changes, [*sends, *timers]

@@ -166,9 +166,10 @@ def _granted(graph: Dependencies, wishes: Iterable[Wish]) -> set[int]:
 
 
 def _with_whole_broadcasts(graph: Dependencies, kept: set[int]) -> set[int]:
-    """Adds the rest of each broadcast, or it would seem to go to only some nodes."""
+    """Adds the rest of each broadcast but heartbeats, or it would seem to reach only some nodes."""
     for seq in sorted(kept, reverse=True):
-        others = graph.broadcast_of(seq) if graph.events[seq].kind in SENDS else []
+        is_loud = graph.events[seq].kind in SENDS and not graph.is_quiet(seq)
+        others = graph.broadcast_of(seq) if is_loud else []
         if not kept.issuperset(others) and not graph.is_all_to_all(seq):
             kept = _with_more(graph, kept, others, LINES_MAX)
     return kept
@@ -196,8 +197,9 @@ def _shown_with(graph: Dependencies, seq: int, *, is_needed: bool) -> Iterator[i
     """Lists the events that show a wish. A step without words has nothing to show."""
     if graph.events[seq].kind in SENDS:
         has_ended = seq in graph.end or graph.events[seq].body is None
-        if has_ended or is_needed:
-            yield from _message_and_questions(graph, seq)
+        shown = list(_message_and_questions(graph, seq))
+        if is_needed or (has_ended and not any(map(graph.answers_before_window, shown))):
+            yield from shown
     elif is_needed or seq not in graph.steps or _has_words(graph, seq):
         yield seq
 

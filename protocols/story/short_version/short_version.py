@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
@@ -73,7 +74,7 @@ def short_version(scenario: Scenario, window: Window, onset: HarmOnset) -> Short
             if acts and isinstance(fault, Setting) and fault.key == MUTATION:
                 bug = acts[0]
         kept = selected_events(graph, [seq for _, seq in causes], sides, to_harm)
-    kept |= _equal_marks(graph, sides) | _round_starts(graph, kept)
+    kept |= _marks_at_sides(graph, sides) | _equal_marks(graph, kept) | _round_starts(graph, kept)
     if violation is not None:
         kept.add(violation)
     deciding = [*([] if bug is None else [bug]), *sides, *_counting_lies(graph, causes, to_harm)]
@@ -99,7 +100,17 @@ def _counting_lies(
     return [step for step in deciding if lies.intersection(graph.counted(step))]
 
 
-def _equal_marks(graph: Dependencies, sides: Sequence[int]) -> set[int]:
+def _equal_marks(graph: Dependencies, kept: set[int]) -> set[int]:
+    """Finds the steps that share a tick and a label with a shown step, and so one text."""
+    steps = defaultdict(set)
+    for seq in graph.labelled:
+        for mark in graph.window.beside(seq).get("marks", ()):
+            if mark["seq"] == seq and not mark.get("broken"):
+                steps[graph.events[seq].at, mark.get("label")].add(seq)
+    return {seq for equal in steps.values() if equal & kept for seq in equal}
+
+
+def _marks_at_sides(graph: Dependencies, sides: Sequence[int]) -> set[int]:
     """Finds the labelled steps of a side's node in its tick, where the page may draw its cell."""
     events = graph.events
     places = {(events[side].at, events[side].node) for side in sides}

@@ -10,7 +10,7 @@
 
 import { markedCells } from "../../run/marked-cells.js";
 import { reconcile, svg } from "../../ui/svg.js";
-import { TEXT_LINE_PX } from "../layout/label-placement.js";
+import { SMALLER, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { xAt } from "../layout/lifelines.js";
 import { BUG_PX, isPlaced } from "../layout/remarks.js";
 
@@ -31,26 +31,45 @@ const redraw = (layer, items, make) =>
     () => undefined,
   );
 
-/** @param {Remark} remark */
-function bugTag({ box: { w, h }, lines, number }) {
-  const [left, radius] = [-w / 2, h / 2];
-  const tagWidth = w - BUG_PX.number;
+/** @param {string[]} lines @param {number} top of the first line */
+const textLines = (lines, top) =>
+  lines.map((text, index) => svg("text", { y: top + (index + 0.5) * TEXT_LINE_PX, dy: "0.34em" }, [text]));
+
+/** @param {Remark} remark @param {Marks["settings"]["measure"]} measure */
+function bugTag({ box, lines: [tag, ...name], number }, measure) {
+  const [width, radius] = [measure(tag) * SMALLER + BUG_PX.ends, BUG_PX.height / 2];
+  const left = -(BUG_PX.number + width) / 2;
   return [
-    svg("circle", { cx: left + radius, r: radius }),
-    svg("text", { class: "dg-remark-number", x: left + radius, dy: "0.35em" }, [String(number ?? "")]),
-    svg("rect", { x: left + BUG_PX.number, y: -radius, width: tagWidth, height: h, rx: radius }),
-    svg("text", { x: left + BUG_PX.number + tagWidth / 2, dy: "0.35em" }, lines),
+    svg("g", { class: "dg-bug-tag", transform: `translate(${left} ${radius - box.h / 2})` }, [
+      svg("circle", { cx: radius, r: radius }),
+      svg("text", { x: radius, dy: "0.35em" }, [String(number ?? "")]),
+      svg("rect", { x: BUG_PX.number, y: -radius, width, height: BUG_PX.height, rx: radius }),
+      svg("text", { x: BUG_PX.number + width / 2, dy: "0.35em" }, [tag]),
+    ]),
+    ...textLines(name, BUG_PX.height - box.h / 2),
   ];
 }
 
-/** @param {Remark} remark */
-function makeRemark(remark) {
+/** Draws a line from a remark to its step, if it could be taken for that of another step. @param {Remark} remark */
+function pointer({ box: { x, y, w, h }, step }) {
+  if (!step) return [];
+  const [dx, dy] = [step.x - x, step.y - y];
+  const [x1, y1] = [Math.min(Math.max(dx, -w / 2), w / 2), Math.min(Math.max(dy, -h / 2), h / 2)];
+  const length = Math.hypot(dx - x1, dy - y1);
+  if (dy === 0 || length <= DOT_PX) return [];
+  const share = 1 - DOT_PX / 2 / length;
+  return [svg("line", { x1, y1, x2: x1 + (dx - x1) * share, y2: y1 + (dy - y1) * share })];
+}
+
+/** @param {Remark} remark @param {Marks["settings"]["measure"]} measure */
+function makeRemark(remark, measure) {
   const { kind, seq, lines, box } = remark;
-  const line = (/** @type {string} */ text, /** @type {number} */ index) =>
-    svg("text", { y: (index - (lines.length - 1) / 2) * TEXT_LINE_PX, dy: "0.34em" }, [text]);
   const transform = `translate(${box.x.toFixed(1)} ${box.y.toFixed(1)}) rotate(${((box.angle * 180) / Math.PI).toFixed(1)})`;
-  const attributes = { class: "dg-remark", "data-kind": kind, "data-seq": seq, transform };
-  return svg("g", attributes, kind === "bug" ? bugTag(remark) : lines.map(line));
+  const words = kind === "bug" ? bugTag(remark, measure) : textLines(lines, -box.h / 2);
+  return svg("g", { class: "dg-remark", "data-kind": kind, "data-seq": seq, transform }, [
+    ...pointer(remark),
+    ...words,
+  ]);
 }
 
 /** Lists the heights of the lies and the bug among the causes. Bands that touch become one.
@@ -108,5 +127,5 @@ export function drawRemarks({ layers }, marks, short, remarks) {
   redraw(layers.sides, short ? sideRings(marks, short) : [], (ring) =>
     svg("rect", { class: "dg-side-ring", "data-broken": short?.harm[0] === "Broken", rx: DOT_PX + 1, ...ring }),
   );
-  redraw(layers.remarks, remarks, makeRemark);
+  redraw(layers.remarks, remarks, (remark) => makeRemark(remark, marks.settings.measure));
 }

@@ -8,9 +8,9 @@
  * @typedef {import("./boxes.js").Box} Box
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./visible.js").Sight} Sight
- * @typedef {{kind: "lie" | "bug" | "side" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number}} Remark
- *   `number`: of the fault
- * @typedef {{kind: Remark["kind"], seq: number, text: string, x: number, y: number, number?: number}} Wanted
+ * @typedef {{kind: "lie" | "bug" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number,
+ *   step?: {x: number, y: number}}} Remark `number`: of the fault. A bug's first line is its tag, and the others name it
+ * @typedef {{kind: Remark["kind"], seq: number, text: string, x: number, y: number, number?: number, name?: string}} Wanted
  */
 
 import { situationAt } from "../../run/latest-annotation.js";
@@ -29,7 +29,16 @@ const AWAY_PX = 12;
 const SHIFTS_PX = [0, 16, -16, 24, -24, 32, -32, 44, -44];
 /** From a lie's own label, down and along its arrow. Above that label, the two would be read in the wrong order. */
 const BESIDE_LABEL_PX = { down: [18, 15, 26, 34, -15], along: [0, 24, -24, 56, -56] };
-const COST = { perShiftedPx: 2, perLifeline: 40, secondLine: 25, onLifeline: 30, perAlongPx: 0.3, above: 400 };
+const NAME_LINE_CHARS = 26;
+const COST = {
+  perShiftedPx: 2,
+  perLifeline: 70,
+  secondLine: 25,
+  nameless: 450,
+  onLifeline: 110,
+  perAlongPx: 0.3,
+  above: 400,
+};
 /** A wait whose step is out of sight has its remark so far above the playhead. */
 const ABOVE_PLAYHEAD_PX = 14;
 
@@ -51,12 +60,9 @@ function ofSteps(marks, view) {
   const wanted = [];
   if (short && short.bug !== null) {
     const number = short.causes.find(([, seq]) => seq === short.bug)?.[0];
-    wanted.push({ kind: "bug", text: BUG_ACTS, number, ...at(short.bug) });
-  }
-  for (const seq of short?.sides ?? []) {
-    const { status, note } = events[seq];
-    const hasWords = note || marks.byKey.has(`cell ${seq}`) || marks.byKey.has(`broken ${seq}`);
-    if (status && !hasWords) wanted.push({ kind: "side", text: `now ${status.name}`, ...at(seq) });
+    const bugs = marks.settings.description?.mutations ?? [];
+    const name = bugs.find((bug) => bug.name === view.trace.header?.parameters.mutation)?.label;
+    wanted.push({ kind: "bug", text: BUG_ACTS, number, name, ...at(short.bug) });
   }
   for (const seq of new Set([...(short?.quorums ?? []), selectedStep(view)])) {
     const quorum = events[seq]?.quorum;
@@ -100,22 +106,43 @@ function placesAt({ lanes, cellWidths }, { x, y }, w, h) {
   return places.sort((a, b) => a.cost - b.cost);
 }
 
+/** @param {string} text */
+function wrapped(text) {
+  const lines = [];
+  for (const word of text.split(" ")) {
+    const last = lines.length - 1;
+    if (last >= 0 && lines[last].length + word.length < NAME_LINE_CHARS) lines[last] += ` ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Lists the ways to write a remark, each with what speaks against it. @param {Wanted} wanted */
+function formsOf({ text, name }) {
+  const forms = [{ lines: [text], cost: name ? COST.nameless : 0 }];
+  if (name) forms.push({ lines: [text, name], cost: 0 }, { lines: [text, ...wrapped(name)], cost: COST.secondLine });
+  if (text.includes(": ")) forms.push({ lines: text.replace(": ", ":\n").split("\n"), cost: COST.secondLine });
+  return forms;
+}
+
+/** @param {Marks} marks @param {Remark["kind"]} kind @param {string[]} lines */
+function sizeOf({ settings }, kind, lines) {
+  const [first, ...others] = lines.map((line) => settings.measure(line) * SMALLER + PAD);
+  const [w, h] = kind === "bug" ? [first + BUG_PX.number + BUG_PX.ends, BUG_PX.height] : [first, TEXT_LINE_PX];
+  return [Math.max(w, ...others), h + others.length * TEXT_LINE_PX];
+}
+
 /** @param {Marks} marks @param {Wanted} wanted @param {Ground} ground @returns {Remark[]} none without room */
 function placedAtStep(marks, wanted, ground) {
-  const { kind, seq, text, number } = wanted;
-  const forms = text.includes(": ") ? [[text], text.replace(": ", ":\n").split("\n")] : [[text]];
+  const { kind, seq, number, x, y } = wanted;
   /** @type {Remark[]} */
   let found = [];
   let lowest = Infinity;
-  for (const lines of forms) {
-    const words = Math.max(...lines.map((line) => marks.settings.measure(line))) * SMALLER;
-    const [w, h] =
-      kind === "bug"
-        ? [words + BUG_PX.number + BUG_PX.ends, BUG_PX.height]
-        : [words + PAD, lines.length * TEXT_LINE_PX];
+  for (const { lines, cost } of formsOf(wanted)) {
+    const [w, h] = sizeOf(marks, kind, lines);
     const best = cheapest(ground, placesAt(marks, wanted, w, h), null, Infinity);
-    const cost = best.cost + (lines.length - 1) * COST.secondLine;
-    if (cost < lowest) [found, lowest] = [[{ kind, seq, lines, box: best.box, number }], cost];
+    if (best.cost + cost >= lowest) continue;
+    [found, lowest] = [[{ kind, seq, lines, box: best.box, number, step: { x, y } }], best.cost + cost];
   }
   return found;
 }

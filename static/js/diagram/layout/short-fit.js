@@ -13,7 +13,7 @@ import { bottom, emptyScale, extendScale, nowAt } from "./time-scale.js";
 /** Above the first cause for its label, and below the playhead for its flag. */
 export const AROUND_STORY_PX = { above: 20, below: 36 };
 /** The factors of the gaps between ticks. At the least, an arrow just has room for its label. */
-const SPREAD = { least: 0.5, most: 1.5 };
+const SPREAD = { least: 0.5, most: 2.2 };
 
 /** Gives the height from which a reader must see the whole run to see the causes and the sides of the conflict.
  * @param {Marks} whole @param {ShortVersion} short */
@@ -29,8 +29,7 @@ export function storyFits(whole, short, count, height) {
 /** Gives the settings that lay out only the short version, within the height if that is possible.
  * @param {View} view @param {ShortVersion} short @param {Marks["settings"]} settings @param {number} height */
 export function shortSettings({ trace, story, count }, short, settings, height) {
-  const remarked = [...short.quorums, ...(short.bug === null ? [] : [short.bug])];
-  const only = { events: shownEvents(short, story, count), remarked, count };
+  const only = { events: shownEvents(short, story, count), bug: short.bug, count };
   const fields = shownChips(settings.description, trace.header, settings.rawFields);
   const scale = extendScale({ ...emptyScale(trace.events), only }, (event) => chipTexts(event, fields).length > 0);
   const exact = 1 + (height - bottom(scale)) / Math.max(scale.gaps.busy, 1);

@@ -26,9 +26,9 @@ const CLEAR_PX = { plate: 12, mark: 8, withheld: 30 };
 const FOOT_PX = 32;
 /** Room above and below the rule of a heading. */
 const HEADING_PX = { above: 22, below: 18 };
-/** In a short version: the lifelines go on so far below the playhead, and a step has so much room for each remark. */
+/** In a short version: the lifelines go on so far below the playhead, and the step of a bug has so much room for its tag. */
 const AFTER_PLAYHEAD_PX = 8;
-const REMARK_PX = 9;
+const BUG_TAG_PX = 6;
 const CHECKPOINT_EVENTS = 128;
 
 /** The height of a band of folded ticks. */
@@ -172,8 +172,8 @@ function place(scale, { kind, at }, seq, extras) {
   }
   const y = rows === "ticks" ? placeOnTickLine(scale, seq, extras) : placeOnOwnLine(scale, seq, marked);
   scale.y.push(y);
-  const [node, remarks] = [events[seq].node ?? "", scale.only?.remarked.filter((step) => step === seq).length];
-  if (remarks) scale.free.set(node, (scale.free.get(node) ?? y) + remarks * REMARK_PX);
+  const node = events[seq].node ?? "";
+  if (scale.only?.bug === seq) scale.free.set(node, (scale.free.get(node) ?? y) + BUG_TAG_PX);
   const hasWords = rows === "ticks" && (extras.cell || hasSymbol(events[seq]));
   const clear = kind === "property-violated" ? CLEAR_PX.plate : hasWords ? CLEAR_PX.mark : 0;
   times.push(Math.max(from, y + (rows === "ticks" && withholds(events[seq]) ? CLEAR_PX.withheld : clear)));
