@@ -43,7 +43,12 @@ function shortVersion(trace, count) {
   const short = shortVersionAt(trace, count);
   if (!short || !canBeDrawn(short, trace.events)) return null;
   const story = readStory(trace);
-  const settings = shortSettings({ trace, story, count }, short, { width: PHONE_PX.width, description }, PHONE_PX.height);
+  const settings = shortSettings(
+    { trace, story, count },
+    short,
+    { width: PHONE_PX.width, description },
+    PHONE_PX.height,
+  );
   const marks = layout(trace, story, settings);
   const places = ({ y0, y1 }) => `${Math.round(y0)} ${Math.round(y1)}`;
   return [
