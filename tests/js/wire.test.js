@@ -24,7 +24,7 @@ function sorted(value) {
 function digestOf(events) {
   const sentences = new Set(["text", "status", "recalls", "waits", "between", "arrow", "views", "marks", "button", "countdown",
     "further_buttons", "ignored", "situation", "survived", "tries", "instance", "note", "moment", "quiet", "loud", "guilt", "unjudged", "untagged",
-    "withheld", "why", "rule", "reason"]);
+    "withheld", "why", "rule", "reason", "instead", "quorum"]);
   const lines = events.map((event) => JSON.stringify(sorted(Object.fromEntries(
     Object.entries(event).filter(([key]) => !sentences.has(key))))));
   return createHash("sha256").update(lines.join("\n")).digest("hex");

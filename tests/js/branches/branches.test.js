@@ -129,7 +129,7 @@ function stage(remembered) {
     return "c7";
   };
   const session = /** @type {any} */ ({
-    trace, ignoresUntil: "", untouched: true, draw: note("draw"), consequence: { abandon: () => undefined, follow: () => undefined }, parts: {
+    trace, written: {}, ignoresUntil: "", untouched: true, draw: note("draw"), consequence: { abandon: () => undefined, follow: () => undefined }, parts: {
       store: { get: () => ({ trace, story, count: 4, missingViews: null, whatif: { other: null } }), set: note("set") },
       memory: { get: () => (remembered ? past : undefined) },
       history: { push: note("push"), write: note("write"), current: () => "", canUndo: () => true,
