@@ -450,7 +450,7 @@ def _lost_by(leader: Server, server: Server, client: Client) -> str | None:
     said = f"{_committed_by(server, lost, client)}, but {leader.title} {leads} it."
     cells = {
         (server.id, at + 1): f"committed {lost} in epoch {epoch}",
-        (leader.id, at + 1): f"{leads} {lost}",
+        (leader.id, at + 1): f"begins epoch {leader.current_epoch} without {lost}",
     }
     if zxid_of(lost) in map(zxid_of, leader.history):  # no change of the leader has lost it
         del cells[leader.id, at + 1]

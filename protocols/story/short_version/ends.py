@@ -141,7 +141,7 @@ def _bug_step(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Lin
     acting = {step: fields for step, fields in compared.items() if fields is not None}
     sides = [step for step in acting if to_harm[step].distance == 0]
     if sides:
-        side = max(sides)
+        side = min(sides)
         earlier = [step for step in acting if _last_until(graph, acting[step], step, side)]
         return [min(earlier, default=side)]
     kinds = {_kind_of_step(graph, step) for step in acting}

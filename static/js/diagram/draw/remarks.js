@@ -1,6 +1,6 @@
 /**
  * Draws what explains a problem: the remarks, a band behind each lie and bug that causes it, and a ring around each
- * side of a conflict that no violation marks.
+ * side of a loss or an inconsistency. A violation has its own marks.
  *
  * @typedef {import("./layers.js").Frame} Frame
  * @typedef {import("../layout/layout-types.js").Marks} Marks
@@ -8,7 +8,6 @@
  * @typedef {import("../../wire.js").ShortVersion} ShortVersion
  */
 
-import { markedCells } from "../../run/marked-cells.js";
 import { reconcile, svg } from "../../ui/svg.js";
 import { SMALLER, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { xAt } from "../layout/lifelines.js";
@@ -90,21 +89,11 @@ function causeBands(marks, short) {
   return bands;
 }
 
-/** Tells whether a violation has a cell at the step's node in its tick. @param {Marks} marks @param {number} seq */
-function markedByViolation({ events }, seq) {
-  const { node, at } = events[seq];
-  for (const [marked, cells] of markedCells(events).added) {
-    if (events[marked].node === node && events[marked].at === at && cells.some(({ broken }) => broken)) return true;
-  }
-  return false;
-}
-
 /** @param {Marks} marks @param {ShortVersion} short */
 function sideRings(marks, short) {
   const { events, lanes, scale, byKey } = marks;
   const rings = [];
   for (const seq of short.sides) {
-    if (markedByViolation(marks, seq)) continue;
     const cell = byKey.get(`cell ${seq}`);
     const x = xAt(lanes, events[seq].node, seq);
     if (x === undefined || !isPlaced(marks, seq)) continue;
@@ -124,8 +113,8 @@ export function drawRemarks({ layers }, marks, short, remarks) {
     height: foot - top,
   }));
   redraw(layers.causes, bands, (band) => svg("rect", { class: "dg-cause-band", ...band }));
-  redraw(layers.sides, short ? sideRings(marks, short) : [], (ring) =>
-    svg("rect", { class: "dg-side-ring", "data-broken": short?.harm[0] === "Broken", rx: DOT_PX + 1, ...ring }),
+  redraw(layers.sides, short && short.harm[0] !== "Broken" ? sideRings(marks, short) : [], (ring) =>
+    svg("rect", { class: "dg-side-ring", rx: DOT_PX + 1, ...ring }),
   );
   redraw(layers.remarks, remarks, (remark) => makeRemark(remark, marks.settings.measure));
 }

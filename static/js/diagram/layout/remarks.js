@@ -28,7 +28,7 @@ const AWAY_PX = 12;
 /** From the height of the step, the best first. */
 const SHIFTS_PX = [0, 16, -16, 24, -24, 32, -32, 44, -44];
 /** From a lie's own label, down and along its arrow. Above that label, the two would be read in the wrong order. */
-const BESIDE_LABEL_PX = { down: [18, 15, 26, 34, -15], along: [0, 24, -24, 56, -56] };
+const BESIDE_LABEL_PX = { down: [20, 26, 34, -15], along: [0, 24, -24, 56, -56] };
 const NAME_LINE_CHARS = 26;
 const COST = {
   perShiftedPx: 2,
@@ -37,6 +37,7 @@ const COST = {
   nameless: 450,
   onLifeline: 110,
   perAlongPx: 0.3,
+  inLine: 60,
   above: 400,
 };
 /** A wait whose step is out of sight has its remark so far above the playhead. */
@@ -149,8 +150,11 @@ function placedAtStep(marks, wanted, ground) {
 
 /** Lists the places beside a label, the best first.
  * @param {import("./visible-labels.js").ShownLabel} shown @param {number} w */
-function placesBeside({ label: { x, y, angle } }, w) {
-  const places = [];
+function placesBeside({ label }, w) {
+  const { x, y, angle } = label;
+  const onward = (boxOf(label).w + w) / 2 + 1;
+  const inLine = box(x + onward * Math.cos(angle), y + onward * Math.sin(angle), w, TEXT_LINE_PX, angle);
+  const places = [{ box: inLine, cost: COST.inLine }];
   for (const down of BESIDE_LABEL_PX.down) {
     for (const along of BESIDE_LABEL_PX.along) {
       const dx = along * Math.cos(angle) - down * Math.sin(angle);
