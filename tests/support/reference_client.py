@@ -12,7 +12,7 @@ from playground.features.stage_socket.session import Session, attempt
 from playground.infrastructure.wire.frames import Down, write
 from protocols import Run, parse
 from protocols.frontends.stage import KeptLinks
-from protocols.run import account_of, with_untagged
+from protocols.run import account_of, count_after_tick, short_version_at, with_untagged
 
 BESIDE = {"text", "status", "waits", "recalls", "between", "why", "rule", "reason", "withheld"}
 BESIDE |= {
@@ -41,7 +41,12 @@ def wire_events(run: Run) -> list[dict[str, Any]]:
 
 def wire_account(run: Run) -> list[dict[str, Any]]:
     """The changes of the account that a client must end up with."""
-    return account_of(run, len(run.events)).part(0, run.events[-1].at, 10**9)["changes"]
+    changes = account_of(run, len(run.events)).part(0, run.events[-1].at, 10**9)["changes"]
+    for change in changes:
+        short = short_version_at(run, count_after_tick(run, change["tick"]))
+        if short and run.events[short.seq].at == change["tick"]:
+            change["short"] = json.loads(json.dumps(short._asdict()))
+    return changes
 
 
 def accounts_of(changes: list[dict[str, Any]]) -> dict[int, tuple[str, list[dict[str, Any]]]]:
