@@ -160,3 +160,17 @@ def test_a_run_that_has_forgotten_its_events_sends_the_same_short_version():
     assert rolling.forgotten > expected.seq
     changes = account_part(rolling, 0, len(rolling.events), 10**6).part["changes"]
     assert [change["short"] for change in changes if "short" in change] == [expected._asdict()]
+
+
+@pytest.mark.parametrize(
+    ("slug", "name", "node", "tick"),
+    [
+        ("two-phase-commit", "tells-first", "c", 2),
+        ("multi-paxos", "skips-holes", "r1", 5),
+        ("mysticeti", "votes-suffice", "a", 5),
+    ],
+)
+def test_the_bug_is_marked_where_it_first_makes_the_state_wrong(slug, name, node, tick):
+    run = annotated(preset_run(slug, name))
+    step = run.events[checked(run).bug]
+    assert (step.node, step.at) == (node, tick)
