@@ -27,7 +27,7 @@ def test_the_editor_gets_the_whole_package_and_the_services_with_its_handlers():
     source, acceptors = first_source("paxos"), "services/paxos_acceptors.py"
     assert (source["main"], source["rule_services"]) == ("library/paxos.py", [acceptors])
     assert source["files"] == package("paxos") | files(
-        acceptors, "library/_shared/invented_values.py"
+        acceptors, "library/_shared/invented_values.py", "library/_shared/subjects.py"
     )
 
 
@@ -52,6 +52,7 @@ def test_a_shared_file_comes_with_the_packages_that_import_it_and_has_an_address
     path = "library/_shared/repeated_updates.py"
     text = (ROOT / "protocols" / path).read_text("utf-8")
     shared = files(path, "library/_shared/lost_updates.py", "library/_shared/invented_updates.py")
+    shared |= files("library/_shared/subjects.py")
     assert first_source("primary-backup")["files"] == package("primary_backup") | shared
     assert Client().get(f"/source/{path}").text == text
     assert text in Client().get("/source/library/primary_backup.py").text
