@@ -79,7 +79,8 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
     expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
     link = shared_link(page)
     own = {f"library/paxos/{path.name}" for path in folder.glob("*.py")}
-    assert set(source_in(link)["files"]) == own | {"library/_shared/invented_values.py"}
+    shared = {"library/_shared/invented_values.py", "library/_shared/subjects.py"}
+    assert set(source_in(link)["files"]) == own | shared
 
     python_profile.close_pages()
     python_profile.clear("local_storage")

@@ -158,13 +158,22 @@ function isCut({ element, block, area }, next, { scroller, isOnPaper }) {
   return hasEllipsis || hidesNext || clips.some((clip) => sticksOut(area, clip.area));
 }
 
+/** The upright box around a slanted tag would reach into a label that runs beside it. */
+function turnedBoxOf(element) {
+  if (!(element instanceof SVGElement)) return boxOf(areaOf(element));
+  const { a, b } = element.getScreenCTM();
+  const { width, height } = element.getBBox();
+  const [{ x, y }, scale] = [middleOf(areaOf(element)), Math.hypot(a, b)];
+  return box(x, y, width * scale, height * scale, Math.atan2(b, a));
+}
+
 /** Whether the opaque tag on which one label stands is painted over the other label. */
 function tagHides({ block, area }, other) {
   const shapes = block instanceof SVGElement ? all(":scope > rect", block.parentElement) : [block];
   return shapes.some((shape) => {
     const tag = areaOf(shape);
-    if (tag.height > TAG_MAX_PX || !contains(tag, middleOf(area)) || shared(boxOf(tag), other.shape) <= 2 * SLACK_PX)
-      return false;
+    if (tag.height > TAG_MAX_PX || !contains(tag, middleOf(area))) return false;
+    if (shared(turnedBoxOf(shape), other.shape) <= 2 * SLACK_PX) return false;
     return isOpaque(shape) && paintedOver(other.element, middleOf(intersection(tag, other.area))) === shape;
   });
 }

@@ -17,6 +17,7 @@ from protocols.frontends.stage import RunStream, StartedRun
 from tests.support.published import SUB_PATH
 
 LONGEST_S = 15
+LONGEST_RUN_S = 60  # the account of a run with many faults needs many replays
 FIRST_PAUSE_MS, PAUSE_MAX_MS = 10, 50
 """between two looks at the page; each look costs CPU time in four processes"""
 
@@ -165,7 +166,9 @@ class Stage:
             is_whole = is_last_frame(self.last())
             return is_whole and shown == str(len(promised(self.text()).events))
 
-        self.until(lambda: self.traces() and is_last_frame(self.last()) and has_arrived())
+        self.until(
+            lambda: self.traces() and is_last_frame(self.last()) and has_arrived(), LONGEST_RUN_S
+        )
         expect(self.page.locator("#why-panel[aria-busy]")).to_have_count(0)
         return self
 
