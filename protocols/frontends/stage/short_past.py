@@ -159,9 +159,7 @@ def _in_force(run: Run, gap: range, drawn: set[int]) -> dict[int, Json]:
     statuses: set[int] = set()  # for the bars on the lifelines of a short version
     acts: dict[Hashable, int] = {}  # events that stay what they are
     values: dict[Hashable, int] = {"first": gap[0], "last": gap[-1]}  # only for what they set
-    periods: dict[
-        Hashable, tuple[object, int, int]
-    ] = {}  # the present one, and the last two starts
+    periods: dict[str | None, tuple[object, int, int]] = {}  # the present one, the last two starts
     for seq, event in enumerate(run.events[gap.start : gap.stop], gap.start):
         _note_act(acts, seq, event)
         for field, _ in event.state:
@@ -203,7 +201,9 @@ def _note_act(acts: dict[Hashable, int], seq: int, event: Event) -> None:
         acts["round", event.node] = seq
 
 
-def _period(key: str, node: str | None, value: Mapping[str, Any] | None) -> tuple[Hashable, object]:
+def _period(
+    key: str, node: str | None, value: Mapping[str, Any] | None
+) -> tuple[str | None, object]:
     """The page shows since when a node has its status, and since when there is a problem."""
     if key == "status":
         return node, value and (value["name"], value["lasts"])
