@@ -6,8 +6,8 @@ import { join, relative, resolve } from "node:path";
 import mdn from "@mdn/browser-compat-data" with { type: "json" };
 import { findAll, generate, parse, walk } from "css-tree";
 import { build, transformSync } from "esbuild";
-import { isCallExpression, isIdentifier, isNewExpression } from "typescript/unstable/ast/is";
-import { API } from "typescript/unstable/sync";
+import { isCallExpression, isIdentifier, isNewExpression } from "typescript/ast/is";
+import { API } from "typescript/sync";
 import { ESBUILD_TARGET, FALLBACK_SHEET, OLDEST, OPTIONAL_IN_SCRIPTS, OPTIONAL_STYLES } from "./oldest-browsers.js";
 
 const ROOT = resolve(process.argv[2] ?? join(import.meta.dirname, ".."));
@@ -90,8 +90,8 @@ function identifiersIn(node, found = []) {
 function scriptProblems() {
   const suspects = suspectNames();
   const typescript = new API({ cwd: ROOT });
-  const [project] = typescript.updateSnapshot({ openProjects: [join(ROOT, "tsconfig.json")] }).getProjects();
-  const problems = project.rootFiles.flatMap((path) => {
+  const [project] = typescript.createSnapshot({ openProjects: [join(ROOT, "tsconfig.json")] }).getProjects();
+  const problems = project.parsedCommandLine.fileNames.flatMap((path) => {
     const script = relative(join(STATIC, "js"), path);
     const source = project.program.getSourceFile(path);
     const optional = OPTIONAL_IN_SCRIPTS[script] ?? [];
