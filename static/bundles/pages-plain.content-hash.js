@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{Sb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{Tb as o}from"./shared-72bdcfc6.content-hash.js";o(document);

@@ -34,6 +34,22 @@ def test_figure_8_goes_on_to_the_next_leader_and_one_undo_returns(stage):
     assert stage.at() == count
 
 
+def test_the_first_click_is_answered_up_to_its_effect_and_loads_no_locale(stage):
+    """Later events and the browser's data for languages would each delay the picture."""
+    traces = []
+    stage.page.add_init_script("Number.prototype.toLocaleString = null")
+    stage.page.on("websocket", lambda socket: socket.on("framereceived", note_trace))
+
+    def note_trace(text):
+        traces.extend([json.loads(text)["trace"]] if '"trace"' in text else [])
+
+    stage.open("/pbft/")
+    crash(stage, "2")
+    events = next(one for one in traces if one.get("until"))["events"]
+    (crashed,) = (one for one in events if one["kind"] == "node-crashed")
+    assert events[-1]["at"] == crashed["at"]
+
+
 def test_the_account_stops_at_the_playhead_and_a_hidden_future_is_not_told(stage):
     page = stage.open(f"/{FIGURE_8}").page
     told, rows = "#next-fault:visible, #scenario-text:visible", "#account-lines [data-changes]"

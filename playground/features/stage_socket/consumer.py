@@ -95,7 +95,8 @@ class RunSocket(SocketConsumer):
         try:
             while (stream := self.session.stream) and not self.gone:
                 if stream.run is None:  # a new revision; an extension keeps its pace
-                    self.pace, is_change = Pace(stream.first), stream.base is not None
+                    self.pace = Pace(stream.first)
+                    is_change = stream.base is not None or stream.effect_at is not None
                 outcome, seconds = await perform(attempt, stream, self.pace.count)
                 self.pace.took(seconds, is_unseen=stream.is_catching_up)
                 frame = self.session.settle(stream, outcome)

@@ -85,11 +85,12 @@ class Revisions:
         The client's playhead stays at `tick`, so the first frame of a live run can end there.
         """
         base, self.held = self.held, None  # unknown until the claim is checked
+        effect_at = None if tick is None else tick + 1
         if not have:
-            self._begin(scenario, None, None, near)
+            self._begin(scenario, None, None, near, effect_at)
         elif base and (shared := self._claims.get(Claim(have, digest))):
             self.held = Held(base.run, *shared)
-            self._begin(scenario, self.held, None, near, None if tick is None else tick + 1)
+            self._begin(scenario, self.held, None, near, effect_at)
         else:
             self._begin(scenario, base, Claim(have, digest), near)
 
@@ -194,7 +195,8 @@ class Revisions:
         self.scenario = scenario
         self.revision += 1
         # The playhead of a live run may be anywhere after the change, and must not jump back.
-        first = KEPT_EVENTS if scenario.live and base else FIRST_EVENTS
+        is_change = base is not None or effect_at is not None
+        first = KEPT_EVENTS if scenario.live and is_change else FIRST_EVENTS
         self.stream = RunStream(
             self.revision, started, base, claim, first, self._simulate, lender=self._lender
         )

@@ -422,7 +422,7 @@ class RunStream:
         known = self.sent if self.opened else self.diff.common
         if self.claim:
             known = len(run.events)
-        if self.state is StreamState.OPENING and self.base and self.effect_at is not None:
+        if self.state is StreamState.OPENING and self.effect_at is not None:
             # The consequences take longer, and follow in the next frame.
             while len(run.events) < known + count and not run.done:
                 if len(run.events) > known and run.events[-1].at >= self.effect_at:

@@ -3,7 +3,7 @@
 // search has come, in words.
 import { allowableFaults } from "../challenges/link.js";
 import { faultsWord, SEARCHED } from "../text/fault-counts.js";
-import { plural } from "../text/format.js";
+import { plural, withCommas } from "../text/format.js";
 import { button, byId, el, fill, inputById, set, setText, show } from "../ui/dom.js";
 
 /** @typedef {import("../types.js").PropertyLine} PropertyLine */
@@ -118,13 +118,10 @@ export function faultChoices(menu, tolerated) {
   }));
 }
 
-/** @param {number} number */
-const counted = (number) => number.toLocaleString("en");
-
 /** How far a search is. @param {Progress} progress */
 export function progressText({ method, walks, states, rate, clean, best }) {
-  const way = method === "exhaustive" ? `${counted(states)} states` : `${counted(walks)} random walks`;
-  const parts = [`${way}, ${counted(rate)} steps a second`];
+  const way = method === "exhaustive" ? `${withCommas(states)} states` : `${withCommas(walks)} random walks`;
+  const parts = [`${way}, ${withCommas(rate)} steps a second`];
   if (clean > 0) parts.push(`nothing with fewer than ${clean === 1 ? "1 fault" : `${clean} faults`}`);
   if (best) parts.push("found a counterexample, now looking for a smaller one");
   return `${parts.join("; ")}.`;

@@ -25,6 +25,7 @@ import { flightsAt } from "./messages.js";
 import { sideBeside } from "./partitions.js";
 import { stateAt } from "../run/messages-and-faults.js";
 import { nodesAt } from "../run/twins.js";
+import { withCommas } from "../text/format.js";
 import { watchPlainClicks } from "../ui/plain-click.js";
 import { elementByKey, setAttributes, write } from "../ui/svg.js";
 
@@ -115,7 +116,7 @@ export function createMap(root, first, callbacks) {
     drawFlights(frame, view, places, flights, chosen);
     drawPlates(frame, places, [...partitions, ...flightLabels(view, places, flights, chosen)]);
     write(frame.more, all.length > FLIGHTS
-      ? `${(all.length - FLIGHTS).toLocaleString("en")} more messages in flight are not drawn`
+      ? `${withCommas(all.length - FLIGHTS)} more messages in flight are not drawn`
       : "");
     move();
     messageControls.draw();

@@ -1,4 +1,5 @@
 // Says how much of a slow run has arrived, and lets the user stop a long one there.
+import { withCommas } from "../text/format.js";
 import { button, byId, el, set, setText } from "../ui/dom.js";
 
 /** A shorter wait needs no words. */
@@ -27,7 +28,7 @@ export function createLoadingNotice(store, cancel) {
     timer ??= setTimeout(() => byId("toasts").append(notice), patience);
     setText(sentence, arrived.canStop ? "Simulating a long run" : "Simulating the run");
     stop.hidden = !arrived.canStop;
-    setText(place, `: tick ${arrived.tick.toLocaleString("en")}`);
+    setText(place, `: tick ${withCommas(arrived.tick)}`);
     set(bar, { value: arrived.share });
   });
 }

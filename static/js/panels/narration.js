@@ -5,6 +5,7 @@ import { exactKind } from "../run/hardware-faults.js";
 import { isSuggestedRun } from "../run/original.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
+import { withCommas } from "../text/format.js";
 import { button, byId, fill, set, setText, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 import { writtenText } from "../ui/written.js";
@@ -165,7 +166,7 @@ function drawLiveStop(state, startNewRun) {
   show(notice, state.pausedIdle || state.full || limit !== undefined);
   const text = state.pausedIdle ? "The run is paused after five minutes without an action. Press Play to continue."
     : limit === "recording" ? "The recording ends here. You can play it again."
-    : limit ? `This run has stopped after ${state.trace.events.length.toLocaleString("en")} events: ${LIMITS.get(limit) ?? limit}. `
+    : limit ? `This run has stopped after ${withCommas(state.trace.events.length)} events: ${LIMITS.get(limit) ?? limit}. `
     : "This run has reached the limit of what a link can hold. ";
   if (notice.hidden || writtenText(notice).startsWith(text)) return;
   fill(notice, text, startNewRun && !state.pausedIdle && !lacks("python") && button({ class: "button button-small" }, startNewRun, "Start a new run"));
@@ -177,7 +178,7 @@ function drawCut({ trace }) {
   const limit = limitOf(trace);
   show(byId("cut"), limit !== undefined);
   if (!limit) return;
-  const length = trace.events.length.toLocaleString("en");
+  const length = withCommas(trace.events.length);
   setText(byId("cut"), `The run was stopped after ${length} events: ${LIMITS.get(limit) ?? `the limit ${limit}`}. You see `
     + `its beginning.${lacks("python") ? "" : " For a complete run, choose fewer nodes or a smaller “Stop at tick” under Parameters."}`);
 }

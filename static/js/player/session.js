@@ -642,7 +642,7 @@ const AGAIN_MS = 1_000;
 /** What to open, and how much of it is here. @param {Session} session @param {string} scenario */
 function opening({ trace, long, wanted, needsPast, parts }, scenario) {
   const near = long.nearIn(scenario);
-  const stays = isLive(trace) && wanted === null && { tick: parts.store.get().tick };
+  const stays = trace.header && !hasEnd(scenario) && wanted === null && { tick: parts.store.get().tick };
   // A digest does not cover what is shown beside the events, and that differs in free play.
   const isUseless = hasEnd(scenario) === isLive(trace) || (needsPast && wholeFrom(trace.events) > 0);
   const held = isUseless ? { have: 0, digest: "" } : { have: trace.events.length, digest: trace.digest };

@@ -1,6 +1,7 @@
 // The share dialog's first tab: the title and the notes, what a chat shows of the link, and the link itself.
 import { request } from "../connection/request.js";
 import { writeNotes } from "../text/link-notes.js";
+import { withCommas } from "../text/format.js";
 import { button, el, fill, set, setText, show } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { reachOf, reachWarning } from "../ui/link-reach.js";
@@ -62,7 +63,7 @@ function chatPreview(shared) {
 function codeNote(shared) {
   return row(
     "The link contains your code",
-    `It has about ${shared.link().length.toLocaleString("en")} characters. If a chat program cuts it, send a saved ` +
+    `It has about ${withCommas(shared.link().length)} characters. If a chat program cuts it, send a saved ` +
       "picture as a file: dropping that file on Parley opens the same code and run.",
   );
 }

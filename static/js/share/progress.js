@@ -1,4 +1,5 @@
 // Shows how far a long export has come, with a button that cancels it.
+import { withCommas } from "../text/format.js";
 import { button, el, set, setText } from "../ui/dom.js";
 
 const SILENT_MS = 1_000;
@@ -26,7 +27,7 @@ export async function withProgress(place, closed, work) {
   /** @param {number} tick @param {number} [last] */
   function onTick(tick, last) {
     set(bar, { max: last ?? null, value: last ? tick : null });
-    setText(words, `Tick ${tick.toLocaleString("en")}${last ? ` of at most ${last.toLocaleString("en")}` : ""}`);
+    setText(words, `Tick ${withCommas(tick)}${last ? ` of at most ${withCommas(last)}` : ""}`);
   }
 
   return new Promise((resolve, reject) => {

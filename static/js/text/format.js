@@ -37,6 +37,10 @@ export function plural(n, one, many = `${one}s`) {
   return `${n} ${n === 1 ? one : many}`;
 }
 
+/** A whole number as in “12,345”. `toLocaleString` does the same, but a page waits about 15 ms for its first call.
+ * @param {number} number */
+export const withCommas = (number) => String(number).replace(/\B(?=(\d{3})+$)/g, ",");
+
 /** Where the playhead is, for the scrubber. @param {Trace} trace @param {number} count */
 export function positionText(trace, count) {
   const { text, at = 0 } = trace.events[count - 1] ?? {};

@@ -5,7 +5,7 @@ import { initialsOf } from "../../../static/js/diagram/draw/lifeline-heads.js";
 import { chipFields, chipOf, chipTexts, chipTitle } from "../../../static/js/node-state/chips.js";
 import {
   fillTemplate, formatValue, labelOf, labelValue, linkValue, messageName, nodeTitle, plural,
-  positionText, shorten,
+  positionText, shorten, withCommas,
 } from "../../../static/js/text/format.js";
 import { load } from "../runs.js";
 import { traceOf } from "../stage.js";
@@ -23,6 +23,10 @@ const description = { roles: [], menu: [], messages: [
 test("values are said as people say them", () => {
   assert.deepEqual([null, true, false, 0, ["0", "2"], [0, 2], [], { a: 1 }].map(labelValue),
     ["none", "yes", "no", "0", "0.2", "[0, 2]", "", "a 1"]);
+});
+
+test("numbers have commas as in English", () => {
+  for (const number of [0, 999, 1000, 12345, 100000, 1234567]) assert.equal(withCommas(number), number.toLocaleString("en"));
 });
 
 test("labels come from the template, else they are the kind", () => {

@@ -33,7 +33,7 @@ import { FORK_PX } from "../layout/twins.js";
 import { visibleMarks } from "../layout/visible.js";
 import { stateAt } from "../../run/messages-and-faults.js";
 import { realNodes } from "../../run/twins.js";
-import { messageName } from "../../text/format.js";
+import { messageName, withCommas } from "../../text/format.js";
 import { html, reconcile, setAttributes, svg, write } from "../../ui/svg.js";
 
 /** Most arrows at the edge of what is drawn have their label within this distance. */
@@ -133,7 +133,7 @@ function paintLanes({ layers, veil }, marks) {
  * @param {Frame} frame @param {Arrow[]} crowd @param {number} beyond */
 function paintCrowd({ layers, more }, crowd, beyond) {
   write(more, beyond > 0
-    ? `${beyond.toLocaleString("en")} more messages here are too dense to draw one by one` : "");
+    ? `${withCommas(beyond)} more messages here are too dense to draw one by one` : "");
   const d = crowd.map(({ way }) => `M${way.x0} ${way.y0}L${way.x1} ${way.y1}`).join("");
   reconcile(layers.crowd, d ? [d] : [], () => "crowd", () => svg("path", { class: "dg-crowd" }),
     (path) => setAttributes(path, { d }));

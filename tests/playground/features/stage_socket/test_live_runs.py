@@ -159,6 +159,16 @@ def test_the_first_frame_after_undo_ends_just_after_the_playhead() -> None:
     assert_has_the_run(talk.finish())
 
 
+@pytest.mark.parametrize("tick", [3, 40])
+def test_the_first_frame_of_a_continued_scenario_ends_with_the_action(tick: int) -> None:
+    talk = Conversation()
+    traces(talk, open={"scenario": "raft/?n=5&seed=1&until=50"})
+    talk.say(open={"scenario": f"{RAFT}&until=80&do=crash:s4@{tick + 1}", "tick": tick})
+    talk.pump(talk.session.stream.first)
+    assert talk.page.events[-1]["at"] == tick + 1
+    assert_has_the_run(talk.finish())
+
+
 @pytest.mark.parametrize("unread_turns", [0, 1, 9])
 def test_a_second_undo_before_the_answer_to_the_first_keeps_the_past(unread_turns: int) -> None:
     first = f"{RAFT}&until=60&do=crash:s1@20"
