@@ -168,7 +168,7 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "kafka/free-play/f84c88df/some-faults",
         ],
     },
-    UNRELEASED: {
+    "1.2.0": {
         "The retry timer of Multi-Paxos belongs to the oldest open slot.": [
             "34e0d545:services/paxos_ballots.py",
             "multi-paxos/free-play/1.1.0/every-fault",
@@ -216,4 +216,5 @@ CORRECTED: dict[str, dict[str, list[str]]] = {
             "raft-membership/preset/retry-after-snapshot/random-network",
         ],
     },
+    UNRELEASED: {},
 }

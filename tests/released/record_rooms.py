@@ -22,7 +22,7 @@ from websockets.asyncio.client import ClientConnection
 
 from tests.released.keeping import HERE, Entries, save
 from tests.support.rooms.room_client import Person, ask, gathered, ids, new_room, people, upload
-from tests.support.serving import Site, migrate
+from tests.support.serving import Site, migrate, static_root
 
 GENERALS: Final = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 BRANCH: Final = "bully/?n=4&do=crash:4@3&do=request:1:elect@4"
@@ -180,7 +180,7 @@ async def handed_over(url: str) -> dict[str, Any]:
     async with people(group.host, *group.students):
         heir = group.students[0]
         await group.do(handover=heir.welcome["seat"])
-        await group.do(heir, playhead={"count": 3})
+        await group.do(heir, playhead={"count": 3, "whole": True})
         return await group.told(url)
 
 
@@ -238,8 +238,9 @@ def main() -> None:
     with TemporaryDirectory() as temporary:
         folder = Path(temporary)
         url = f"sqlite:///{folder / 'rooms.sqlite3'}"
-        migrate(folder, root, DATABASE_URL=url)
-        site = Site(folder, folder / "log", root, DATABASE_URL=url)
+        statics = static_root(folder / "static", root)
+        migrate(statics, root, DATABASE_URL=url)
+        site = Site(statics, folder / "log", root, DATABASE_URL=url)
         try:
             entries = asyncio.run(rooms(site.url))
         finally:
