@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from tests.support.local_servers import PostgresServer, RedisServer
-from tests.support.serving import Site, migrate
+from tests.support.serving import Site, migrate, once, static_root
 
 
 class School(NamedTuple):
@@ -85,8 +85,7 @@ def several_workers(number: int = 2, **more: str) -> Iterator[School]:
 
 
 def _worker(stack: ExitStack, folder: Path, place: int, **about: str) -> Site:
-    statics = folder / "static"  # no page is asked for: none need be collected
-    statics.mkdir(exist_ok=True)
+    statics = once(folder / "static", static_root)
     site = Site(statics, folder / f"worker{place}.log", **about)
     stack.callback(site.stop)
     return site
