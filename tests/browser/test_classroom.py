@@ -115,7 +115,7 @@ def test_lock_together_remove_and_the_end(lesson: Class, watch: Watch):
     expect(desk.locator("#room-people li")).to_have_count(2)
     host.page.keyboard.press("Enter")
     confirm(host.page, "Remove ")
-    expect(words(first)).to_contain_text("took you out")
+    expect(words(first)).to_contain_text("removed you from this class")
     expect(desk.get_by_role("heading", name="Who has joined")).to_be_focused()
     first.page.reload()
     expect(words(first)).to_contain_text("removed")

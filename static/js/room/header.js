@@ -25,7 +25,8 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {() => void} takeBack
  */
 
-const REMOVED = "The teacher took you out of this class.";
+/** The server says the same if the page misses the close code and connects again. */
+const REMOVED = "The teacher removed you from this class.";
 const GONE = "This class is over.";
 const STAYS = "The run stays here for you to play with.";
 /** A shorter check of the connection changes no text, so a screen reader says nothing. */

@@ -33,7 +33,7 @@ class Full(errors.Refused):
     code: ClassVar[str] = "Full"
 
 
-REMOVED: Final = NotAllowed("This seat was removed from the class.")
+REMOVED: Final = NotAllowed("The teacher removed you from this class.")
 
 
 def no_room() -> NoRoom:
