@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
-from protocols import describe
+from protocols import describe, preset
 from tests.support.browser.live import tick
 from tests.support.browser.saved_pages import offline_page, page_of
 from tests.support.browser.share import open_share
@@ -129,6 +129,17 @@ def test_a_long_group_keeps_its_first_fault_in_sight(person):
     faults = "do=cut:0,1,2,3/4@24&do=twin:2:0,1/3,4@37&do=request:0:write@46"
     run = "gossip/?n=5&mode=anti-entropy&schedule=optimal&bound=1&endless=1&live=1&until=56"
     expect(Stage(page).open(f"/{run}&{faults}#e=9999").rows().first).to_be_in_viewport(ratio=0.99)
+
+
+def test_a_fault_that_is_no_cause_gives_way_to_the_causes(person):
+    page = person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
+    Stage(page).open(f"/{preset('raft', 'figure-8-broken').text}")
+    causes = page.locator(".account-line[data-needed]")
+    expect(causes).to_have_count(3)
+    for cause in causes.all():
+        expect(cause).to_be_in_viewport(ratio=0.9)
+    page.locator("#account-more").click()
+    expect(page.locator('.account-line[data-newest="row"]')).to_be_visible()
 
 
 def test_a_phone_shows_the_newest_row_with_its_repair(person):

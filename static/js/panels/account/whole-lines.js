@@ -1,6 +1,6 @@
 // Fits the account into the side panel. If it is too long, it leaves out the details of older faults, then the detail
 // and the first reactions of the newest one, and scrolls by whole lines. To keep a cause in sight, it also takes the
-// room that the state view does not use, and leaves out later faults. “More” gives it all room of the state view.
+// room that the state view does not use, and leaves out other faults. “More” gives it all room of the state view.
 import { frameAfter } from "../../player/playback.js";
 import { byId, set, setText, show } from "../../ui/dom.js";
 
@@ -14,6 +14,8 @@ const DISPENSABLE = [
   '[data-sort="outcome"]:has(~ .account-line)',
   "[data-over]:has(~ .account-line)",
   '[data-needed] ~ [data-sort="fault"]:not([data-needed], [data-newest="row"])',
+  // The newest fault stays if it came after the problem, because the user may just have added it.
+  '[data-needed] ~ [data-newest="row"]:not([data-needed]):has(~ [data-sort="violation"], ~ [data-sort="problem"])',
   // If not even the causes fit, the first one stays, because a deliberate bug is always the first.
   '[data-needed] ~ [data-sort="fault"][data-needed]:not([data-newest="row"])',
 ];
@@ -46,12 +48,15 @@ export function scrollByWholeLines(list) {
     );
     let saved = 0;
     const below = parts.filter((part) => (part.closest("li")?.offsetTop ?? 0) >= first.offsetTop);
-    const needed = below.filter(({ offsetHeight }) => {
-      const isNeeded = saved < excess;
-      saved += offsetHeight;
-      return isNeeded;
-    });
-    for (const part of needed) set(part, { "data-left-out": true });
+    /** @type {HTMLElement[]} */
+    const chosen = [];
+    for (const part of below) {
+      if (saved >= excess) break;
+      const detail = chosen.find((one) => part.contains(one));
+      saved += part.offsetHeight - (detail?.offsetHeight ?? 0);
+      chosen.push(part);
+    }
+    for (const part of chosen) set(part, { "data-left-out": true });
   }
 
   function showNewest() {
