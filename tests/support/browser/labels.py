@@ -4,6 +4,7 @@ The diagram draws the runs in an empty page, where Chromium measures its texts.
 """
 
 import json
+import re
 from pathlib import Path
 
 from playwright.sync_api import Page, Route
@@ -18,16 +19,7 @@ from tests.support.serving import ROOT
 LAPTOP_PX, PHONE_PX = 1046, 390
 JUDGE = """async ([runs, ...more]) =>
     (await import("/js-as-it-is/geometry.js")).judge(JSON.parse(runs), ...more)"""
-# A constructed style sheet ignores @import, so this also names what diagram.css imports.
-STYLES = (
-    "tokens",
-    "base",
-    "diagram-heads",
-    "diagram-walls",
-    "diagram-twins",
-    "diagram",
-    "diagram-playhead",
-)
+STYLES = ("tokens.css", "base.css", "diagram.css", "diagram-playhead.css")
 STEP_TICKS = 16  # between two actions in free play
 # Of the labels of a run that is no thicket. Seven lifelines on a phone leave no room for half.
 LEAST_SHOWN = {LAPTOP_PX: 0.5, PHONE_PX: 0.4}
@@ -51,6 +43,12 @@ def can_judge(page: Page) -> Page:
     return page
 
 
+def with_imports(name: str) -> str:
+    """Reads a style sheet with those that it imports, which a constructed one would ignore."""
+    text = (ROOT / "static/css" / name).read_text("utf-8")
+    return re.sub(r'@import "\./(.+)";', lambda found: with_imports(found[1]), text)
+
+
 def free_plays(slug: str) -> dict[str, str]:
     """The links of free play after a request, and after each fault of “Try this”."""
     player = Player(slug).wait(STEP_TICKS)
@@ -72,7 +70,7 @@ def judged(page: Page, slug: str, published: Path) -> list[str]:
     frames = dict(zip(presets, recorded_frames(published, slug, presets.values()), strict=True))
     frames |= {name: frame_of(link) for name, link in free_plays(slug).items()}
     runs = [{"name": name, "description": about, "frame": one} for name, one in frames.items()]
-    styles = "".join((ROOT / f"static/css/{name}.css").read_text("utf-8") for name in STYLES)
+    styles = "".join(map(with_imports, STYLES))
     widths = [LAPTOP_PX, PHONE_PX]
     complaints = []
     # As one text: value by value they would take longer to get there than to be judged.
