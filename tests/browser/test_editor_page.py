@@ -282,6 +282,8 @@ def test_only_shapes_and_texts_of_a_picture_are_kept(page, watch):
 def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
     for slug in protocols.catalogue():
         page = opened(python_page, f"/{slug}/edit/")
+        # Until the account has come, the card may offer what then becomes the way out.
+        expect(page.locator("#account-lines")).not_to_have_attribute("aria-busy", "true")
         page.locator("#suggested-change:visible, #way-out:visible").first.click()
         expect(page.locator("#scenario-back")).to_be_visible()
 

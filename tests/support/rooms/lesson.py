@@ -11,7 +11,15 @@ from contextlib import asynccontextmanager
 from typing import NamedTuple
 
 from playground.features.rooms.model.state import RoomState
-from tests.support.rooms.room_client import Person, digest, gathered, ids, new_room, text_of
+from tests.support.rooms.room_client import (
+    PATIENCE_S,
+    Person,
+    digest,
+    gathered,
+    ids,
+    new_room,
+    text_of,
+)
 from tests.support.rooms.stored_log import log_of
 
 AGAIN_EVERY = 5  # changes
@@ -72,7 +80,8 @@ async def going_on(host: Person, said: list[Said], pause: float = 0.05) -> Async
         yield
     finally:
         over.set()
-        await scrubbing
+        # A host whose connection has failed for good would wait for its answer for ever.
+        await asyncio.wait_for(scrubbing, PATIENCE_S)
 
 
 async def all_at(revision: int, everybody: Iterable[Person], seconds: float = 20) -> None:
