@@ -28,6 +28,10 @@ class Teacher:
         page.goto("/")
         page.locator(f'.families a[href^="/{slug}/"]').first.click()
         self.clicks = 1
+        if slug == "gossip":  # its card opens the telephone puzzle
+            page.locator("#scenario-open").click()
+            self.press(page.locator("#free-play"))
+            self.clicks += 1
         expect(page.locator("#place")).not_to_have_text("Tick 0")
 
     def press(self, button: Locator) -> None:

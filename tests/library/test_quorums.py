@@ -49,7 +49,9 @@ MUST_DECLARE = {
     "viewstamped-replication",
     "zab",
 }
-COUNTS_INDIRECTLY: dict[str, str] = {}
+COUNTS_INDIRECTLY = {
+    "mysticeti": "A validator fetches a missing block from others than its author."
+}
 """For each protocol that may count a node from which it has received no message, the reason."""
 RANDOM_RUNS = 3
 RANDOM_EVENTS_MAX = 300

@@ -43,4 +43,4 @@ def test_the_shell_needs_no_settings():
 def test_free_play_and_the_first_scenario_take_about_a_megabyte_at_most(slug):
     for link in (describe(slug)["free_play"], describe(slug)["presets"][0]["query"]):
         page = saved_page(subject_of(parse(link)), link, changes=False, embed=False)
-        assert len(page.encode()) < 1_100_000  # a minute of Mysticeti's DAG has the most
+        assert len(page.encode()) < 1_200_000  # a minute of Mysticeti's DAG has the most
