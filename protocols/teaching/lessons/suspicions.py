@@ -29,7 +29,7 @@ LEFT_MARKS: Final = {
     r"(?<![\w#/])(?:\\?#){2}|^ *\\?#(?!#)": (
         "Students see this # as text. To start a step, begin the line with ## and a space."
     ),
-    r"[.?!)] \\?> ?[^\W\d]|^ *[-*+] +>": (
+    r"[.?!)\]] \\?> ?[^\W\d]|^ *[-*+] +>": (
         "Students may see this hint or reply too early. Start its own line with >."
     ),
     r"</?(?:details|summary)\b|\|\|\S[^|]*\|\|": (
