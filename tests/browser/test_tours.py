@@ -33,6 +33,7 @@ EACH_CONTROL = (
 CONTROLS = (
     ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
     ":not(.skip, .visually-hidden)"  # these appear only with the keyboard's focus
+    ":not(.node-switch)"  # a head counts once, also where a task needs its switch Traitor
 )
 CONTROLS_MAX = 15
 RECORD_ANNOUNCED = """() => {

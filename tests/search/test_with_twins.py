@@ -95,8 +95,7 @@ def test_a_late_twin_does_harm_without_a_change_of_the_past(n, sides):
     ("name", "node", "sides", "change"),
     [
         ("paxos", "a2", "p1,p2/a1,a3", "a traitor from tick"),
-        # A further transaction gives the twin another chance.
-        pytest.param("two-phase-commit", "c", "p1/p2", "The search added", marks=pytest.mark.soak),
+        pytest.param("two-phase-commit", "c", "p1/p2", "which nodes talk", marks=pytest.mark.soak),
     ],
 )
 def test_the_search_says_what_it_changed_for_a_twin_that_came_too_late(name, node, sides, change):

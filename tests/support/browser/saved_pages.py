@@ -25,6 +25,8 @@ NEXT_CONTROL = """(pressed) => {
         if (pressed.includes(kindOf(one)) || one.matches(isOn)) continue;
         if (!one.checkVisibility({visibilityProperty: true}) || one.matches(".dg-arrow")) continue;
         if (one.matches(".sv-ring")) continue; // no event has written an empty cell
+        const tick = place.textContent.match(/\\d+/)?.[0];
+        if (one.title === `Go to tick ${tick}`) continue; // the playhead may be there already
         if (one.dataset.key === "led" && causality.ariaPressed === "true") continue;
         if (one.matches("form[method=dialog] > button") && within.querySelector("input")
             && !pressed.includes("remote")) continue;
