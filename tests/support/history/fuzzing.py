@@ -14,6 +14,7 @@ from time import monotonic
 from protocols.tools.history import limits
 from protocols.tools.history.answer import answer
 from protocols.tools.history.examples import EXAMPLES
+from protocols.tools.history.jepsen import is_event
 from protocols.tools.history.notation import read_history
 from tests.support.history.brute_force import random_history
 
@@ -88,9 +89,13 @@ def attempt(text):
     # The page rewrites the text in this notation after a change in the drawing.
     history = read_history(text)
     if len(rewritten := as_text(history)) <= limits.TEXT_MAX_CHARACTERS:
-        assert list(map(str, read_history(rewritten).operations)) == list(
-            map(str, history.operations)
+        before, after = (
+            list(map(str, one.operations)) for one in (history, read_history(rewritten))
         )
+        if any(map(is_event, text.splitlines())):
+            # Only in Jepsen's format does a 0 that nobody writes differ from the initial nil.
+            before, after = ([one.replace("nil", "0") for one in each] for each in (before, after))
+        assert after == before
 
 
 def fuzz(seconds, seed):
