@@ -37,5 +37,6 @@ def test_a_missing_and_an_unknown_file_are_found(copy: Path):
 
 def test_another_version_than_asked_is_found(tmp_path: Path):
     asked = (vendor.ROOT / "vendor.toml").read_text("utf-8")
-    (tmp_path / "vendor.toml").write_text(asked.replace('"4.0.1"', '"4.0.2"'), "utf-8")
+    changed = asked.replace('\nversion = "', '\nversion = "1', 1)
+    (tmp_path / "vendor.toml").write_text(changed, "utf-8")
     assert len(vendor.check(root=tmp_path)) == 2
