@@ -13,6 +13,7 @@ from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
 
+from protocols.kernel.authoring.preset import Caption
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.common.limits import snapshots_max, ticks_max
 from protocols.kernel.execution.state_machine import StateMachine
@@ -21,6 +22,8 @@ from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end, honest_name
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
+from protocols.story.captions.declared import captions_of, describes
+from protocols.story.captions.steps import CaptionStep, count_of, step_of, within_run
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.annotations import Annotations
 from protocols.story.readers.journal import Shown
@@ -344,6 +347,31 @@ def short_version_of(run: Run, began: Shown) -> ShortVersion:
         window = run._window(onset.first_event, onset.seq + 1)
         known[key] = short_version(run.scenario, window, onset)
     return known[key]
+
+
+def caption_steps(run: Run, ticks: range | None = None) -> list[CaptionStep]:
+    """Gives the steps in which its author explains the run, or those that end in these ticks.
+
+    Only an unchanged preset has any. The run must have all events of the ticks.
+    """
+    captions, known = _fitting_captions(run), run._account.caption_steps
+    places = [at for at, caption in enumerate(captions) if ticks is None or caption.tick in ticks]
+    for place in places:
+        if place not in known:
+            count = count_of(captions, place, run.events)
+            short = short_version_at(run, count) if place == len(captions) - 1 else None
+            known[place], _ = step_of(captions, place, run._window(0, count), run.views_at, short)
+    return [known[place] for place in places]
+
+
+def _fitting_captions(run: Run) -> tuple[Caption, ...]:
+    if run._account.captions is None:
+        if captions := captions_of(run.scenario):
+            whole = run if run.done else Run(run.scenario, run.machine).finish()
+            is_theirs = describes(captions, whole.digest())
+            captions = within_run(captions, whole.events)[0] if is_theirs else ()
+        run._account.captions = captions
+    return run._account.captions
 
 
 def report_without_premises(run: Run) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from protocols.kernel.authoring.node import Explanation, Node, Reason, buffered,
 from protocols.kernel.authoring.node_status import Lasting, Quorum, Status, Waits
 from protocols.kernel.authoring.parameter import choice, decimal, param, switch
 from protocols.kernel.authoring.period import Period
-from protocols.kernel.authoring.preset import Accident, Action, Preset
+from protocols.kernel.authoring.preset import Accident, Action, Caption, Preset
 from protocols.kernel.authoring.property import View, Violation, liveness, safety, witness
 from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.recorder import Recorder
@@ -57,6 +57,7 @@ __all__ = [
     "Action",
     "Arrow",
     "Budget",
+    "Caption",
     "Cell",
     "CellState",
     "Challenge",

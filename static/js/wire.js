@@ -361,10 +361,34 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The step `number` of the `total` in which a scenario's author explains its run.
+ *
+ * It shows the ticks from `start` to `tick`, with the playhead at `count`. `events` are those to
+ * draw, with the send and the end of each message. `others` are the sends of the messages that the
+ * author has left out, without heartbeats. The steps in `quorums` get the label of their quorum.
+ * `view` is the id of the state view, or empty for the page's own choice, and `cells` are the keys
+ * of its groups to ring. The last step shows the whole story.
+ *
+ * @typedef {object} CaptionStep
+ * @property {number} number
+ * @property {number} total
+ * @property {string} text
+ * @property {number} start
+ * @property {number} tick
+ * @property {number} count
+ * @property {number[]} events
+ * @property {number[]} others
+ * @property {number[]} quorums
+ * @property {string} view
+ * @property {string[]} cells
+ */
+
+/**
  * The account from this tick on: the first `keep` lines of the one before, and then `lines`.
  *
  * Each of the `causes` holds until a later change has another one with the same `asked`.
  * `short` comes in the tick in which a harm begins, and holds while that harm is shown.
+ * `captions` are the steps that end with this tick; only an unchanged preset has them.
  *
  * @typedef {object} AccountChange
  * @property {number} tick
@@ -373,6 +397,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {AccountLine[]} lines
  * @property {Causes[]} causes
  * @property {ShortVersion} [short]
+ * @property {CaptionStep[]} [captions]
  */
 
 /**
@@ -1014,7 +1039,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `action` does it.
  *
  * `beside` names the preset to compare it with; empty where there is none. It opens at the end of
- * tick `at`; 0 leaves that to the page.
+ * tick `at`; 0 leaves that to the page. Its captions come with its account.
  *
  * @typedef {object} Preset
  * @property {string} name
@@ -1028,6 +1053,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string} query
  * @property {any[]} do
  * @property {Record<string, any>} parameters
+ * @property {boolean} [has_captions]
  */
 
 /**

@@ -24,6 +24,7 @@ STORY = (
     "protocols.story.words",
     "protocols.story.replay",
     "protocols.story.short_version",
+    "protocols.story.captions",
     "protocols.story.report",
 )
 SEARCH = (*SIMULATION, "protocols.search.counterexample")
@@ -60,6 +61,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.story.readers": (*FACTS, *VIEWS, "protocols.story.words"),
     "protocols.story.replay": READERS,
     "protocols.story.short_version": READERS,
+    "protocols.story.captions": (*READERS, "protocols.story.short_version"),
     "protocols.story.report": STORY[:-1],
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,
@@ -69,7 +71,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.search": (*SEARCH, *METHODS),
     "protocols.kernel.declaration_checks": (*AUTHORING, "protocols.kernel.scenario"),
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
-    "protocols.own_file.lint": (*SEARCH, *READERS),
+    "protocols.own_file.lint": (*SEARCH, *STORY[:-1]),
     "protocols.run": STORY,
     "protocols.measures": (*SIMULATION, "protocols.run"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use

@@ -189,7 +189,7 @@ class Preset(TypedDict):
     `action` does it.
 
     `beside` names the preset to compare it with; empty where there is none. It opens at the end of
-    tick `at`; 0 leaves that to the page.
+    tick `at`; 0 leaves that to the page. Its captions come with its account.
     """
 
     name: str
@@ -203,6 +203,7 @@ class Preset(TypedDict):
     query: str
     do: list[Value]
     parameters: dict[str, Value]
+    has_captions: NotRequired[bool]
 
 
 class Challenge(TypedDict):

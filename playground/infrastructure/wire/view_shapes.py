@@ -295,11 +295,35 @@ class ShortVersion(TypedDict):
     quorums: list[int]
 
 
+class CaptionStep(TypedDict):
+    """The step `number` of the `total` in which a scenario's author explains its run.
+
+    It shows the ticks from `start` to `tick`, with the playhead at `count`. `events` are those to
+    draw, with the send and the end of each message. `others` are the sends of the messages that the
+    author has left out, without heartbeats. The steps in `quorums` get the label of their quorum.
+    `view` is the id of the state view, or empty for the page's own choice, and `cells` are the keys
+    of its groups to ring. The last step shows the whole story.
+    """
+
+    number: int
+    total: int
+    text: str
+    start: int
+    tick: int
+    count: int
+    events: list[int]
+    others: list[int]
+    quorums: list[int]
+    view: str
+    cells: list[str]
+
+
 class AccountChange(TypedDict):
     """The account from this tick on: the first `keep` lines of the one before, and then `lines`.
 
     Each of the `causes` holds until a later change has another one with the same `asked`.
     `short` comes in the tick in which a harm begins, and holds while that harm is shown.
+    `captions` are the steps that end with this tick; only an unchanged preset has them.
     """
 
     tick: int
@@ -308,6 +332,7 @@ class AccountChange(TypedDict):
     lines: list[AccountLine]
     causes: list[Causes]
     short: NotRequired[ShortVersion]
+    captions: NotRequired[list[CaptionStep]]
 
 
 class AccountPart(TypedDict):

@@ -28,10 +28,12 @@ from protocols.run import (
     Run,
     account_of,
     annotations_of,
+    caption_steps,
     count_after_tick,
     omit_layouts,
     short_version_of,
 )
+from protocols.story.captions.declared import captions_of
 from protocols.story.report.account import is_full, line_json
 from protocols.story.report.protocol_json import header
 
@@ -126,12 +128,19 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
     last -= not is_whole
     if last < explained:
         return AccountProgress(None, explained, explaining=False)
+    if not max_events and captions_of(run.scenario):  # they must not delay the first diagram
+        return AccountProgress(None, explained, explaining=True)
     account = account_of(run, sent)
     part = account.part(explained, last, max_events)
     for change in part["changes"]:
         began = account.harm_began(change["tick"]) if change["causes"] else None
         if began and began.at == change["tick"]:
             change["short"] = short_version_of(run, began)._asdict()
+    by_tick = {change["tick"]: change for change in part["changes"]}
+    for step in caption_steps(run, range(explained, part["last"] + 1)):
+        change = by_tick.setdefault(step.tick, account.unchanged_at(step.tick))
+        change.setdefault("captions", []).append(step._asdict())
+    part["changes"] = [by_tick[tick] for tick in sorted(by_tick)]
     return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
 
 

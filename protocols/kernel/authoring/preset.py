@@ -1,4 +1,4 @@
-"""The scenarios that a protocol offers: presets, their suggested changes, and accidents."""
+"""The scenarios that a protocol offers: presets, their changes and captions, and accidents."""
 
 from __future__ import annotations
 
@@ -29,6 +29,29 @@ class Action(NamedTuple):
     leads_to: tuple[str, ...]
 
 
+class Caption(NamedTuple):
+    """One step of a scenario's explanation: a `text` of about 40 words at most, up to a `tick`.
+
+    The step draws the ticks from `start`; by default those after the step before. The last caption
+    draws the whole story, below which the page shows the verdict, so its text states the lesson.
+
+    `messages` names the messages to draw, separated by spaces; the others are faint or left out.
+    Each is a pattern of `sender~receiver.Kind` with `*` and `[…]`, such as `s[12]~*.Vote`. With the
+    ticks of the send, as in `*.Ping@4` or `*.Ping@4-6`, it also draws heartbeats, earlier messages
+    and those still in flight.
+
+    `view` is the name of the state view to show, or `name:node` for a view of one node. `cells` has
+    one pattern of `row/column`, or several, for the cells to ring in it: `"s1/2"`.
+    """
+
+    tick: int
+    text: str
+    start: int | None = None
+    view: str = ""
+    messages: str | tuple[str, ...] = ""
+    cells: str | tuple[str, ...] = ()
+
+
 class Preset(NamedTuple):
     """A scenario to open. `query` is a link's query; the result of the run is not written here.
 
@@ -37,7 +60,8 @@ class Preset(NamedTuple):
     with: the page shows that run as the original, and which nodes cannot distinguish the two. `at`
     is the tick at whose end the preset opens; without it, the page opens at the first violation or
     at the end of the run. `group` is needed only where the faults in the query do not tell whether
-    the run is "normal", has "tolerated" faults, or is "beyond" the protocol's limits.
+    the run is "normal", has "tolerated" faults, or is "beyond" the protocol's limits. `captions`
+    explain the run step by step.
     """
 
     name: str
@@ -49,6 +73,7 @@ class Preset(NamedTuple):
     at: int = 0
     action: Action | None = None
     group: Group | None = None
+    captions: tuple[Caption, ...] = ()
 
     def changed_query(self) -> str:
         """The query of the run that the suggested change leads to; without one, its own."""

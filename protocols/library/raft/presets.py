@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # Figure 8 (a) to (c): S1 leads term 2 and copies 2b to S2. S5 leads term 3 and copies 3c to
 # nobody. S1 leads term 4 and copies 2b to S3.
 FIGURE_8 = (
@@ -139,6 +141,7 @@ PRESETS = (
         "Fix the bug: S5 still overwrites command b, but S1 has never committed command b.",
         action=Action("Fix the bug", f"{FIGURE_8}{LOST}&do=request:s5:submit:command=d@62",
             ("leader_completeness=holds", "state_machine_safety=holds", "s2.log~3c")),
+        captions=captions.FIGURE_8_BROKEN,
     ),
     Preset(
         "figure-8-kept", "Figure 8: a new entry commits the old one",

@@ -11,6 +11,7 @@ from typing import Final
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.unused_declarations import unused_declarations
 from protocols.kernel.common.errors import ProtocolWarning
+from protocols.own_file.lint.captions import wrong_captions
 from protocols.own_file.lint.declarations import initialisers, special_dicts, undefined_annotations
 from protocols.own_file.lint.hidden_views import hidden_views
 from protocols.own_file.lint.link_names import coin_names, link_names
@@ -35,6 +36,7 @@ def warnings_for(
         special_dicts(program), initialisers(program), undefined_annotations(program),
         coin_names(program), *map(link_names, protocols), *map(missing_from_faults, protocols),
         unused_declarations(protocols) if protocols else (), *map(hidden_views, protocols),
+        *map(wrong_captions, protocols),
     )  # fmt: skip
     found: set[ProtocolWarning] = set()
     for check in checks:

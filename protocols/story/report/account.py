@@ -15,8 +15,10 @@ from math import inf
 from operator import eq
 from typing import Any, Final, NamedTuple
 
+from protocols.kernel.authoring.preset import Caption
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.simulation.live_run import LiveRun
+from protocols.story.captions.steps import CaptionStep
 from protocols.story.facts.account import BLOCKED, Account, Finding, Group
 from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import RunFault, Setting, incidents, link_parts, settings, started
@@ -67,6 +69,8 @@ class RunAccount:
         self._changes: list[Told] = [NOTHING]
         self.told_until = -1
         self.short_versions: dict[tuple[int, int], ShortVersion] = {}  # by their tick and event
+        self.captions: tuple[Caption, ...] | None = None  # those that fit the run, once known
+        self.caption_steps: dict[int, CaptionStep] = {}  # by the place of their caption
 
     def adopt(self, other: RunAccount, tick: int) -> None:
         """Takes over what a run knows that has the same interventions before that tick."""
@@ -144,6 +148,11 @@ class RunAccount:
                 break
             changes.append(_difference(self._changes[place - 1], self._changes[place]))
         return {"first": first, "last": last, "changes": changes}
+
+    def unchanged_at(self, tick: int) -> Json:
+        """Gives a change that repeats the account, for a tick of a part that has none."""
+        told = self._changes[bisect_right(self._changes, tick, key=_tick) - 1]
+        return _difference(told, told._replace(tick=tick, causes=[]))
 
     def _is_empty(self) -> bool:
         world = self._live.world

@@ -29,6 +29,7 @@ from protocols.kernel.scenario.intervention import kind_of
 from protocols.kernel.scenario.link_parser import Find, parse_scenario
 from protocols.kernel.scenario.scenario import Scenario, lifelines
 from protocols.kernel.scenario.validation import choices
+from protocols.story.captions.declared import captions_of
 from protocols.story.facts.free_play import (
     default_strategy,
     first_scenario,
@@ -260,6 +261,7 @@ def _preset(protocol: type[Protocol], one: Preset, find: Find) -> dict[str, Any]
         "query": scenario.text,
         "do": [str(intervention) for intervention in scenario.do],
         "parameters": scenario.values,
+        **({"has_captions": True} if captions_of(scenario) else {}),
     }
 
 

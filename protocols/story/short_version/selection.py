@@ -200,7 +200,7 @@ def _shown_with(graph: Dependencies, seq: int, *, is_needed: bool) -> Iterator[i
         shown = list(_message_and_questions(graph, seq))
         if is_needed or (has_ended and not any(map(graph.answers_before_window, shown))):
             yield from shown
-    elif is_needed or seq not in graph.steps or _has_words(graph, seq):
+    elif is_needed or seq not in graph.steps or has_words(graph, seq):
         yield seq
 
 
@@ -211,12 +211,22 @@ def _message_and_questions(graph: Dependencies, answer: int) -> Iterator[int]:
         if message in graph.end:
             yield graph.end[message]
         step = graph.sending_step.get(message)
-        if step is not None and _has_words(graph, step):
+        if step is not None and has_words(graph, step):
             yield step
         message = graph.question_of(message)
 
 
-def _has_words(graph: Dependencies, step: int) -> bool:
+def has_words(graph: Dependencies, step: int) -> bool:
+    """Tells whether the diagram draws a symbol or a label at the step."""
     kind, note = graph.events[step].kind, graph.window.beside(step).get("note")
     has_symbol = kind in ("request-made", "timer-fired", "node-recovered") and note != ""
     return has_symbol or step in graph.labelled
+
+
+def round_starts(graph: Dependencies, kept: set[int]) -> set[int]:
+    """Finds the first event of each round that begins in a shown tick, for the round's title."""
+    ticks, starts = {graph.events[seq].at for seq in kept}, dict[int, int]()
+    for step in graph.steps:
+        if graph.events[step].kind == "round-started" and graph.events[step].at in ticks:
+            starts.setdefault(graph.events[step].at, step)
+    return set(starts.values())

@@ -14,7 +14,7 @@ from protocols.story.readers.muted import muted
 from protocols.story.readers.situation import ProblemKey
 from protocols.story.short_version.dependencies import Dependencies, Link, Window
 from protocols.story.short_version.ends import harm_of, where_it_acts
-from protocols.story.short_version.selection import selected_events
+from protocols.story.short_version.selection import round_starts, selected_events
 
 WINDOW_EVENTS: Final = 2_000
 """before the harm, at most; a cause before them is shown only by its own event"""
@@ -74,7 +74,7 @@ def short_version(scenario: Scenario, window: Window, onset: HarmOnset) -> Short
             if acts and isinstance(fault, Setting) and fault.key == MUTATION:
                 bug = acts[0]
         kept = selected_events(graph, [seq for _, seq in causes], sides, to_harm)
-    kept |= _marks_at_sides(graph, sides) | _equal_marks(graph, kept) | _round_starts(graph, kept)
+    kept |= _marks_at_sides(graph, sides) | _equal_marks(graph, kept) | round_starts(graph, kept)
     if violation is not None:
         kept.add(violation)
     deciding = [*([] if bug is None else [bug]), *sides, *_counting_lies(graph, causes, to_harm)]
@@ -115,12 +115,3 @@ def _marks_at_sides(graph: Dependencies, sides: Sequence[int]) -> set[int]:
     events = graph.events
     places = {(events[side].at, events[side].node) for side in sides}
     return {seq for seq in graph.labelled if (events[seq].at, events[seq].node) in places}
-
-
-def _round_starts(graph: Dependencies, kept: set[int]) -> set[int]:
-    """Finds the first event of each round that begins in a shown tick, for the round's title."""
-    ticks, starts = {graph.events[seq].at for seq in kept}, dict[int, int]()
-    for step in graph.steps:
-        if graph.events[step].kind == "round-started" and graph.events[step].at in ticks:
-            starts.setdefault(graph.events[step].at, step)
-    return set(starts.values())

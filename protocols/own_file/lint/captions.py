@@ -1,0 +1,54 @@
+"""Warns about a caption that cannot be shown as it is declared."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from protocols.kernel.authoring.preset import Caption, Preset
+from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.common.author_lines import place_of
+from protocols.kernel.common.errors import ProtocolWarning
+from protocols.kernel.scenario.scenario import Scenario
+from protocols.search.counterexample.fresh_run import fresh_simulation
+from protocols.story.captions.declared import Mistake, checked, key_of, scenario_of
+from protocols.story.captions.library_digests import LIBRARY_DIGESTS
+from protocols.story.captions.steps import count_of, step_of, within_run
+from protocols.story.readers.annotations import Annotations
+from protocols.story.short_version.dependencies import Window
+
+
+def wrong_captions(protocol: type[Protocol]) -> Iterator[ProtocolWarning]:
+    """Runs each preset that has captions, unless they are unchanged ones from the library."""
+    for preset in protocol.presets:
+        if key_of(checked(preset)[0]) in LIBRARY_DIGESTS:
+            continue
+        for mistake in caption_mistakes(protocol, preset):
+            place = place_of(protocol, "presets", mistake.text or preset.name)
+            yield ProtocolWarning(*place, f"In the preset “{preset.name}”: {mistake.sentence}")
+
+
+def caption_mistakes(protocol: type[Protocol], preset: Preset) -> list[Mistake]:
+    """Lists what is wrong with the captions of one preset."""
+    captions, mistakes = checked(preset)
+    if not captions:
+        return mistakes
+    try:
+        return mistakes + _mistakes_in_run(captions, scenario_of(protocol, preset))
+    except (Exception, SystemExit):
+        return mistakes  # the run that the author opens reports the error
+
+
+def _mistakes_in_run(captions: tuple[Caption, ...], scenario: Scenario) -> list[Mistake]:
+    if scenario.live:
+        return [Mistake("", "Captions need a run with an end. Remove `live=1` from the query.")]
+    with fresh_simulation(scenario) as simulation:
+        while not simulation.done:
+            simulation.advance()
+        machine, events = simulation.live.machine, simulation.events
+        annotations = Annotations(machine, events)
+        captions, mistakes = within_run(captions, events)
+        for place in range(len(captions)):
+            count = count_of(captions, place, events)
+            window = Window(machine, events, annotations.beside, 0, count)
+            mistakes += step_of(captions, place, window, annotations.views_at)[1]
+    return mistakes
