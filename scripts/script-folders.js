@@ -43,7 +43,7 @@ export const FOLDERS = {
   lesson: ["ui", "connection", "editor", "text"],
   "lesson-editor": ["ui", "lesson", "player", "panels", "text", "run"],
   import: ["ui", "connection", "editor", "exercises", "lesson"],
-  watch: ["ui", "interventions", "player", "panels", ...READING],
+  watch: ["ui", "interventions", "player", "panels", "diagram/layout", ...READING],
   room: [
     "present",
     "state-view",

@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{Tb as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{Vb as o}from"./shared-72bdcfc6.content-hash.js";o(document);

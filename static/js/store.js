@@ -6,7 +6,7 @@
 /** @typedef {import("./types.js").Selection} Selection */
 /** @typedef {import("./types.js").PropertyLine} PropertyLine */
 /** @typedef {{name: string, title: string, text: string, hint: string, query: string,
- *   beside: string, action: import("./wire.js").SuggestedAction | null}} Preset */
+ *   beside: string, action: import("./wire.js").SuggestedAction | null, has_captions?: boolean}} Preset */
 /** @typedef {import("./types.js").Description
  *   & {properties: PropertyLine[], presets: Preset[]}} Description */
 
@@ -70,6 +70,8 @@
  * @property {string} title of the link's sender; else empty
  * @property {ReadonlyMap<string, string>} notes of the link's sender, by keys that begin with their ticks
  * @property {number | null} watchEnd while Watch runs, the count at which it ends
+ * @property {(import("./wire.js").CaptionStep & {closeUp: import("./diagram/layout/view.js").CloseUp | null}) | null} [step]
+ *   the step that Watch shows
  * @property {string} aim the challenge, as the address has it; empty where there is none
  */
 

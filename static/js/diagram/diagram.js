@@ -54,7 +54,7 @@ import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
 import { fitOf, UNFITTED } from "./layout/fit.js";
 import { bandOver } from "./layout/folds.js";
 import { lanesOf, layout, nowAt } from "./layout/layout.js";
-import { AROUND_STORY_PX, shortSettings, storyFits, topOfStory } from "./layout/short-fit.js";
+import { AROUND_STORY_PX, closeUpSettings, shortSettings, storyFits, topOfStory } from "./layout/short-fit.js";
 import { ROUND_PX } from "./layout/time-scale.js";
 import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
@@ -76,6 +76,8 @@ const LABEL_STYLE = "600 13px";
 const PAST_EVENTS = 16;
 /** Such as a phone on its side, where the heads are lower. */
 const LOW_WINDOW = "(max-height: 27rem)";
+/** A close-up has only what its caption is about. @type {Partial<View>} */
+const WITHOUT_OVERLAYS = { previousRun: null, causality: false, clocks: "none", marksCurrent: false };
 
 /** @param {HTMLElement} root @param {Callbacks} callbacks */
 export function createDiagram(root, callbacks = {}) {
@@ -85,7 +87,7 @@ export function createDiagram(root, callbacks = {}) {
   const eye = createViewport(frame, () => draw(), resize, slideNames, callbacks.led);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
-  /** The layout of all events. It is the one that is drawn, `marks`, unless the short version replaces it. */
+  /** The layout of all events. It is the one that is drawn, `marks`, unless the short version or a close-up replaces it. */
   let whole = marks;
   /** What the diagram is moving the focus to. */
   let focusing = /** @type {Selection|null} */ (null);
@@ -157,8 +159,11 @@ export function createDiagram(root, callbacks = {}) {
 
   /** @param {Marks["settings"]} [settings] of the whole run */
   function chooseVersion(settings = whole.settings) {
+    const { trace, story, closeUp } = view;
     const short = view.wantsShort ? neededShortVersion() : null;
-    marks = short ? layout(view.trace, view.story, shortSettings(view, short, settings, eye.height())) : whole;
+    const isClose = closeUp && !settings.printed && closeUp.versions[0].count <= trace.events.length;
+    if (isClose) marks = layout(trace, story, closeUpSettings(view, closeUp, settings, eye.height()));
+    else marks = short ? layout(trace, story, shortSettings(view, short, settings, eye.height())) : whole;
   }
 
   /** Scrolls to the playhead after a change of the version. If the causes fit above it, it brings them into sight too.
@@ -167,7 +172,7 @@ export function createDiagram(root, callbacks = {}) {
     const { short, wantsShort, count } = view;
     const fits = marks === whole && short && wantsShort && storyFits(whole, short, count, eye.height());
     const isCauseAway = fits && topOfStory(whole, short) < eye.sight().from;
-    if (wasShort !== (marks !== whole) || isCauseAway) eye.showDownTo(now() + AROUND_STORY_PX.below);
+    if (wasShort !== (marks !== whole) || isCauseAway || view.closeUp) eye.showDownTo(now() + AROUND_STORY_PX.below);
   }
 
   /** The heads get their height before the free height is measured, or the first run would be laid out and drawn twice.
@@ -226,13 +231,14 @@ export function createDiagram(root, callbacks = {}) {
     const range = eye.range();
     const sight = eye.sight();
     drawHeads();
-    drawView(frame, marks, view, range, {
+    const shown = view.closeUp ? { ...view, ...WITHOUT_OVERLAYS } : view;
+    drawView(frame, marks, shown, range, {
       pinned: messageOf(view.selection), cause: messageOf(view.cause), hovered: view.hovered, now: at,
-      focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(view)]?.message ?? null,
+      focused: messageOf(focusing) ?? focused(), current: marks.events[currentEvent(shown)]?.message ?? null,
       jumping: eye.isJumping(), sight: { ...sight, left: sight.left + marks.lanes.axis },
     });
     if (callbacks.onAim) tools.drawHandles?.(frame, marks, view, range);
-    tools.drawCausality?.(frame, marks, view, view.hovered, range);
+    tools.drawCausality?.(frame, marks, shown, view.hovered, range);
     drawQuietNotice(frame.quiet, marks.hiddenLabel, view.hideQuiet && quietShown);
     drawShortNotice(frame.short, marks, view, neededShortVersion() !== null);
     move(at);
@@ -303,7 +309,7 @@ export function createDiagram(root, callbacks = {}) {
     if (!next.trace && known.every(([key, value]) => Reflect.get(view, key) === value)) return;
     if (next.hideQuiet === false) quietShown = false;
     const stood = now();
-    const { selection, unfolded, short, wantsShort } = view;
+    const { selection, unfolded, short, wantsShort, closeUp } = view;
     const wasShort = marks !== whole;
     const moved = next.count !== undefined && next.count !== before && (view.rate === 0 || marks.live);
     if (moved) view.stepped = isStep(next.count ?? 0);
@@ -313,7 +319,7 @@ export function createDiagram(root, callbacks = {}) {
     const retimed = view.rawFields !== marks.settings.rawFields || hidesQuiet() !== marks.settings.hideQuiet;
     const turned = retimed || view.unfolded.has(ALL_FOLDS) !== unfolded.has(ALL_FOLDS)
       || view.steps !== marks.settings.steps || view.rows !== marks.settings.rows;
-    const tellsOtherStory = view.short !== short || view.wantsShort !== wantsShort;
+    const tellsOtherStory = view.short !== short || view.wantsShort !== wantsShort || view.closeUp !== closeUp;
     if (turned || next.trace || next.story || next.description || next.ruler || next.unfolded || next.curtain) {
       measureUp();
     } else if (opening.isOutdated()) measureAgain();

@@ -14,6 +14,7 @@ import { createStatusRow } from "../own-protocol/status-row.js";
 import { addressOf } from "../player/undo-history.js";
 import { sandboxFiles } from "../share/sandbox-files.js";
 import { connectShareButton } from "../share/share-button.js";
+import { offerWatchOnStage } from "../stage/connect-watch.js";
 import { rerun } from "../stage/rerun.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
@@ -79,6 +80,7 @@ function startEditor({ source, originals, isForeign }) {
     onOutput: status.print, onProgress: status.waiting,
     onMistake: showMistake, onViewMistake: showMistake,
   });
+  offerWatchOnStage(stage, null);
   let loaded = runAndWarn(source);
   const editor = createSourceEditor(byId("source"), { source, originals, ruleServices: firstSource.rule_services, onChange });
 

@@ -150,7 +150,7 @@ passSlideKeysToParent();
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
 if (!description.drawn) {
-  offerWatch({ store, session, playback, diagram }, shared, fragment, !isCompact && matchMedia(PHONE_FRAME).matches);
+  offerWatch({ store, session, playback, diagram, fixOf }, shared, fragment, { isPhone: !isCompact && matchMedia(PHONE_FRAME).matches });
 }
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
@@ -179,13 +179,13 @@ store.watch(["playing"], ({ playing }) => {
   sight.disconnect();
   sight.observe(byId("diagram"));
 });
-store.watch(["trace"], ({ trace, watchEnd }) => store.set({ spoilers: !isLive(trace) && watchEnd === null }));
+store.watch(["trace"], ({ trace, watchEnd, step }) => store.set({ spoilers: !isLive(trace) && (watchEnd === null || Boolean(step)) }));
 status.follow(store);
 createLoadingNotice(store, session.stopLoading);
 store.watch(["selection", "spoilers"], ({ selection, spoilers }) => diagram.update({ selection, spoilers }));
-store.watch(["scenario", "trace", "count", "title", "notes"], ({ scenario, until, trace, count, watchEnd, title, notes }) => {
+store.watch(["scenario", "trace", "count", "title", "notes", "step"], ({ scenario, until, trace, count, watchEnd, title, notes, step }) => {
   const digest = linkDigest(trace);
-  const href = addressOf(joinUntil({ scenario, until }), watchEnd ?? count, digest, null, "", { title, notes });
+  const href = addressOf(joinUntil({ scenario, until }), watchEnd ?? count, digest, null, "", { title, notes, stepNumber: step?.number });
   if (trace.header) set(byId("open-stage"), { href });
 });
 store.watch(["title"], ({ title }) => {
@@ -219,6 +219,11 @@ function act(change) {
 /** Shows the result of another run. @param {string} text */
 function open(text) {
   connected().open(text, true);
+}
+
+function fixOf() {
+  const mended = store.get().trace.header?.mutation?.mended;
+  return allowsFaults && mended ? () => open(mended) : null;
 }
 
 /** @param {string} text @param {number} tick */

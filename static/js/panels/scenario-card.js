@@ -1,6 +1,7 @@
 // The card of a scenario: its title, its text and its suggested change. It stands above the account, or in the bottom
 // bar where the side panel is closed. It also explains a deliberate bug that the scenario's text does not.
 import { tickOf } from "../player/after-change.js";
+import { hasCaptions, watchLabel } from "../run/captions.js";
 import { isOriginal, isSuggestedRun, openedPreset, preparedChanges, suggestionOf } from "../run/original.js";
 import { PERMISSION_KEYS } from "../run/permissions.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -20,7 +21,7 @@ import { isWayOut } from "./way-out.js";
 /** The side panel is a sheet, and the bottom bar has room for more; see phone-layout-and-bars.css. */
 const UPRIGHT_PHONE = "(max-width: 54rem) and (min-height: 34rem)";
 const ROOM_FOR_TEXT = "(min-height: 40rem)";
-const FIX = "Fix the bug";
+export const FIX = "Fix the bug";
 
 /** @param {import("../store.js").Store} store @param {Hands} hands */
 export function createScenarioCard(store, { open, openChanged, openWithParameters, hasSender }) {
@@ -72,6 +73,8 @@ export function createScenarioCard(store, { open, openChanged, openWithParameter
     }
     set(card, { "data-changed": !(isOriginal(state) || isSuggestedRun(state)) });
     offer("scenario-play", hasButtons && isOriginal(state));
+    setText(byId("scenario-play"), watchLabel(state));
+    byId("scenario-play").classList.toggle("button-main", hasCaptions(state));
     offer("scenario-back", hasButtons && !isOriginal(state));
     offer("suggested-change", Boolean(suggestion && !isWayOut(store, suggestion)));
     offer("fix-bug", Boolean(bug && !isWayOut(store, { label: FIX, query: bug.mended })));
@@ -79,7 +82,6 @@ export function createScenarioCard(store, { open, openChanged, openWithParameter
   }
 
   onClick("scenario-more", () => unfold(byId("scenario-more").matches('[aria-expanded="false"]')));
-  onClick("scenario-play", () => byId("replay").click());
   onClick("scenario-back", ({ branches }) => open(branches.root));
   onClick("suggested-change", (state) => openChanged(suggestionOf(state)?.query ?? state.scenario));
   onClick("fix-bug", ({ trace, scenario }) => openWithParameters(trace.header?.mutation?.mended ?? scenario, true));

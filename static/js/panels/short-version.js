@@ -1,4 +1,5 @@
 // Tells the diagram which harm it is to explain, and whether it may leave out what does not lead to that harm.
+// During a step of Watch, it passes on the step's close-up.
 import { canBeDrawn, shortVersionAt } from "../run/short-version.js";
 
 /** @typedef {import("../store.js").State} State */
@@ -15,6 +16,7 @@ const KEYS = [
   "held",
   "sees",
   "watchEnd",
+  "step",
   "causality",
   "clocks",
 ];
@@ -40,8 +42,9 @@ export function followShortVersion(store, updateDiagram) {
   store.watch(KEYS, (state) => {
     // The labels would give away the answer to a question, or tell more than one node sees.
     const explains = !(state.hidesSituation || state.held || state.sees);
-    const short = explains ? shortVersionAt(state.trace, state.count) : null;
+    const closeUp = state.step?.closeUp ?? null;
+    const short = closeUp?.remarks ?? (explains ? shortVersionAt(state.trace, state.count) : null);
     const offersShort = short !== null && isOffered(state, short);
-    updateDiagram({ explains, short, offersShort, wantsShort: offersShort && !state.showsWholeRun });
+    updateDiagram({ explains, closeUp, short, offersShort, wantsShort: offersShort && !state.showsWholeRun });
   });
 }

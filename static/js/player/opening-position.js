@@ -32,7 +32,7 @@ export function readFragment(fragment) {
 
 /** Whether a fragment says how to show a run. One that leads within the page, such as `#diagram`, does not.
  * @param {string} fragment */
-export const describesRun = (fragment) => /[#&](?:e|vs|sees|title|note|goal)=/.test(fragment);
+export const describesRun = (fragment) => /[#&](?:e|vs|step|sees|title|note|goal)=/.test(fragment);
 
 /** What a fragment says of a challenge, in its own words. @param {string} fragment */
 export const readAim = (fragment) => fragment.replace(/^#/, "").split("&")
@@ -40,11 +40,13 @@ export const readAim = (fragment) => fragment.replace(/^#/, "").split("&")
 
 /** @param {number | null} count null: say nothing of the playhead @param {string} digest
  * @param {string} [other] the query of the run that this one is compared with
- * @param {string} [aim] what there is to do to this run @param {string} [sees] the node whose view is shown */
-export function writeFragment(count, digest, other = "", aim = "", sees = "") {
+ * @param {string} [aim] what there is to do to this run @param {string} [sees] the node whose view is shown
+ * @param {number} [step] the number of the step that Watch shows */
+export function writeFragment(count, digest, other = "", aim = "", sees = "", step = 0) {
   const parts = [
     ...(aim ? [aim] : []),
     ...(sees ? [`sees=${encodeURIComponent(sees)}`] : []),
+    ...(step ? [`step=${step}`] : []),
     ...(count === null ? [] : [`e=${count}`]),
     ...(count === null || !digest ? [] : [`b=${digest.slice(0, 8)}`]),
     ...(other ? [`vs=${other.replace(/[%&+#]/g, encodeURIComponent)}`] : []),
@@ -54,6 +56,13 @@ export function writeFragment(count, digest, other = "", aim = "", sees = "") {
 
 /** The node of “Only what this node sees”; else empty. @param {string} fragment */
 export const readSees = (fragment) => new URLSearchParams(fragment.replace(/^#/, "")).get("sees") ?? "";
+
+/** The number of the step of Watch that a link shows; else 0. @param {string} fragment */
+export const readStep = (fragment) => Number(/(?:^|[#&])step=(\d{1,3})(?!\d)/.exec(fragment)?.[1] ?? 0);
+
+/** The playhead and the step for an address. A step's link has the playhead at which its story ends.
+ * @param {import("../store.js").State} state */
+export const linkedPlace = ({ count, step, watchEnd }) => ({ count: step ? watchEnd ?? count : count, stepNumber: step?.number });
 
 /** The run that a link wants this one to be compared with: the same protocol, another query.
  * @param {string} fragment @param {string} text @returns {string | null} */

@@ -13,8 +13,8 @@ import { createPauseAtHarm } from "./pause-at-harm.js";
 import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
 import { withChanges } from "./undo-history.js";
 import {
-  AFTER_START, countAfterChange, countToShow, countWhenUntouched, isAmong, presetTick, readAim, readFragment,
-  sameMomentIn,
+  AFTER_START, countAfterChange, countToShow, countWhenUntouched, isAmong, linkedPlace, presetTick, readAim,
+  readFragment, sameMomentIn,
 } from "./opening-position.js";
 import { situationAt } from "../run/latest-annotation.js";
 import { readStory } from "../run/messages-and-faults.js";
@@ -740,14 +740,15 @@ function writeAddressSoon(session) {
 /** @param {Session} session */
 function writeAddress(session) {
   const { history, store } = session.parts;
-  const { trace, count, whatif, aim, title, notes, sees } = store.get();
+  const { trace, whatif, aim, title, notes, sees } = store.get();
+  const { count, stepNumber } = linkedPlace(store.get());
   clearTimeout(session.timer);
   clearTimeout(session.written.timer);
   session.written.timer = undefined;
   if (!trace.header || !sameRun(trace.header.text, history.current()) || isFarFromWanted(session)) return;
   history.settle(joinUntil(runOf(trace)));
   const digest = linkDigest(trace);
-  const written = history.write(session.untouched ? null : count, digest, whatif.other, aim, { title, notes, sees });
+  const written = history.write(session.untouched ? null : count, digest, whatif.other, aim, { title, notes, sees, stepNumber });
   session.written = { problem: written ? problemShown(store.get()) : null, at: performance.now() };
   if (!written) writeAddressSoon(session);
 }

@@ -5,7 +5,8 @@ import { escapeMarkup } from "../text/link-text.js";
 import { addressOfPath } from "../ui/site.js";
 import { writeFragment } from "./opening-position.js";
 
-/** @typedef {import("../text/link-notes.js").Notes & {sees?: string}} Notes with the node whose view is shown */
+/** @typedef {import("../text/link-notes.js").Notes & {sees?: string, stepNumber?: number}} Notes with the node whose view is
+ * shown, and the step of Watch */
 /** @typedef {{index: number, text: string, step?: number}} Entry the state of an entry of the browser's history */
 /** @typedef {{text: string, count: number | null, digest: string, other?: string | null, aim?: string,
  *   notes?: Notes}} Step */
@@ -19,7 +20,7 @@ const ENTRIES_MAX = 25;
  * is to do to it. @param {string} text @param {number | null} count @param {string} digest
  * @param {string | null} [other] @param {string} [aim] @param {Notes} [notes] */
 export function addressOf(text, count, digest, other = null, aim = "", notes = NO_NOTES) {
-  return withNotes(escapeMarkup(`/${text}${writeFragment(count, digest, other?.split("?")[1], aim, notes.sees)}`), notes);
+  return withNotes(escapeMarkup(`/${text}${writeFragment(count, digest, other?.split("?")[1], aim, notes.sees, notes.stepNumber)}`), notes);
 }
 
 /** @param {any} state @returns {Entry | null} */

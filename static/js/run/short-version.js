@@ -23,7 +23,7 @@ export const canBeDrawn = (short, events) =>
   short.events.length > 0 && short.events.every((seq) => events[seq] && events[seq].kind !== "skipped");
 
 /** Lists the events to draw. A message that was still in flight at the harm has its end too, if that has happened.
- * @param {ShortVersion} short @param {import("../types.js").Story} story @param {number} count */
+ * @param {Pick<ShortVersion, "events">} short @param {import("../types.js").Story} story @param {number} count */
 export function shownEvents(short, { events, byName }, count) {
   const shown = new Set(short.events);
   for (const seq of short.events) {

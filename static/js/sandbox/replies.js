@@ -52,6 +52,12 @@ function checkShortVersion({ seq, events, causes, sides, bug, quorums }, length)
   if (named.some((event) => event < 0 || event > seq || event >= length)) throw invalid("its short version names an unknown event");
 }
 
+/** @param {import("../wire.js").CaptionStep} step @param {number} length of the run so far */
+function checkCaption({ count, events, others, quorums }, length) {
+  const isUnknown = (/** @type {number} */ seq) => seq < 0 || seq >= count;
+  if (count < 0 || count > length || [events, others, quorums].some((list) => list.some(isUnknown))) throw invalid("a caption names an unknown event");
+}
+
 /** The trace after a frame of the right shape, if the frame continues the run.
  * @param {Trace} before @param {import("../types.js").FrameTrace} frame @param {number} revision */
 export function continuedTrace(before, frame, revision) {
@@ -68,7 +74,10 @@ export function continuedTrace(before, frame, revision) {
   if (frame.account) checkAccount(frame.account, before);
   const { trace, gap } = applyTrace(before, frame);
   if (gap) throw invalid("events are missing");
-  for (const { short } of frame.account?.changes ?? []) if (short) checkShortVersion(short, trace.events.length);
+  for (const { short, captions = [] } of frame.account?.changes ?? []) {
+    if (short) checkShortVersion(short, trace.events.length);
+    for (const step of captions) checkCaption(step, trace.events.length);
+  }
   const nodes = new Set(trace.header?.nodes.map(({ id }) => id));
   for (let seq = first ? 0 : frame.keep; seq < trace.events.length; seq += 1) {
     const { at, node, from, to } = trace.events[seq];

@@ -20,12 +20,14 @@ export function connectViews(store, diagram, loadWhole) {
         whatif: { past, other, ghosts },
         branches,
         spoilers,
+        step,
       } = store.get();
-      if (!past || !ghosts || !spoilers) return null;
+      if (!past || !ghosts || !spoilers || step) return null;
       if (other === null) return { events: past.trace.events, name: "the run before the edit" };
       return other === branches.root ? { events: past.trace.events, name: "the original run" } : null;
     },
     only: () => store.get().stepView,
+    step: () => store.get().step,
   });
   store.watch(["trace", "count"], ({ trace, count }) => store.set({ missingViews: missingViews(trace.events, count) }));
   store.watch(["hovered"], ({ hovered }) => {

@@ -1,12 +1,18 @@
-// What a received link gets on the stage and in an embed: “Play from the start”, a phone's first screen, and the way
-// back to the shared run. The code in watch/ is loaded when it is first needed.
+// What a scenario and a received link get on the stage and in an embed: the button that starts Watch, a phone's first
+// screen, and the way back to the shared run. The code in watch/ is loaded when it is first needed.
 import { accountedTrace, toldCount } from "../panels/account/follow.js";
-import { readFragment } from "../player/opening-position.js";
+import { FIX } from "../panels/scenario-card.js";
+import { readFragment, readStep } from "../player/opening-position.js";
+import { entryOf } from "../player/undo-history.js";
 import { accountAt } from "../run/account.js";
+import { hasCaptions, watchLabel } from "../run/captions.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
+import { suggestionOf } from "../run/original.js";
 import { isRequest } from "../text/intervention-text.js";
+import { fragmentOf } from "../text/link-text.js";
+import { joinUntil, sameRun } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
-import { byId, el, set, show } from "../ui/dom.js";
+import { byId, el, set, setText, show } from "../ui/dom.js";
 import { loadSheet } from "../ui/style-sheet.js";
 
 /** @typedef {import("../watch/types.js").Parts} Parts */
@@ -23,7 +29,7 @@ function readSender({ scenario, description, aim }, { isOpened, hasWords }, frag
   const hasPosition = readFragment(fragment).wanted !== "best";
   const isPreset = description.presets.some(({ query }) => query === scenario);
   const hasFaults = !interventionsOf(scenario).every(isRequest);
-  const hasStory = isOpened && !aim && (hasWords || (hasFaults && (hasPosition || !isPreset)));
+  const hasStory = isOpened && !aim && (hasWords || (isPreset ? hasPosition : hasFaults));
   return { hasStory, isShared: hasStory || (isOpened && !aim && hasPosition) };
 }
 
@@ -31,24 +37,41 @@ function readSender({ scenario, description, aim }, { isOpened, hasWords }, frag
  * @param {string | null} fragment of the opened link; null where the user works on a protocol, and reads no link */
 export function offerWatchOnStage(stage, fragment) {
   const { store, session, playback, diagram, shared, closePanel } = stage;
-  if (stage.inRoom.code || store.get().description.drawn) return;
-  const parts = { store, session, playback, diagram, closePanel };
+  const replay = () => byId("replay").click();
+  if (stage.inRoom.code || store.get().description.drawn)
+    return byId("scenario-play").addEventListener("click", replay);
+  const parts = { store, session, playback, diagram, closePanel, fixOf };
   // The address of one's own run has a playhead too.
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isAgain = navigation?.type === "reload" || navigation?.type === "back_forward";
-  const hasCard = store.get().description.presets.some(({ query }) => query === store.get().scenario);
-  const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !(isAgain || hasCard));
-  offerWatch(parts, { ...shared, isOpened }, fragment ?? "", matchMedia(NARROW_STAGE).matches);
+  const hasCard =
+    !shared.hasWords && store.get().description.presets.some(({ query }) => query === store.get().scenario);
+  const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !isAgain);
+  const isPhone = matchMedia(NARROW_STAGE).matches;
+  const { load, showStep } = offerWatch(parts, { ...shared, isOpened }, fragment ?? "", { isPhone, hasCard });
+  byId("scenario-play").addEventListener("click", async () => (await load()).start() || replay());
+  window.addEventListener("popstate", ({ state }) => showStep(readStep(fragmentOf(location)), entryOf(state)?.text));
+
+  /** The author's own fix comes with a text, and a saved page has recorded it. */
+  function fixOf() {
+    const state = store.get();
+    const [suggestion, mended] = [suggestionOf(state), state.trace.header?.mutation?.mended];
+    if (suggestion?.label === FIX) return () => stage.openChanged(suggestion.query);
+    return mended && state.offersActions ? () => stage.openWithParameters(mended, true) : null;
+  }
 }
 
 /** @param {Parts} parts @param {ReturnType<typeof import("../player/shared-run.js").followSharedRun>} shared
- * @param {string} fragment of the opened link @param {boolean} isPhone */
-export function offerWatch(parts, shared, fragment, isPhone) {
+ * @param {string} fragment of the opened link
+ * @param {{isPhone: boolean, hasCard?: boolean}} page `hasCard`: a scenario's card has the buttons for this run */
+export function offerWatch(parts, shared, fragment, { isPhone, hasCard = false }) {
   const { store } = parts;
   const opener = byId("watch");
-  const { hasStory, isShared } = readSender(store.get(), shared, fragment);
+  const sender = readSender(store.get(), shared, fragment);
+  const isShared = sender.isShared && !hasCard;
+  const isEmbed = opener.matches(".embed:not([data-demo]) *");
   // An embed has no Undo, and “Clear faults” does not give a run its end back.
-  const needsWayBack = isShared || (opener.matches(".embed:not([data-demo]) *") && store.get().until === 0);
+  const needsWayBack = isShared || (isEmbed && store.get().until === 0);
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let watch;
 
@@ -64,7 +87,16 @@ export function offerWatch(parts, shared, fragment, isPhone) {
   }
 
   function focusControls() {
-    (opener.offsetParent ? opener : byId("play")).focus({ preventScroll: true });
+    const buttons = [opener, document.getElementById("scenario-play")];
+    (buttons.find((one) => one?.offsetParent) ?? byId("play")).focus({ preventScroll: true });
+  }
+
+  /** Follows an address, once its run has come. @param {number} number of its step, or 0 @param {string} [text] of its run */
+  async function showStep(number, text) {
+    if (!number) return store.get().step && watch?.close();
+    if (text)
+      await new Promise((shown) => store.watch(["scenario"], (state) => sameRun(joinUntil(state), text) && shown(0)));
+    (await load()).showStep(number);
   }
 
   opener.addEventListener("click", async () => (await load()).start());
@@ -76,21 +108,32 @@ export function offerWatch(parts, shared, fragment, isPhone) {
       byId("play").focus({ preventScroll: true });
     });
   }
-  store.watch(["scenario", "trace", "count", "account", "spoilers", "hidesSituation", "watchEnd", "aim"], (state) => {
-    const { trace, account, hidesSituation, watchEnd, aim } = state;
-    const hasStops =
-      !hidesSituation &&
-      account.lines.length +
-        accountAt(trace, toldCount(state)).lines.length +
-        annotatedBefore(trace.events, "moment", toldCount(state)) >
-        0;
-    const isChanged = trace.header !== null && !shared.isShown();
-    show(opener, isShared && !isChanged && hasStops && watchEnd === null && !aim);
-    for (const one of waysBack) show(one, needsWayBack && isChanged && !aim);
-  });
+  store.watch(
+    ["scenario", "trace", "count", "account", "spoilers", "hidesSituation", "watchEnd", "aim", "notes"],
+    (state) => {
+      const { trace, account, hidesSituation, watchEnd, aim } = state;
+      const hasStops =
+        !hidesSituation &&
+        account.lines.length +
+          accountAt(trace, toldCount(state)).lines.length +
+          annotatedBefore(trace.events, "moment", toldCount(state)) >
+          0;
+      const isChanged = trace.header !== null && !shared.isShown();
+      const isOffered = (isShared && hasStops) || ((isShared || isEmbed) && hasCaptions(state));
+      show(opener, isOffered && !isChanged && watchEnd === null && !aim);
+      setText(/** @type {Element} */ (opener.lastElementChild), watchLabel(state));
+      for (const one of waysBack) show(one, needsWayBack && isChanged && !aim);
+    },
+  );
 
-  if (!hasStory || !isPhone) return;
-  // The usual controls must not show while the list loads, but they must if it cannot.
+  if (readStep(fragment)) void showStep(readStep(fragment));
+  else if (sender.hasStory && isPhone) showListWhenLoaded(load);
+  return { load, showStep };
+}
+
+/** The usual controls must not show while the list loads, but they must if it cannot.
+ * @param {() => Promise<{showList: () => void}>} load */
+function showListWhenLoaded(load) {
   set(document.body, { "data-watch": "list" });
   const notice = el("p", { class: "watch-loading", role: "status" }, "Loading what happened…");
   byId("watch-card").before(notice);

@@ -9,6 +9,7 @@ import {
   AFTER_START,
   beginsChallenge,
   describesRun,
+  linkedPlace,
   readAim,
   readOther,
   readSees,
@@ -215,10 +216,16 @@ export function createStage(options = {}) {
 
   /** The canonical link to this run at this event. A saved web page has no origin to offer, so it gives the rest. */
   function link() {
-    const { count, trace, whatif, aim, title, notes, sees } = store.get();
+    const { trace, whatif, aim, title, notes, sees } = store.get();
+    const { count, stepNumber } = linkedPlace(store.get());
     const text = joinUntil(store.get());
     const digest = linkDigest(trace);
-    const path = (options.address ?? addressOf)(text, count, digest, whatif.other, aim, { title, notes, sees });
+    const path = (options.address ?? addressOf)(text, count, digest, whatif.other, aim, {
+      title,
+      notes,
+      sees,
+      stepNumber,
+    });
     return lacks("pages") ? path.slice(1) : siteOrigin() + path;
   }
 }

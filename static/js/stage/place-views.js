@@ -14,7 +14,7 @@ export function placeViews(container, store) {
   let opened;
 
   function draw() {
-    const { description, trace, sees } = store.get();
+    const { description, trace, sees, step } = store.get();
     const exist = trace.done
       ? trace.events.some(({ views }) => views)
       : description.views.length > 0 && body.dataset.game !== "on";
@@ -22,7 +22,8 @@ export function placeViews(container, store) {
     const cramped =
       !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) ||
       body.matches(".stage:not([data-room=follow]), [data-question], [data-lesson=task]");
-    const open = place === "present" || place === "panel" || (opened ?? !(place === "below" && cramped));
+    const open =
+      place === "present" || place === "panel" || Boolean(step?.view) || (opened ?? !(place === "below" && cramped));
     set(body, { "data-views": place, "data-views-collapsed": !open });
     set(toggle, { "aria-expanded": String(open) });
     if ((place === "panel") !== dock.contains(container)) return;
@@ -38,7 +39,7 @@ export function placeViews(container, store) {
   new MutationObserver(draw).observe(body, {
     attributeFilter: ["data-presenting", "data-question", "data-lesson", "data-game"],
   });
-  store.watch(["description", "trace", "sees"], draw);
+  store.watch(["description", "trace", "sees", "step"], draw);
 }
 
 /** @param {string} query */

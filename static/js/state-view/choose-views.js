@@ -4,7 +4,7 @@
 
 /** Python adds this group while a violation marks cells. @param {StateView} view */
 const isMarked = (view) => view.groups.has("marks");
-/** @param {StateView} view */
+/** @param {Pick<StateView, "id">} view */
 export const nameOf = ({ id }) => id.split(":")[0];
 
 /** The view to show, and one view of each name for the user to choose from.

@@ -11,6 +11,7 @@ import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
  * @property {string} tooltip
  * @property {boolean} differs from the other run
  * @property {boolean} linked its event is selected, or its arrow is under the pointer
+ * @property {boolean} [ringed] a caption is about it
  * @property {boolean} tabStop
  * @property {number} [opacity]
  * @property {boolean} [inert] a click on it does nothing
@@ -48,17 +49,18 @@ function update(element, item) {
     tooltip,
     differs,
     linked,
+    ringed,
     tabStop,
     opacity,
   } = item;
-  const rest = `${label} ${tooltip} ${differs} ${linked} ${tabStop}`;
+  const rest = `${label} ${tooltip} ${differs} ${linked} ${ringed} ${tabStop}`;
   const last = lastDrawn.get(element);
   lastDrawn.set(element, { at, shapes, opacity, rest });
   // When a long log grows, all its cells move and nothing else of them changes.
   if (last?.at !== at) setAttributes(element, { transform: `translate(${at})` });
   if (last?.opacity !== opacity) setAttributes(element, { opacity });
   if (last?.rest === rest && last.shapes === shapes) return;
-  setAttributes(element, { "data-linked": linked });
+  setAttributes(element, { "data-linked": linked, "data-ringed": ringed });
   if (last?.shapes !== shapes) drawParts(element.children[0], [...shapeParts(shapes ?? {})], 0);
   drawParts(element, [...addedParts(item)], 1);
 }

@@ -24,6 +24,8 @@ import { reconcile, svg, write } from "../ui/svg.js";
  * @property {() => {events: import("../types.js").WireEvent[], name: string} | null} [other] the run
  *   whose differences are marked, with a name such as “the original run”
  * @property {() => string | null} [only] the name of the one view that may be shown
+ * @property {() => {view: string, cells: string[]} | null | undefined} [step] the id of the view that a caption is
+ *   about, and the keys of the cells to ring
  * @property {typeof fetchView} [loadWhole]
  */
 
@@ -41,6 +43,8 @@ export function createStateViews(container, store, options = {}) {
   let shown;
   /** The name of the view that the user has switched to. @type {string | undefined} */
   let wanted;
+  /** @type {object | null | undefined} */
+  let lastStep;
   /** The cell that led to the selection, or the block that was tapped during it.
    * @type {{id: string, key: string, selection: Selection | null, onlyHeld?: boolean} | null} */
   let picked = null;
@@ -62,9 +66,12 @@ export function createStateViews(container, store, options = {}) {
     if (isOutdated(views)) return;
     const hadFocus = container.contains(container.ownerDocument.activeElement);
     const focused = hadFocus ? cellAt(container.ownerDocument.activeElement) : null;
+    const step = options.step?.();
+    if (step !== lastStep) wanted = step?.view ? nameOf({ id: step.view }) : undefined;
+    lastStep = step;
     const chosen = chooseViews(views, description.views, {
       node: selection?.type === "node" ? selection.id : undefined,
-      inUse: picked?.id,
+      inUse: picked?.id ?? step?.view,
       wanted,
       only: options.only?.(),
     });
@@ -76,7 +83,7 @@ export function createStateViews(container, store, options = {}) {
     if (focused) tabStops.set(shown.id, successor(shown, focused.key, focused.group));
     // Only a selection, a pointer and a comparison make the picture depend on more than the view.
     const isPlain = !(selection || picked || pointed || hoveredMessage || options.other?.());
-    if (!(isDrawn(picture, shown, tabStops.get(shown.id), isPlain) && isPlain)) {
+    if (!(isDrawn(picture, shown, tabStops.get(shown.id), isPlain, step) && isPlain)) {
       drawView(shown);
       hideSliced();
     }
@@ -123,6 +130,8 @@ export function createStateViews(container, store, options = {}) {
       message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq;
     const block = [pointed, picked].find((one) => one?.id === view.id && view.groups.get(one.key)?.related)?.key;
     const { added, opacities } = relatedBlocks(view.groups, block);
+    const step = options.step?.();
+    const ringed = step?.view === view.id ? step.cells : [];
     const items = [...view.groups, ...places, ...added].map(([key, group]) => {
       const seqs = eventsOf(group).filter((seq) => seq !== null);
       const differs = differing.has(key);
@@ -133,8 +142,11 @@ export function createStateViews(container, store, options = {}) {
         key,
         group,
         differs,
+        ringed: ringed.includes(key),
         inert,
-        label: controls.has(key) ? `${placed.get(key)?.words ?? name}${there}` : "",
+        label: controls.has(key)
+          ? `${placed.get(key)?.words ?? name}${there}${ringed.includes(key) ? ", ringed" : ""}`
+          : "",
         tooltip: `${name}${there}`,
         opacity: opacities.get(key),
         tabStop: key === stop,
@@ -279,7 +291,7 @@ export function createStateViews(container, store, options = {}) {
   for (const type of ["pointerover", "focusin"])
     container.addEventListener(type, ({ target }) => hover(cellAt(target)));
   for (const type of ["pointerleave", "focusout"]) container.addEventListener(type, () => hover(null));
-  store.watch(["description", "trace", "count", "selection", "whatif", "spoilers", "stepView"], draw);
+  store.watch(["description", "trace", "count", "selection", "whatif", "spoilers", "stepView", "step"], draw);
   return {
     draw,
     /** Highlights the cells that a message wrote. @param {string | null} message */

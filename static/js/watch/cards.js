@@ -1,8 +1,9 @@
 // The contents of a link's first screen, and of the card at each stop of “Play from the start”.
-import { drawAccount, sendersNote, wordAndText } from "../panels/account/list.js";
+import { drawAccount, wordAndText } from "../panels/account/list.js";
 import { withFaultNumbers } from "../panels/account/number.js";
 import { writeSentence } from "../panels/situation.js";
 import { accountAt, isFault, linesAt } from "../run/account.js";
+import { watchLabel } from "../run/captions.js";
 import { explainedAt } from "../run/latest-annotation.js";
 import { button, el, icon } from "../ui/dom.js";
 import { currentIndex } from "./stops.js";
@@ -13,13 +14,18 @@ import { currentIndex } from "./stops.js";
 
 /** The key `main` keeps the focus on the filled button from one card to the next.
  * @param {() => void} act @param {import("../ui/dom.js").Child[]} label */
-const mainButton = (act, ...label) => button({ class: "button button-main", "data-key": "main" }, act, ...label);
+export const mainButton = (act, ...label) => button({ class: "button button-main", "data-key": "main" }, act, ...label);
+
+/** @param {() => void} back @param {boolean} isFirst */
+export const backButton = (back, isFirst) =>
+  button({ class: "button", "data-key": "back", "aria-disabled": isFirst && "true", title: "Back (←)" }, back, "Back");
 
 /** @param {State} state @param {number} count */
 const tickAt = ({ trace }, count) => trace.events[count - 1]?.at ?? 0;
 
 /** Nobody can take over a recording or a read-only embed. @param {State} state @param {number} count */
-const leavingLabel = (state, count) => `${state.offersActions ? "Take over at" : "Go to"} tick ${tickAt(state, count)}`;
+export const leavingLabel = (state, count) =>
+  `${state.offersActions ? "Take over at" : "Go to"} tick ${tickAt(state, count)}`;
 
 /** What stands above the diagram on the first screen. @param {State} state @param {Plan} plan */
 export function titleAndEnding(state, { end, origin }) {
@@ -29,21 +35,28 @@ export function titleAndEnding(state, { end, origin }) {
   writeSentence(ending, { word, text });
   if (tickAt(state, end) !== tickAt(state, origin))
     ending.prepend(el("small", {}, `At the end, tick ${tickAt(state, end)}`));
-  return [el("h2", { dir: "auto" }, title || accountAt(trace, end).title || description.title), ending];
+  const preset = description.presets.find(({ query }) => query === state.scenario);
+  return [
+    el("h2", { dir: "auto" }, title || preset?.title || accountAt(trace, end).title || description.title),
+    ending,
+  ];
 }
 
 /** @param {State} state @param {Plan} plan @param {{go: (index: number) => void, leave: () => void}} hands
  * @returns {Card} */
-export function listCard(state, { moments, end, origin }, { go, leave }) {
+export function listCard(state, { steps, moments, end, origin }, { go, leave }) {
   const { trace, notes } = state;
   const lines = linesAt(trace, end, notes);
   const list = el("ol", { class: "account-lines" });
-  const visit = (/** @type {{seq: number}} */ { seq }) => go(currentIndex(moments, seq + 1));
+  const stepAt = (/** @type {number} */ seq) =>
+    Math.min(steps.filter(({ count }) => count <= seq).length, steps.length - 1);
+  const visit = (/** @type {{seq: number}} */ { seq }) =>
+    go(steps.length > 0 ? stepAt(seq) : currentIndex(moments, seq + 1));
   drawAccount(list, lines, { notes, count: end, watchEnd: null }, { visit });
   return {
     text: [lines.some(isFault) && el("h3", {}, "The faults"), list],
     buttons: [
-      mainButton(() => go(0), icon("play"), "Play from the start"),
+      mainButton(() => go(0), icon("play"), watchLabel(state)),
       button({ class: "button watch-link", "data-key": "leave" }, leave, leavingLabel(state, origin)),
     ],
   };
@@ -54,7 +67,6 @@ export function listCard(state, { moments, end, origin }, { go, leave }) {
 export function momentCard(state, { moments, end }, { index, arrived }, { back, next }) {
   const moment = moments[index];
   const detail = withFaultNumbers(moment.parts ?? [moment.detail]);
-  const note = state.notes.get(moment.key);
   return {
     text: [
       el(
@@ -70,14 +82,9 @@ export function momentCard(state, { moments, end }, { index, arrived }, { back, 
         // It has its room during the move, so the card keeps its height.
         moment.detail ? el("p", { class: "watch-detail", "data-early": !arrived }, ...detail) : null,
       ),
-      note ? sendersNote(note) : null,
     ],
     buttons: [
-      button(
-        { class: "button", "data-key": "back", "aria-disabled": index === 0 && "true", title: "Back (←)" },
-        back,
-        "Back",
-      ),
+      backButton(back, index === 0),
       mainButton(next, index + 1 < moments.length ? "Next" : leavingLabel(state, end)),
     ],
   };

@@ -3,14 +3,23 @@
 /**
  * @typedef {object} Parts
  * @property {import("../store.js").Store} store
- * @property {{seek: (count: number) => void}} session
+ * @property {{seek: (count: number) => void, noted: () => void}} session
  * @property {ReturnType<typeof import("../player/playback.js").createPlayback>} playback
- * @property {{times: () => number[], showLifeline: (seq: number) => void, update: (view: {controls: boolean}) => void}} diagram
+ * @property {{times: () => number[], showLifeline: (seq: number) => void,
+ *   update: (view: {controls: boolean}) => void}} diagram
  * @property {() => void} [closePanel] closes what covers the diagram
+ * @property {() => (() => void) | null} fixOf gives what shows the run without its deliberate bug, if the page can
+ */
+/**
+ * @typedef {import("../wire.js").CaptionStep & {isWhole: boolean, subject?: import("../run/account.js").Line}} Step
+ *   a caption, or a sender's note with the line that it is about. `isWhole`: it shows the whole story
  */
 /**
  * @typedef {object} Plan
  * @property {import("../types.js").WireEvent[]} events a changed run has another list
+ * @property {string} scenario
+ * @property {import("../store.js").Description} description edited code has another one
+ * @property {Step[]} steps if there are any, they replace the moments
  * @property {import("../run/account.js").Line[]} moments
  * @property {number[]} stops the playhead for each moment
  * @property {number} end the playhead at the end

@@ -47,7 +47,7 @@ export function createNodeControls(nodes, view, onChange) {
   function draw(state, place) {
     const now = onChange ? actionView(view, state) : null;
     // In the diagram, both copies of a twin have one head. Its ring shows the earlier timeout.
-    countdowns = (view.countdowns ? countdownsOf(state) : [])
+    countdowns = (view.countdowns && !view.closeUp ? countdownsOf(state) : [])
       .map((one) => (elementByKey(nodes, one.node) ? one : { ...one, node: identity(one.node) }))
       .sort((a, b) => a.deadline - b.deadline)
       .filter(({ node }, index, all) => index === all.findIndex((one) => one.node === node));

@@ -61,7 +61,7 @@ export function drawView(frame, marks, view, range, eyes) {
     .map((label) => countedAt(marks, label, view.count));
   paintLabels(frame, labels, view, eyes);
   const captioned = small.map((mark) => [sight.from, sight.to].reduce(withoutCutCaption, mark));
-  paintMarks(frame, captioned, view);
+  paintMarks(frame, captioned, view, marks.scale.only?.faint);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
   const remarks = remarksIn(marks, view, labels, sight, eyes.now, taken);
   drawRemarks(frame, marks, view.short, remarks);
@@ -196,12 +196,13 @@ const tabStop = (arrows, view, eyes) =>
   arrows.find(({ message }) => message.name === eyes.pinned)
   ?? arrows.findLast(({ seq }) => seq < view.count) ?? arrows[0];
 
-/** @param {Frame} frame @param {Mark[]} small @param {View} view */
-const paintMarks = ({ layers }, small, view) =>
+/** @param {Frame} frame @param {Mark[]} small @param {View} view @param {ReadonlySet<number>} [faint] events */
+const paintMarks = ({ layers }, small, view, faint) =>
   reconcile(layers.marks, small, ({ key }) => key, makeMark,
     (element, mark) => setAttributes(element, {
       "data-stage": stageOf(mark, view.count),
       "data-traitor": mark.traitor,
+      "data-faint": faint?.has(mark.seq),
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
     }), ({ kind, x, y, w, text, title, cell, caption, withheld }) =>
       `${kind} ${x} ${y} ${w} ${text} ${title} ${JSON.stringify([cell, caption, withheld])}`);

@@ -1,9 +1,9 @@
 // Draws the numbers of the faults at the diagram's margin. The latest one that has scrolled
-// away stays in the corner above them.
+// away stays in the corner above them. A close-up has the numbers of the steps there.
 import { html, reconcile, setAttributes } from "../../ui/svg.js";
 import { AXIS_PX } from "../layout/lifelines.js";
 
-/** @typedef {import("../../run/account.js").Line} Line */
+/** @typedef {Pick<import("../../run/account.js").Line, "key" | "number" | "text" | "seq" | "count">} Row */
 
 /** From the middle of one number to that of the next, at least. */
 const STEP_PX = 22;
@@ -24,10 +24,10 @@ export function spread(wanted, tag) {
   return ys;
 }
 
-/** @param {Line} row */
+/** @param {Row} row */
 const makeNumber = ({ number, text }) => html("span", { class: "fault-number", title: text }, [String(number)]);
 
-/** @param {Line} row */
+/** @param {Row} row */
 const signOf = ({ number, text }) => `${number} ${text}`;
 
 /** Keeps the faults that a short version shows, and moves each cause to where it acts.
@@ -42,16 +42,30 @@ function rowsOfShortVersion({ faultRows, short }, shown) {
   return rows;
 }
 
+/** Each step ends at its number. @param {import("../layout/view.js").CloseUp} closeUp @param {ReadonlySet<number>} shown */
+function rowsOfSteps({ steps }, shown) {
+  const first = Math.min(...shown);
+  return steps
+    .filter(({ count }) => count > first)
+    .map(({ number, count }) => ({ key: `step ${number}`, number, text: `Step ${number}`, seq: count - 1, count }));
+}
+
+/** @param {import("../layout/view.js").View} view @param {import("../layout/scale-types.js").Only} [only] @returns {Row[]} */
+function rowsOf(view, only) {
+  if (!only) return view.faultRows;
+  return view.closeUp ? rowsOfSteps(view.closeUp, only.events) : rowsOfShortVersion(view, only.events);
+}
+
 /** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {{from: number, to: number}} range what is drawn
  * @param {number} top of what is in sight
  * @returns {{y: number, right: number}[]} where the numbers in the margin stand */
 export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale, lanes }, view, range, top) {
-  const placed = (scale.only ? rowsOfShortVersion(view, scale.only.events) : view.faultRows)
+  const placed = rowsOf(view, scale.only)
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
     .map((row) => ({ row, y: scale.y[row.seq] }))
     .sort((a, b) => a.y - b.y);
-  const tag = view.rate > 0 ? Infinity : scale.times[view.count - 1] + TAG_BELOW_PX;
+  const tag = view.rate > 0 || view.closeUp ? Infinity : scale.times[view.count - 1] + TAG_BELOW_PX;
   for (const [at, y] of spread(
     placed.map((one) => one.y),
     tag,

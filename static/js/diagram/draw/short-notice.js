@@ -1,4 +1,5 @@
 // Says that the diagram shows the short version, offers the other version, and lists the shown events for screen readers.
+// Of a close-up, it says what is faint or left out.
 import { sentBefore } from "../../run/messages-and-faults.js";
 import { wholeFrom } from "../../run/trace.js";
 import { plural } from "../../text/format.js";
@@ -9,11 +10,11 @@ export const makeShortNotice = () =>
   html("div", { class: "dg-short", hidden: true }, [
     html("span", { role: "status" }),
     html("button", { type: "button" }),
-    html("ol", { class: "visually-hidden", "aria-label": "The short version" }),
+    html("ol", { class: "visually-hidden" }),
   ]);
 
 /** Words each shown event. Of an arrival, only one with a label or a remark has more to say than its send.
- * @param {import("../layout/view.js").View} view @param {ReadonlySet<number>} shown */
+ * @param {import("../layout/view.js").View} view @param {number[]} shown */
 function listed({ trace: { events }, short }, shown) {
   const lines = [];
   for (const seq of [...shown].sort((a, b) => a - b)) {
@@ -29,23 +30,36 @@ function listed({ trace: { events }, short }, shown) {
   return lines;
 }
 
+/** @param {import("../layout/view.js").CloseUp} closeUp @param {ReadonlySet<number>} shown */
+function omission({ others }, shown) {
+  if (others.length === 0) return "";
+  return `${plural(others.length, "other message")} ${shown.has(others[0]) ? "in grey" : "left out"}`;
+}
+
 /** @param {HTMLElement} notice @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {boolean} isOffered the other version can be shown */
 export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffered) {
-  setAttributes(notice, { hidden: !isOffered, "data-in-margin": lanes.margin, "data-short": Boolean(only) });
-  if (!isOffered) return;
-  const [sentence, button, list] = notice.children;
+  const closeUp = only && view.closeUp;
   const shown = only?.events ?? new Set();
+  const isWorded = closeUp ? closeUp.isWhole || closeUp.others.length > 0 : Boolean(only);
+  setAttributes(notice, { hidden: !(isOffered || closeUp), "data-in-margin": lanes.margin, "data-short": isWorded });
+  if (!(isOffered || closeUp)) return;
+  const [sentence, button, list] = notice.children;
   const arrows = [...shown].filter((seq) => view.trace.events[seq].arrow).length;
   const all = plural(sentBefore(view.story.messages, view.count), "message");
   // A newcomer in a class does not know how many messages the skipped past has.
   const share = wholeFrom(view.trace.events) > 0 ? plural(arrows, "message") : `${arrows} of ${all}`;
-  write(sentence, only ? `Short version: ${share}` : "");
+  if (closeUp) write(sentence, closeUp.isWhole ? `Drawn: ${share}` : omission(closeUp, shown));
+  else write(sentence, only ? `Short version: ${share}` : "");
+  setAttributes(button, { hidden: Boolean(closeUp) });
   write(button, only ? "Show everything" : "Show the short version");
-  setAttributes(list, { hidden: !only });
+  setAttributes(list, { hidden: !only, "aria-label": closeUp ? "The events of this step" : "The short version" });
   reconcile(
     list,
-    listed(view, shown),
+    listed(
+      view,
+      [...shown].filter((seq) => !only?.faint?.has(seq)),
+    ),
     ({ seq }) => String(seq),
     () => html("li"),
     (item, { text }) => write(item, text),

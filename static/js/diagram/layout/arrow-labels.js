@@ -68,8 +68,8 @@ export function addLabels(marks, done) {
 }
 
 /** The first quiet message explains the later ones. @param {Marks} marks @param {Arrow} arrow */
-const needsLabel = ({ firstQuiet, delayed, scale }, { weight, inBand, message: { name, by } }) =>
-  (weight === "quiet" && !scale.only ? name === firstQuiet || by === "you" || delayed.has(name) : !inBand);
+const needsLabel = ({ firstQuiet, delayed, scale }, { weight, inBand, seq, message: { name, by } }) =>
+  (weight === "quiet" && !scale.only ? name === firstQuiet || by === "you" || delayed.has(name) : !inBand && !scale.only?.faint?.has(seq));
 
 /** @param {Marks} marks @param {Arrow[]} exchange @param {Arrow[][]} all
  * @returns {Arrow[]} those that need no other label */

@@ -261,7 +261,8 @@ function addArrow(marks, story, message, done) {
 function arrowOf(marks, story, message, done) {
   const shown = done ? untilPlayhead(marks, message) : { ...message, fate: arriving(message) };
   const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, laneEnd(marks), marks.cellWidths);
-  const { hue = null, weight = "request" } = message.look ?? {};
+  const isFaint = marks.scale.only?.faint?.has(message.sent);
+  const { hue = null, weight = "request" } = isFaint ? { weight: /** @type {const} */ ("quiet") } : message.look ?? {};
   return {
     type: "arrow", key: `message ${message.name}`,
     seq: message.sent, end: message.end, message, way, label: null,

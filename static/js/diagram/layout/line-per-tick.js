@@ -29,8 +29,8 @@ const GAP_PX = { oneTick: 32, perQuietTick: 6, most: 72 };
 /** The share of that gap which follows a line of quiet messages. It leaves room for the tick's number. */
 const QUIET_SHARE = 18 / GAP_PX.oneTick;
 
-/** In a short version: between two ticks, and around the line that stands for omitted ones. */
-const SHORT_PX = { line: 18, aboveOmission: 4, belowOmission: 13 };
+/** In a short version: between two ticks, below faint messages, and around the line that stands for omitted ones. */
+const SHORT_PX = { line: 18, faint: 22, aboveOmission: 4, belowOmission: 13 };
 
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const SYMBOLS = new Set(["timer-fired", "request-made", "coin-tossed", "message-withheld",
@@ -77,8 +77,13 @@ export function placeOnTickLine(scale, seq, extras) {
   return latestStep(scale, event.node ?? "").y;
 }
 
-/** @param {Scale} scale @param {string} [message] */
-export const lookOf = ({ events, sends }, message = "") => events[sends.get(message) ?? -1]?.arrow;
+/** A faint message takes as little room as a heartbeat.
+ * @param {Scale} scale @param {string} [message] @returns {WireEvent["arrow"]} */
+export function lookOf({ events, sends, only }, message = "") {
+  const seq = sends.get(message) ?? -1;
+  const look = events[seq]?.arrow;
+  return look && only?.faint?.has(seq) ? { ...look, weight: "quiet", phase: undefined } : look;
+}
 
 /** @param {Scale} scale @param {string} [message] */
 const isQuiet = (scale, message) => lookOf(scale, message)?.weight === "quiet";
@@ -113,11 +118,13 @@ function nextLine(scale, seq) {
 
 /** In a short version, only arrows move two ticks apart. @param {Scale} scale @param {number} seq */
 function nextShortLine(scale, seq) {
-  const { events, line, gaps, spread } = scale;
+  const { events, line, gaps, spread, only, sends } = scale;
   if (line.sent.size === 0 && events[seq].at > (line.at ?? 0) + 1) return lineAfterOmission(scale, seq);
   const lastSend = Math.max(...line.sent.values());
-  if (line.sent.size > 0) gaps.busy += FALL_PX.least;
-  return Math.max(line.y + SHORT_PX.line, freeForAll(scale), lastSend + Math.round(FALL_PX.least * spread));
+  const isBusy = [...line.sent.keys()].some((name) => !only?.faint?.has(sends.get(name) ?? -1));
+  if (isBusy) gaps.busy += FALL_PX.least;
+  const fall = isBusy ? Math.round(FALL_PX.least * spread) : SHORT_PX.faint;
+  return Math.max(line.y + SHORT_PX.line, freeForAll(scale), lastSend + fall);
 }
 
 /** Notes that a short version leaves out the ticks before an event, and gives the height of its line.
@@ -143,7 +150,8 @@ function latestStep({ line, everyone }, node) {
 
 /** Two messages to one receiver leave apart, or their arrows would coincide. Quiet ones take no room.
  * @param {Scale} scale @param {WireEvent} event */
-function placeSend(scale, { node, from, to = "", message = "", arrow }) {
+function placeSend(scale, { node, from, to = "", message = "" }) {
+  const arrow = lookOf(scale, message);
   if (arrow?.phase) makeRoomForName(scale.line, arrow.phase);
   const sender = from ?? node ?? "";
   const latest = latestStep(scale, sender);

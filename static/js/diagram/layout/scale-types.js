@@ -14,8 +14,8 @@
  * @property {Map<number, number>} start the same as ticks and starts
  * @property {TickMark[]} marks
  * @property {number} height
- * @typedef {{events: ReadonlySet<number>, bug: number | null, count: number}} Only the events to draw, the step
- *   that needs room for the tag of a bug, and the playhead
+ * @typedef {{events: ReadonlySet<number>, faint?: ReadonlySet<number>, bug: number | null, count: number}} Only the events
+ *   to draw, those of them that are faint, the step that needs room for the tag of a bug, and the playhead
  * @typedef {object} Scale
  * @property {import("./folds.js").Part[]} folds
  * @property {number} spread the factor of the gaps between ticks

@@ -1,7 +1,8 @@
 /**
- * Decides whether a harm needs its short version, and how steep the arrows of that can be.
+ * Decides whether a harm needs its short version, and how steep the arrows of that or of a close-up can be.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
+ * @typedef {import("./scale-types.js").Only} Only
  * @typedef {import("./view.js").View} View
  * @typedef {import("../../wire.js").ShortVersion} ShortVersion
  */
@@ -14,6 +15,8 @@ import { bottom, emptyScale, extendScale, nowAt } from "./time-scale.js";
 export const AROUND_STORY_PX = { above: 20, below: 36 };
 /** The factors of the gaps between ticks. At the least, an arrow just has room for its label. */
 const SPREAD = { least: 0.5, most: 2.2 };
+/** A close-up fills the height, and has its faint parts only if they leave its arrows steep enough. */
+const CLOSE_UP_SPREAD = { withFaint: 0.9, most: 5 };
 
 /** Gives the height from which a reader must see the whole run to see the causes and the sides of the conflict.
  * @param {Marks} whole @param {ShortVersion} short */
@@ -26,13 +29,36 @@ export function storyFits(whole, short, count, height) {
   return foot - Math.max(topOfStory(whole, short), 0) <= height;
 }
 
-/** Gives the settings that lay out only the short version, within the height if that is possible.
- * @param {View} view @param {ShortVersion} short @param {Marks["settings"]} settings @param {number} height */
-export function shortSettings({ trace, story, count }, short, settings, height) {
-  const only = { events: shownEvents(short, story, count), bug: short.bug, count };
+/** Gives the spread at which these events just fill the height.
+ * @param {View} view @param {Only} only @param {Marks["settings"]} settings @param {number} height */
+function exactSpread({ trace }, only, settings, height) {
   const fields = shownChips(settings.description, trace.header, settings.rawFields);
   const scale = extendScale({ ...emptyScale(trace.events), only }, (event) => chipTexts(event, fields).length > 0);
-  const exact = 1 + (height - bottom(scale)) / Math.max(scale.gaps.busy, 1);
-  const spread = Math.min(Math.max(exact, SPREAD.least), SPREAD.most);
-  return { ...settings, only, spread, first: short.events[0], opening: null };
+  return 1 + (height - bottom(scale)) / Math.max(scale.gaps.busy, 1);
+}
+
+/** @param {Marks["settings"]} settings @param {Only} only @param {number} spread */
+const withOnly = (settings, only, spread) => ({
+  ...settings,
+  only,
+  spread: Math.max(spread, SPREAD.least),
+  first: Math.min(...only.events),
+  opening: null,
+});
+
+/** Gives the settings that lay out only the short version, within the height if that is possible.
+ * @param {View} view @param {ShortVersion} short @param {Marks["settings"]} settings @param {number} height */
+export function shortSettings(view, short, settings, height) {
+  const only = { events: shownEvents(short, view.story, view.count), bug: short.bug, count: view.count };
+  return withOnly(settings, only, Math.min(exactSpread(view, only, settings, height), SPREAD.most));
+}
+
+/** Gives the settings that lay out the fullest version of a close-up that fits the height, or else the barest.
+ * @param {View} view @param {import("./view.js").CloseUp} closeUp @param {Marks["settings"]} usual
+ * @param {number} height */
+export function closeUpSettings(view, { versions }, usual, height) {
+  const settings = { ...usual, steps: false, rows: /** @type {const} */ ("ticks"), hideQuiet: false };
+  const spreadOf = (/** @type {Only} */ only) => exactSpread(view, only, settings, height - AROUND_STORY_PX.above);
+  const only = versions.find((one) => spreadOf(one) >= CLOSE_UP_SPREAD.withFaint) ?? versions[versions.length - 1];
+  return withOnly(settings, only, Math.min(spreadOf(only), CLOSE_UP_SPREAD.most));
 }

@@ -42,12 +42,20 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {import("../../wire.js").ShortVersion | null} short of the harm at the playhead
  * @property {boolean} offersShort whether it may replace a run whose story does not fit on the screen
  * @property {boolean} wantsShort whether it then does
+ * @property {CloseUp | null} closeUp replaces the run, whatever the other settings are
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("../../run/clocks.js").ClockKind} clocks shown at the ends of arrows
  * @property {boolean} textbookClocks
  * @property {boolean} steps whether the axis goes by causal step
  * @property {import("./scale-types.js").Ruler|null} ruler shared with other pictures
  * @property {Spot|null} spot where the playhead is, if it is shared with them
+ *
+ * @typedef {object} CloseUp what a step of Watch draws
+ * @property {import("./scale-types.js").Only[]} versions from the fullest to the barest; the first that fits is drawn
+ * @property {number[]} others the sends of the messages that are faint or left out
+ * @property {import("../../wire.js").ShortVersion} remarks the bug, the quorums and the sides to mark
+ * @property {{number: number, count: number}[]} steps their numbers stand at the margin, in place of the faults'
+ * @property {boolean} isWhole it shows the whole story
  *
  * @typedef {{place: number, tick: number}} Spot
  */
@@ -60,6 +68,6 @@ export function blankView() {
     selection: null, spoilers: true, unfolded: new Set(), previousRun: null, causality: false,
     clocks: "none", textbookClocks: false, steps: false, ruler: null, spot: null, cause: null, hovered: null, rows: "ticks",
     controls: true, faults: null, countdowns: true, rawFields: null, hideQuiet: false, faultRows: [],
-    explains: false, short: null, offersShort: false, wantsShort: false,
+    explains: false, closeUp: null, short: null, offersShort: false, wantsShort: false,
   };
 }

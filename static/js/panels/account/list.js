@@ -15,7 +15,7 @@ import { faultNumber, withFaultNumbers } from "./number.js";
  */
 
 /** @param {string} note */
-export const sendersNote = (note) =>
+const sendersNote = (note) =>
   el("p", { class: "senders-note" }, el("small", {}, "Note from the sender"), el("span", { dir: "auto" }, note));
 
 /** @param {Line} line */
