@@ -23,7 +23,9 @@ def wrong_captions(protocol: type[Protocol]) -> Iterator[ProtocolWarning]:
         if key_of(checked(preset)[0]) in LIBRARY_DIGESTS:
             continue
         for mistake in caption_mistakes(protocol, preset):
-            place = place_of(protocol, "presets", mistake.text or preset.name)
+            place = place_of(protocol, "presets", mistake.text)
+            if not mistake.text or place == place_of(protocol, "presets"):  # it is in another file
+                place = place_of(protocol, "presets", preset.name)
             yield ProtocolWarning(*place, f"In the preset “{preset.name}”: {mistake.sentence}")
 
 
