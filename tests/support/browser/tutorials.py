@@ -64,7 +64,7 @@ def first_ten_minutes(reader: Reader) -> None:
     page.close()
     page = reader.new_page(viewport=LAPTOP)
     page.goto(link[link.index("/raft/") :])
-    reader.press(page, "Play from the start")
+    reader.press(page, "Explain step by step")
     reader.see(page, note)
     reader.see(page, "Next")
 
