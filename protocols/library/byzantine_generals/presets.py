@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 CHOSEN_LIES = (
     "do=traitor:0:person&do=traitor:6:person&do=say:0~4.Order:value=retreat"
@@ -124,6 +126,7 @@ PRESETS = (
         action=Action("Add a seventh general",
             "n=7&m=2&do=traitor:4:always_retreat&do=traitor:5:always_retreat",
             ("ic2=holds", "1.decision=attack")),
+        captions=captions.SIX_GENERALS,
     ),
     Preset(
         "seven-generals", "OM(2): seven generals tolerate two traitors",
@@ -145,6 +148,7 @@ PRESETS = (
         action=Action("Add a round of relaying",
             "n=7&m=2&do=traitor:0:split_odd&do=traitor:6:split_odd",
             ("ic1=holds", "2.decision=attack")),
+        captions=captions.TOO_FEW_ROUNDS,
     ),
     Preset(
         "enough-rounds", "OM(2) has enough rounds for two traitors",
@@ -165,6 +169,7 @@ PRESETS = (
         "Set “Rounds of relaying” to 2: all five loyal lieutenants then retreat.",
         action=Action("Add a round of relaying", f"n=7&m=2&{CHOSEN_LIES}",
             ("ic1=holds", "1.decision=retreat")),
+        captions=captions.SCRIPTED_SPLIT,
     ),
     Preset(
         "scripted-harmless", "OM(2): seven generals withstand targeted lies",
