@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 SHOWN_TO_ONE = (
     "do=traitor:0:person&do=traitor:3:person&do=say:0~3.Signed:value=retreat"
@@ -115,6 +117,7 @@ PRESETS = (
         "Lieutenant 2 the order, and both retreat.",
         action=Action("Add a round of relaying", f"n=5&m=3&{PASSED_ALONG}",
             ("ic1=holds", "2.decision=retreat")),
+        captions=captions.PASSED_ALONG,
     ),
     Preset(
         "silent-commander", "A silent commander: all lieutenants retreat",
