@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset(
         "lost-payment-result", "No idempotency keys: the customer pays twice",
@@ -88,6 +90,7 @@ PRESETS = (
         "Turn on “Refund after brewing”: the shop then refunds the customer.",
         action=Action("Turn on “Refund after brewing”", "do=request:customer:cancel@20",
             ("payment.refunded=1",)),
+        captions=captions.CANCEL_LATE,
     ),
     Preset(
         "nobody-comes", "Durable timer: an uncollected order expires", "comes=0",
@@ -95,6 +98,7 @@ PRESETS = (
         "after 40 ticks, and the order expires.",
         "Set “Customer arrives after” to 4: the customer then picks up the coffee in time.",
         action=Action("Set “Customer arrives after” to 4", "", ("server.result=served",)),
+        captions=captions.NOBODY_COMES,
     ),
     Preset(
         "impatient", "A duplicate order starts no second workflow",
