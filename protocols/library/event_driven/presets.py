@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 NOTE_LATER = (
     "&do=request:client:want:what=CreateNote,user=ann@60"
     "&do=request:client:want:what=CreateNote,user=ann@90"
@@ -193,6 +195,7 @@ PRESETS = (
             "story=delete&retry=40&do=delay:notes~broker.Publish:20",
             ("no_orphans=holds", "notifier.known=[]"),
         ),
+        captions=captions.ORPHAN,
     ),
     Preset(
         "tombstone",
@@ -215,6 +218,7 @@ PRESETS = (
             "&partitioned=1",
             ("in_order=holds", "notes.known=[]"),
         ),
+        captions=captions.COMPETING,
     ),
     Preset(
         "partitioned",
@@ -243,6 +247,7 @@ PRESETS = (
             ("notes.known~ann", "broker.dead~null", "sent=24"),
         ),
         group="beyond",
+        captions=captions.POISON,
     ),
     Preset(
         "thrown-away",
@@ -256,5 +261,6 @@ PRESETS = (
             "story=null&attempts=3",
             ("nothing_lost=holds", "broker.dead~null"),
         ),
+        captions=captions.THROWN_AWAY,
     ),
 )
