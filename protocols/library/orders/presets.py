@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset(
         "four-gone",
@@ -16,6 +18,7 @@ PRESETS = (
             "compensation=0&payment=0&do=drop:product~order.Ok",
             ("belongs=holds", 'product.shelf~"A": 3'),
         ),
+        captions=captions.FOUR_GONE,
     ),
     Preset(
         "happy",
