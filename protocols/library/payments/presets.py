@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset(
         "failover",
@@ -191,6 +193,7 @@ PRESETS = (
             "attempts=1&do=delay:gateway~p1.Charge:20",
             ("p1.charges~voided", "p2.charges~captured"),
         ),
+        captions=captions.LATE_REQUEST,
     ),
     Preset(
         "webhooks",
