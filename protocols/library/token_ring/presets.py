@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset("lost-ack", "A lost Ack duplicates the token",
         "ack=1&remember=0&seqs=0&do=request:3:want@3&do=request:4:want@3&do=drop:2~1.Ack",
@@ -117,7 +119,8 @@ PRESETS = (
         action=Action("Switch on “Remember dead nodes”",
             "ack=1&regeneration=1&do=cut:0,1,2,resource/3,4@7&do=request:1:want@20"
             "&do=request:3:want@20&do=heal@40&do=request:0:want@45",
-            ("not destroyed", "2.dead~3", "4.dead~0"))),
+            ("not destroyed", "2.dead~3", "4.dead~0")),
+        captions=captions.PARTITION),
     Preset("one-wants", "A single request waits four hops for the token",
         "n=6&do=request:4:want@0",
         "The token starts at Node 0 of a ring of six nodes, and only Node 4 wants to enter. "
