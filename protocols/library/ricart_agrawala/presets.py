@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset("three-at-once", "Three requests at once: the lowest id goes first",
         "do=request:0:want@0&do=request:1:want@0&do=request:2:want@0",
@@ -79,5 +81,6 @@ PRESETS = (
         action=Action("Fix the bug",
             "do=request:0:want@0&do=request:0:want@10&do=request:0:want@20"
             "&do=delay:2~0.Reply.3:4&do=request:1:want@22",
-            ("mutual_exclusion=holds", "1.stamp=4"))),
+            ("mutual_exclusion=holds", "1.stamp=4")),
+        captions=captions.DEAF_CLOCK),
 )  # fmt: skip

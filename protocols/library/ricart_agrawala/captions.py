@@ -1,0 +1,34 @@
+"""Ricart-Agrawala: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+DEAF_CLOCK = (
+    Caption(2,
+        "To enter the critical section, where only one node may be, a node needs permission (a "
+        "Reply) from all others. Each request carries a timestamp from its sender's clock, a "
+        "counter. The lower timestamp goes first.",
+        cells="0/*"),
+    Caption(12,
+        "Node 0 enters again, with timestamp 2. The bug: both times, Nodes 1 and 2 reply without "
+        "raising their clocks to the timestamps that they receive. Their clocks stay at 0, so "
+        "their own requests will look too old.",
+        start=10),
+    Caption(22,
+        "Node 0 requests a third time, with timestamp 3. Node 1 gives its permission and cannot "
+        "take it back. Node 2's Reply is delayed, so Node 0 is still waiting.",
+        start=20, messages="0~*.Request *~0.Reply*@21", cells="0/*"),
+    Caption(24,
+        "Node 1 now requests with timestamp 1, although it has already answered timestamp 3. This "
+        "request looks older than Node 0's own, so Node 0 replies, and Node 1 enters. Each has "
+        "the other's permission.",
+        start=22, messages="1~*.Request *~1.Reply", cells=("0/1", "1/0")),
+    Caption(26,
+        "Node 2's delayed Reply arrives. Node 0 now has both permissions and enters, while Node 1 "
+        "is still inside. Node 0 has no reason to wait: Node 1 gave its permission earlier.",
+        start=24, messages="2~0.Reply*@21", cells="0/*"),
+    Caption(26,
+        "A node must raise its clock to every timestamp that it receives. Node 1 would then "
+        "request with timestamp 4, and Node 0 would postpone its Reply until it has left the "
+        "critical section.",
+        messages="0~1.Request*@20 1~0.Reply*@21 2~0.Reply*@21 1~0.Request@22 0~1.Reply@23"),
+)  # fmt: skip
