@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset("blocked", "Blocking: the coordinator crashes before deciding", "do=crash:c@2",
         "All three participants vote yes, but the Coordinator crashes before it decides. The "
@@ -91,7 +93,8 @@ PRESETS = (
         "Fix the bug: the Coordinator then finds its decision in the log, and all nodes "
         "commit.",
         action=Action("Fix the bug", "do=crash:c@c~p1.Decision&do=recover:c@25",
-            ("agreement=holds", "c.state=committed"))),
+            ("agreement=holds", "c.state=committed")),
+        captions=captions.TELLS_FIRST),
     Preset("silence-is-yes", "Counting a missing vote as yes breaks agreement",
         "mutation=silence-is-yes&do=drop:c~p3.Prepare",
         "Here, the Coordinator counts a missing vote as yes. Site 3 never receives Prepare, "

@@ -1,0 +1,29 @@
+"""Two-phase commit: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+TELLS_FIRST = (
+    Caption(1,
+        "Three sites must all commit a transaction, or all abort it. The Coordinator asks for "
+        "votes with Prepare. Each site votes yes, which is a promise to follow the Coordinator's "
+        "decision.",
+        messages="*.Prepare *.Vote@1", cells="p?/vote"),
+    Caption(4,
+        "The Coordinator decides to commit. The bug: it sends the decision before writing it to "
+        "its log on disk. It crashes after telling Site 1, so Site 1 commits on a decision that "
+        "the Coordinator has forgotten.",
+        start=2, cells=("c/outcome", "p1/outcome")),
+    Caption(18,
+        "Sites 2 and 3 time out and ask the other nodes for the decision. Site 1 answers "
+        "“commit”, so both commit too. A commit is permanent: no site can undo it.",
+        start=16, messages="*~p1.DecisionReq p1~*.Decision", cells="p[23]/outcome"),
+    Caption(25,
+        "The Coordinator restarts and finds no decision in its log. It concludes that it never "
+        "sent “commit”, and aborts. That conclusion is safe only if decisions are logged before "
+        "they are sent.",
+        start=17, messages="p1~*.Decision", cells="*/outcome"),
+    Caption(25,
+        "The Coordinator must log its decision before it tells any site. After the restart, it "
+        "would then find “commit” in its log and repeat that decision.",
+        messages="*.Vote@1 c~p1.Decision@2 p1~*.Decision@17"),
+)  # fmt: skip
