@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset("cut", "A network partition breaks agreement",
         "do=crash:c@c~p1.PreCommit&do=cut:p1/p2,p3@5",
@@ -10,7 +12,8 @@ PRESETS = (
         "Remove the partition: Site 1 can then send PreCommit to Sites 2 and 3, and all three"
         " participants commit.",
         action=Action("Remove the partition", "do=crash:c@c~p1.PreCommit",
-            ("agreement=holds", "everybody_learns=holds", "p2.state=committed"))),
+            ("agreement=holds", "everybody_learns=holds", "p2.state=committed")),
+        captions=captions.CUT),
     Preset("commit", "All vote yes, and the transaction commits", "",
         "The Coordinator collects three yes votes, sends PreCommit, waits for the Acks and "
         "commits. The commit takes 15 messages.",
@@ -60,7 +63,8 @@ PRESETS = (
         "commit.",
         "Fix the bug: the Coordinator then commits without the Ack of Site 1.",
         action=Action("Fix the bug", "do=crash:p1@3&do=crash:c@c~p1.DoCommit",
-            ("agreement=holds", "c.log~committed"))),
+            ("agreement=holds", "c.log~committed")),
+        captions=captions.NO_ACK_ABORTS),
     Preset("returns-and-decides", "Deciding alone after a restart breaks agreement",
         "mutation=returns-and-decides&do=crash:c@c~p1.PreCommit&do=crash:p1@p1~c.Ack"
         "&do=recover:p1@50",
@@ -69,5 +73,6 @@ PRESETS = (
         "Fix the bug: Site 1 then asks Sites 2 and 3 and aborts as well.",
         action=Action("Fix the bug",
             "do=crash:c@c~p1.PreCommit&do=crash:p1@p1~c.Ack&do=recover:p1@50",
-            ("agreement=holds", "p1.state=aborted"))),
+            ("agreement=holds", "p1.state=aborted")),
+        captions=captions.RETURNS_AND_DECIDES),
 )  # fmt: skip

@@ -1,0 +1,71 @@
+"""Three-phase commit: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+_ALL_VOTE_YES = Caption(1,
+    "Three sites must all commit a transaction, or all abort it. Each votes yes. Before "
+    "committing, the Coordinator must send PreCommit, meaning “all voted yes”, so that the sites "
+    "can finish alone if the Coordinator crashes.",
+    messages="*.CanCommit *.Vote@1", cells="p?/vote")  # fmt: skip
+
+CUT = (
+    _ALL_VOTE_YES,
+    Caption(5,
+        "The Coordinator crashes after sending PreCommit only to Site 1. A partition then "
+        "separates Site 1 from Sites 2 and 3, so only one side knows that all have voted yes.",
+        start=2, cells="p?/pre"),
+    Caption(28,
+        "Site 1 times out, takes over and asks for the others' states. No message gets through, "
+        "so it treats both as crashed. The rule is to commit if any live site has PreCommit, so "
+        "Site 1 commits.",
+        start=18, messages="p1~*.StateReq", cells=("p1/pre", "p1/outcome")),
+    Caption(36,
+        "Site 2 has taken over on the other side, and treats Site 1 as crashed. Neither Site 2 "
+        "nor Site 3 has PreCommit, so Site 2 concludes that no node can have committed, and "
+        "aborts.",
+        start=26, messages="p2~* p3~*", cells=("p[23]/pre", "p2/outcome")),
+    Caption(36,
+        "Three-phase commit is safe only without partitions, because a timeout cannot tell a "
+        "crashed site from an unreachable one. Two-phase commit stays safe by making the sites "
+        "wait."),
+)  # fmt: skip
+
+NO_ACK_ABORTS = (
+    _ALL_VOTE_YES,
+    Caption(4,
+        "Sites 2 and 3 receive PreCommit and confirm it with an Ack. From now on, they will "
+        "commit if they have to finish alone. Site 1 crashes, so its Ack never comes.",
+        start=2, messages="*.PreCommit *.Ack", cells="p?/pre"),
+    Caption(13,
+        "The bug: the Coordinator aborts when it times out waiting for that Ack. It then crashes "
+        "before telling Sites 2 and 3, which have no way to learn of the abort.",
+        start=12, cells=("c/outcome", "p[23]/pre")),
+    Caption(38,
+        "Site 2 times out, takes over and asks for the others' states. Sites 2 and 3 both have "
+        "PreCommit, which should mean that no node has aborted, so Site 2 commits.",
+        start=28, cells=("p[23]/pre", "p2/outcome")),
+    Caption(38,
+        "After sending PreCommit, the Coordinator must commit even if an Ack is missing, because "
+        "the sites may commit without it. Site 1 has voted yes and can learn the outcome after a "
+        "restart."),
+)  # fmt: skip
+
+RETURNS_AND_DECIDES = (
+    _ALL_VOTE_YES,
+    Caption(4,
+        "The Coordinator crashes after sending PreCommit only to Site 1. Site 1 writes PreCommit "
+        "to its log on disk and crashes too. No live site now knows that all have voted yes.",
+        start=2, cells="p?/pre"),
+    Caption(37,
+        "Site 2 times out, takes over and asks for the others' states. No node commits before all "
+        "live sites have PreCommit, and Sites 2 and 3 have none, so both can safely abort.",
+        start=26, cells=("p[23]/pre", "p[23]/outcome")),
+    Caption(50,
+        "The bug: Site 1 restarts, finds PreCommit in its log, and commits without asking the "
+        "others. But PreCommit only says that all voted yes, not what the others decided while "
+        "Site 1 was down.",
+        start=36, cells=("p1/pre", "p?/outcome")),
+    Caption(50,
+        "A site that voted yes and restarts undecided must ask the others for the outcome. Sites "
+        "2 and 3 would answer Abort, and Site 1 would abort too."),
+)  # fmt: skip
