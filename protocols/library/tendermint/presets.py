@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 ONE = "seed=6&do=drop:0~3.Proposal&do=drop:0~3.Prevote&do=drop:1~2.Prevote&do=drop:2~1.Prevote"
 HIDDEN = "do=cut:0~1@0&do=cut:0~2,3@3"  # nobody learns that Validator 0 decides
 SILENCE = "do=cut:0~2@0&do=cut:0~1,3@3&do=drop:1~2.Proposal&do=drop:1~3.Proposal"
@@ -82,6 +84,7 @@ PRESETS = (
         "a.",
         action=Action("Fix the bug", HIDDEN,
             ("agreement=holds", "decided=holds", "2.decision=a")),
+        captions=captions.IGNORES_LOCK,
     ),
     Preset(
         "unlocks-on-nil", "Unlocking on nil leads to two decisions",
@@ -91,6 +94,7 @@ PRESETS = (
         "Fix the bug: the locks on value a then remain, and Validators 1, 2 and 3 decide value "
         "a in round 3.",
         action=Action("Fix the bug", SILENCE, ("agreement=holds", "1.decision=a", "1.round=3")),
+        captions=captions.UNLOCKS_ON_NIL,
     ),
     Preset(
         "forgets-valid", "No validator proposes the locked value again",
@@ -100,6 +104,7 @@ PRESETS = (
         "Fix the bug: Validator 1 then proposes value a again, and Validators 0, 1 and 2 "
         "decide value a.",
         action=Action("Fix the bug", f"last=2&{ALONE}", ("decided=holds", "1.decision=a")),
+        captions=captions.FORGETS_VALID,
     ),
     Preset(
         "this-round-only", "A validator ignores an earlier round's decision",
@@ -109,6 +114,7 @@ PRESETS = (
         "Fix the bug: Validator 2 then accepts the proof and decides value b.",
         action=Action("Fix the bug", "last=1&do=traitor:0:split",
             ("decided=holds", "2.decision=b")),
+        captions=captions.THIS_ROUND_ONLY,
     ),
     Preset(
         "counts-copies", "Duplicated votes lead to two decisions",
@@ -120,5 +126,6 @@ PRESETS = (
         action=Action("Fix the bug",
             "do=traitor:0:split&do=copy:0~2.Prevote:1&do=copy:0~2.Precommit:1",
             ("agreement=holds", "2.decision=b")),
+        captions=captions.COUNTS_COPIES,
     ),
 )  # fmt: skip

@@ -1,0 +1,161 @@
+"""Tendermint: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+IGNORES_LOCK = (
+    Caption(1,
+        "Four validators must decide one value. In each round, one proposes and all vote twice: "
+        "prevote, then precommit. Validator 0 proposes value a, but a partition drops its "
+        "messages to Validator 1.",
+        messages="*.Proposal"),
+    Caption(2,
+        "Validators 0, 2 and 3 each count three prevotes for a, their own included, so they "
+        "precommit a. Precommitting also locks them on a: they must refuse new values in later "
+        "rounds.",
+        start=0, messages="[023]~[023].Prevote"),
+    Caption(3,
+        "Three precommits decide a value, so Validator 0 decides a. The partition now drops all "
+        "messages from Validator 0, so the others count only two precommits. Only the locks of "
+        "Validators 2 and 3 protect the decision.",
+        start=2, messages="*~0.Precommit 0~*.Precommit", view="locks",
+        cells=("Decided/0", "Locked*/[23]")),
+    Caption(10,
+        "Round 0 times out. Validator 1, which has no lock, proposes the new value b in round 1. "
+        "The bug: Validators 2 and 3 prevote b, although both are locked on a.",
+        start=9, messages="1~[23].Proposal [23]~1.Prevote@10", view="locks", cells="Locked*/[23]"),
+    Caption(12,
+        "Value b now has three prevotes, so Validators 1, 2 and 3 precommit b. Their three "
+        "precommits are enough for a second decision, because none of the three has heard of the "
+        "first.",
+        start=10, messages="[23]~1.Prevote [23]~1.Precommit", view="quorum_votes",
+        cells="1/Precommit*"),
+    Caption(12,
+        "A locked validator must refuse a new value, because its locked value may already be "
+        "decided. With Validators 2 and 3 refusing, value b could never have collected three "
+        "prevotes.",
+        messages="0~[23].Proposal@0 [23]~0.Precommit@2 1~[23].Proposal@9 [23]~1.Precommit@11"),
+)  # fmt: skip
+
+UNLOCKS_ON_NIL = (
+    Caption(2,
+        "Four validators must decide one value, voting twice per round: prevote, then precommit. "
+        "Validators 0, 1 and 3 count three prevotes for the proposed value a. They precommit a "
+        "and lock on it: they must now refuse new values.",
+        messages="*.Proposal [03]~1.Prevote"),
+    Caption(3,
+        "Three precommits decide a value, so Validator 0 decides a. A partition now drops all "
+        "messages from Validator 0, so the others count only two precommits. Only the locks of "
+        "Validators 1 and 3 protect the decision.",
+        start=2, messages="*~0.Precommit 0~*.Precommit", view="locks",
+        cells=("Decided/0", "Locked*/[13]")),
+    Caption(16,
+        "In round 1, Validator 1 proposes a again, but its proposals to Validators 2 and 3 are "
+        "dropped. Both time out and prevote nil, which means “no value”. No value can win this "
+        "round.",
+        start=10, messages="1~[23].Proposal [23]~1.Prevote"),
+    Caption(22,
+        "Validators 1, 2 and 3 precommit nil, which only means that they saw no value win round "
+        "1. The bug: Validators 1 and 3 also release their locks, so nothing protects the decided "
+        "value a.",
+        start=20, messages="[13]~2.Precommit 2~1.Precommit", view="locks",
+        cells=("Locked*/[13]", "Decided/0")),
+    Caption(30,
+        "In round 2, Validator 2 proposes the new value c. Without their locks, Validators 1 and "
+        "3 prevote c, so c collects three prevotes and then three precommits.",
+        start=22, messages="2~[13].Proposal [13]~2.Prevote [23]~1.Precommit@29"),
+    Caption(30,
+        "A lock must outlast a failed round, because another validator may have decided the "
+        "locked value. Only three prevotes for another value in a later round may release the "
+        "lock.",
+        messages=("[13]~0.Precommit@2 [13]~2.Precommit@20-21 2~[13].Proposal@27",
+            "[23]~1.Precommit@29")),
+)  # fmt: skip
+
+FORGETS_VALID = (
+    Caption(1,
+        "Four validators must decide one value. In each round, one proposes a value, which first "
+        "needs three votes, called prevotes. Validator 0 proposes a, but Validator 2 misses the "
+        "proposal, and Validator 3 crashes while sending its prevote.",
+        messages="*.Proposal 3~*.Prevote@1"),
+    Caption(2,
+        "Only Validator 1 counts three prevotes for a, its own included. It locks on a: it must "
+        "now refuse new values. The others see too few prevotes, so round 0 will decide nothing.",
+        start=0, messages="[03]~1.Prevote 3~0.Prevote"),
+    Caption(12,
+        "Validator 1 is the proposer of round 1. The bug: Validator 1 proposes the new value b "
+        "instead of a. Its lock forbids b, so it prevotes nil (“no value”) against its own "
+        "proposal.",
+        start=11, messages="1~[02].Proposal 1~2.Prevote"),
+    Caption(13,
+        "Validators 0 and 2 prevote b, but two prevotes are too few. With Validator 3 down, a "
+        "value needs all three live validators, so one lock is enough to make round 1 fail.",
+        start=12, messages="[02]~[012].Prevote@12", view="quorum_votes", cells="1/Prevote*"),
+    Caption(26,
+        "In round 2, the last of this run, Validator 2 proposes another new value, c. Validator 1 "
+        "is still locked on a and prevotes nil again, so c also gets only two prevotes.",
+        start=24, messages="2~[01].Proposal [01]~2.Prevote", view="quorum_votes",
+        cells="2/Prevote*"),
+    Caption(80,
+        "A proposer that has seen three prevotes for a value must propose the latest such value "
+        "again. All three live validators would have accepted a in round 1, and decided it.",
+        messages=("[03]~1.Prevote@0-1 1~[02].Proposal@11 1~0.Prevote@11",
+            "2~[01].Proposal@24 1~2.Prevote@25")),
+)  # fmt: skip
+
+THIS_ROUND_ONLY = (
+    Caption(1,
+        "Four validators must decide one value. In each round, one proposes and all vote twice: "
+        "prevote, then precommit. Validator 0, a traitor, proposes b to Validators 1 and 3, but a "
+        "to Validator 2.",
+        messages="*.Proposal"),
+    Caption(6,
+        "Three precommits decide a value. Validators 1 and 3 precommit b, get the third precommit "
+        "from the traitor, and decide b. The traitor sends Validator 2 a precommit for a, so "
+        "Validator 2 cannot decide.",
+        start=2, messages="1~3.Precommit 3~1.Precommit 0~*.Precommit", view="quorum_votes",
+        cells=("1/Precommit*", "2/Precommit*")),
+    Caption(14,
+        "Validator 2 times out and starts round 1. That round cannot succeed, because Validators "
+        "1 and 3 have decided and no longer vote. Validator 2 gets no proposal and prevotes nil "
+        "(“no value”).",
+        start=8, messages="2~[13].Prevote", view="locks", cells="Decided/[123]"),
+    Caption(15,
+        "Validators 1 and 3 answer with Commit: the three signed precommits for b from round 0. "
+        "The bug: Validator 2 counts only precommits of its current round, so it ignores this "
+        "proof.",
+        start=14, messages="[13]~2.Commit", view="locks", cells="Decided/2"),
+    Caption(48,
+        "Three precommits for a value in one round decide it, however old that round is. A "
+        "validator that has moved on needs this rule to catch up, because validators that have "
+        "decided stop voting.",
+        messages="0~*.Precommit@5 2~1.Prevote@13 [13]~2.Commit@14"),
+)  # fmt: skip
+
+COUNTS_COPIES = (
+    Caption(1,
+        "Four validators must decide one value. A value needs three first votes (prevotes), then "
+        "three second votes (precommits). Validator 0, a traitor, proposes b to Validators 1 and "
+        "3, but a to Validator 2.",
+        messages="*.Proposal"),
+    Caption(2,
+        "The network duplicates the traitor's prevote for a. The bug: Validator 2 counts both "
+        "copies. With its own prevote, it reaches three and precommits a, although only two "
+        "validators have prevoted a.",
+        start=0, messages="0~2.Prevote* 2~1.Precommit", view="quorum_votes", cells="2/Prevote*"),
+    Caption(3,
+        "Validators 1 and 3 count three real prevotes for b: their own two and the traitor's. "
+        "Both precommit b. Honest validators have now precommitted different values in one round, "
+        "which the threshold of three should prevent.",
+        start=0, messages="0~[13].Prevote@0 1~3.Pre*@1-2 3~1.Pre*@1-2", view="quorum_votes",
+        cells="1/Prevote*"),
+    Caption(6,
+        "The traitor's precommit for b is the third for Validators 1 and 3, which decide b. Its "
+        "precommit for a is duplicated, so Validator 2 again counts three votes from only two "
+        "validators, and decides a.",
+        start=5, messages="0~*.Precommit*", view="quorum_votes", cells="2/Precommit*"),
+    Caption(6,
+        "Count voters, not messages. Any two groups of three validators share an honest one, "
+        "which votes for only one value. Value a had just two voters, so it could not have been "
+        "decided.",
+        messages="0~2.Prevote*@0 0~[12].Precommit*@5 3~1.Precommit@2"),
+)  # fmt: skip
