@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 THREE_VOTES = "do=delay:a~d.Block:5"  # D2 omits A1
 ONE_CERTIFICATE = THREE_VOTES + "".join(
     f"&do=delay:{link}.Block.2:4" for link in ("d~a", "a~b", "a~c", "a~d")
@@ -51,17 +53,20 @@ PRESETS = (
         "A commits A1 because its own block A3 is a certificate. A3 reaches no other validator, so "
         "the history of the anchor D4 has no certificate, and the others skip A1.",
         "Fix the bug: A then waits for the anchor, and skips A1 too.",
-        action=Action("Fix the bug", ONLY_A_KNOWS, ("agreement=holds",))),
+        action=Action("Fix the bug", ONLY_A_KNOWS, ("agreement=holds",)),
+        captions=captions.ONE_CERTIFICATE),
     Preset("votes-suffice", "Three votes that only one validator sees",
         f"mutation=votes-suffice&{ONLY_A_KNOWS}",
         "A sees three votes for A1 and commits it. The vote A2 reaches no other validator, so "
         "their blocks are no certificates, and they skip A1.",
         "Fix the bug: A then waits for the anchor, and skips A1 too.",
-        action=Action("Fix the bug", ONLY_A_KNOWS, ("agreement=holds",))),
+        action=Action("Fix the bug", ONLY_A_KNOWS, ("agreement=holds",)),
+        captions=captions.VOTES_SUFFICE),
     Preset("passes-undecided", "An undecided slot may be committed elsewhere",
         f"mutation=passes-undecided&{ONLY_A_COMMITS}",
         "Only A sees three certificates for A1, and commits it. The other validators pass the "
         "undecided slot, so their sequence of leader blocks begins with B2.",
         "Fix the bug: the others then wait until the anchor D4 commits A1.",
-        action=Action("Fix the bug", ONLY_A_COMMITS, ("total_order=holds", "b.final~A1"))),
+        action=Action("Fix the bug", ONLY_A_COMMITS, ("total_order=holds", "b.final~A1")),
+        captions=captions.PASSES_UNDECIDED),
 )  # fmt: skip
