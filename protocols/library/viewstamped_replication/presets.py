@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 FIRST = "do=request:c1:submit:operation=a@0"
 ONE_COPY = f"{FIRST}&do=drop:r0~r1.Prepare&do=crash:r0@4&do=request:c1:submit:operation=b@5"
@@ -108,6 +110,7 @@ PRESETS = (
         "Turn on “Save the view number to disk”: no replica returns to view 0, and operation "
         "a is kept.",
         action=Action("Save the view number", FORGOTTEN_VIEW, ("durability", "settled")),
+        captions=captions.FORGOTTEN_VIEW_CHANGE,
     ),
     Preset(
         "state-transfer-loses-data", "The paper's state transfer loses a commit",
@@ -118,6 +121,7 @@ PRESETS = (
         "Fix the bug: R1 keeps its log and its view until NewState arrives, so view 3 starts "
         "with operation a.",
         action=Action("Fix the bug", MISSED_VIEW, ("durability", "r0.log~a@c1", "settled")),
+        captions=captions.STATE_TRANSFER_LOSES_DATA,
     ),
     Preset(
         "longest-log", "The longest log wins, and a commit is lost",
@@ -127,6 +131,7 @@ PRESETS = (
         "at op-number 1.",
         "Fix the bug: R2 chooses its own log, which is from the later view.",
         action=Action("Fix the bug", LONG_OLD_LOG, ("durability", "agreement")),
+        captions=captions.LONGEST_LOG,
     ),
     Preset(
         "joins-too-early", "A replica without a log joins a view change",
@@ -136,6 +141,7 @@ PRESETS = (
         "starts view 1 with R2, without operation a.",
         "Fix the bug: R1 takes no part, and no view starts until the partition heals.",
         action=Action("Fix the bug", EARLY_RETURN, ("durability", "r2.log~a@c1")),
+        captions=captions.JOINS_TOO_EARLY,
     ),
     Preset(
         "early-reply", "The primary replies before the commit",

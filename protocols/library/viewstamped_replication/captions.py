@@ -1,0 +1,116 @@
+"""Viewstamped Replication: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+_FIRST_COMMIT = Caption(3,
+    "Three replicas keep a log of operations, and take turns as the primary in numbered "
+    "views. R0, the primary of view 0, commits operation a once a majority has it: R0 and R1. "
+    "R2 misses the operation.",
+    view="logs", cells=("r[01]/1", "Executed/1"))  # fmt: skip
+
+FORGOTTEN_VIEW_CHANGE = (
+    Caption(5,
+        "Three replicas keep a log of operations, and take turns as the primary in numbered "
+        "views. R1 requests view 1 and crashes. Replicas save nothing to disk here, so R1 forgets "
+        "its request and recovers into R0's view 0.",
+        start=1, messages="*.StartViewChange@1 r1~r0.Recovery *.RecoveryResponse"),
+    Caption(23,
+        "R1's delayed request reaches R2. R2 sends its empty log to R1, the next primary, in "
+        "DoViewChange: a promise to take no further part in view 0. That message is delayed too, "
+        "and R2 crashes.",
+        start=21, messages="r1~r2.StartViewChange@1 r2~r1.DoViewChange@22 r2~r0.StartViewChange"),
+    Caption(26,
+        "R2 restarts and asks the others for the current view. Both answer “view 0”, so R2 "
+        "returns to view 0. No replica remembers R2's promise, but the DoViewChange is still on "
+        "its way.",
+        start=24, messages="*.Recovery *.RecoveryResponse"),
+    Caption(31,
+        "R2 breaks its forgotten promise and confirms operation a in view 0. Two of three "
+        "replicas have a, so R0 commits it and replies to the client C1. R1 misses the operation.",
+        start=27, view="logs", cells=("r[02]/1", "Executed/1")),
+    Caption(32,
+        "R2's old DoViewChange finally arrives. R1 now has logs from a majority, enough to start "
+        "view 1. But R1's own log is empty, and R2 sent its log before it stored operation a.",
+        start=31, messages="r2~r1.*ViewChange@22", view="logs", cells="r2/1"),
+    Caption(32,
+        "A replica must save its view number to disk and never recover into an earlier view. "
+        "After sending its log for view 1, R2 could then not have confirmed anything in view 0.",
+        messages=("r1~r2.StartViewChange@1 r2~r1.DoViewChange@22",
+            "r0~r2.Prepare@28 r2~r0.PrepareOk@29 r0~c1.Reply@30")),
+)  # fmt: skip
+
+STATE_TRANSFER_LOSES_DATA = (
+    _FIRST_COMMIT,
+    Caption(10,
+        "A partition isolates R1 before it learns of the commit. R1 cannot lead view 1, so R2 "
+        "starts view 2, but both StartView messages are dropped. The logs of R0 and R1 still date "
+        "from view 0.",
+        start=4, messages="r0~r2.DoViewChange *.StartView", view="logs", cells="r[01]/1"),
+    Caption(17,
+        "After the partition, a Prepare from R2 reveals view 2 to R1. The bug: R1 enters that "
+        "view and deletes operation a, not knowing it is committed, before fetching the new log. "
+        "R2 has crashed and never answers.",
+        start=12, messages="r2~r1.Prepare@15 *.GetState", view="logs", cells="r0/1"),
+    Caption(20,
+        "R0 collects logs for view 3, and must choose the log from the latest view. R1's empty "
+        "log now counts as a log of view 2, so it replaces R0's log of view 0, the last copy of "
+        "operation a.",
+        start=18, messages="r0~r1.StartViewChange r1~r0.DoViewChange", view="logs",
+        cells="Executed/1"),
+    Caption(20,
+        "A replica must keep its old log and view until the new log arrives, and then change both "
+        "together. R1 would then have brought operation a into view 3.",
+        messages=("r0~r1.Prepare@1 r1~r0.PrepareOk@2 r2~r1.Prepare@15",
+            "r1~r2.GetState@16 r1~r0.DoViewChange@19")),
+)  # fmt: skip
+
+LONGEST_LOG = (
+    Caption(3,
+        "Three replicas keep a log of operations, and take turns as the primary in numbered "
+        "views. R0, the primary of view 0, appends operations a and b. A partition keeps both "
+        "from reaching a majority, so neither is committed."),
+    Caption(11,
+        "R1 and R2 hear nothing from R0 and change to view 1, in which R1 is the primary. The two "
+        "are a majority, so they can go on without R0, starting from their empty logs.",
+        start=8, messages="r1~r2.Start* r2~r1.*ViewChange"),
+    Caption(16,
+        "The client C2 repeats its request b. R1 copies b to R2 and commits it at op-number 1, "
+        "the first position in the log. R0's log is longer but outdated: it has operation a "
+        "there.",
+        start=12, messages="c2~r1.Request r1~r2.Prepare r2~r1.PrepareOk r1~c2.Reply", view="logs",
+        cells=("r[012]/1", "Executed/1")),
+    Caption(24,
+        "R1 crashes and the partition heals. R2, the primary of view 2, must choose between its "
+        "own log and R0's. The bug: R2 takes the longer log, R0's, although it dates from view 0.",
+        start=17, messages="r2~r0.StartViewChange r0~r2.DoViewChange", view="logs",
+        cells=("r2/[12]", "Executed/1")),
+    Caption(24,
+        "The log from the latest view must win, because an old primary can pile up uncommitted "
+        "operations. Length only breaks ties. R2's own log, from view 1, would have kept b in "
+        "place.",
+        messages="r0~r2.Prepare@1 r1~r2.Prepare@13 r2~r1.PrepareOk@14 r0~r2.DoViewChange@23"),
+)  # fmt: skip
+
+JOINS_TOO_EARLY = (
+    _FIRST_COMMIT,
+    Caption(9,
+        "A partition isolates R0. R1 crashes and loses its log, which is only in memory. To "
+        "recover, R1 needs answers from both other replicas, but only R2 answers. Only R0 still "
+        "has operation a.",
+        start=4, messages="*.Recovery *.RecoveryResponse", view="logs", cells="r0/1"),
+    Caption(14,
+        "R2 hears nothing from R0 and requests view 1, in which R1 is the primary. The bug: R1 "
+        "joins this view change before it has recovered, as if its empty log were all it had ever "
+        "stored.",
+        start=12, messages="r[12]~r[12].StartViewChange"),
+    Caption(15,
+        "R1 has logs from a majority, its own and R2's, and starts view 1. Every majority "
+        "includes a replica that stored the committed operation a. Here that replica is R1, which "
+        "has forgotten the operation.",
+        start=14, messages="*.DoViewChange"),
+    Caption(15,
+        "A restarted replica must not count towards a majority until it has recovered its log. "
+        "The view change would then have had to wait for R0, whose log has operation a.",
+        messages=("r0~r1.Prepare@1 r1~r0.PrepareOk@2 r1~r0.Recovery@7",
+            "r2~r1.StartViewChange@12 r2~r1.DoViewChange@14")),
+)  # fmt: skip
