@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 WRITE = "start=running&do=request:z1:submit:value=a@1"
 ONE_COPY = f"{WRITE}&do=crash:z1@z1~z2.Propose"
@@ -110,6 +112,7 @@ PRESETS = (
         action=Action("Keep the disk of Z2",
             f"{Z3_MISSES_A}&do=crash:z1@5&do=crash:z2@5&do=recover:z2@6&do=heal@7",
             ("durability", "z2.role=leader")),
+        captions=captions.EMPTY_DISK,
     ),
     Preset(
         "zookeeper-4643", "ZOOKEEPER-4643: a crash between two writes",
@@ -118,6 +121,7 @@ PRESETS = (
         "1.1a. With the higher epoch, Z3 wins the next election and makes Z2 delete 1.1a.",
         "Fix the bug: Z3 writes 1.1a first, and still has it after the crash.",
         action=Action("Fix the bug", ZOOKEEPER_4643, ("durability", "z2.history~1.1a")),
+        captions=captions.ZOOKEEPER_4643,
     ),
     Preset(
         "zookeeper-4646", "ZOOKEEPER-4646: confirmed, but not on disk",
@@ -127,6 +131,7 @@ PRESETS = (
         "Fix the bug: Z3 crashes without confirming, so Z1 never commits 1.1a and refuses the "
         "read.",
         action=Action("Fix the bug", ZOOKEEPER_4646, ("durability", "client.answer=refused")),
+        captions=captions.ZOOKEEPER_4646,
     ),
     Preset(
         "missed-proposal", "A joining follower misses a proposal",
@@ -135,5 +140,6 @@ PRESETS = (
         "proposal, and is then told to commit a transaction that it does not have.",
         "Fix the bug: Z1 proposes 1.1a to every follower that was sent NEWLEADER.",
         action=Action("Fix the bug", LATE_JOINER, ("known_commits",)),
+        captions=captions.MISSED_PROPOSAL,
     ),
 )  # fmt: skip
