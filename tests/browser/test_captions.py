@@ -88,7 +88,11 @@ def test_each_step_shows_its_caption_its_messages_and_its_rings(person, scenario
 
 def test_keys_the_list_and_the_address_lead_to_a_step(page, accessible):
     sent = []
-    page.on("websocket", lambda socket: socket.on("framesent", lambda frame: sent.append(frame)))
+
+    def note(frame):
+        sent.append(frame)
+
+    page.on("websocket", lambda socket: socket.on("framesent", note))
     page.goto(f"/{FIGURE_8}")
     assert TEXTS[0] not in page.request.get(f"/{FIGURE_8}").text()
     press(page, EXPLAIN)

@@ -12,6 +12,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import asdict
 from enum import Enum, auto
 from hashlib import sha256
 from typing import Any, Final, NamedTuple
@@ -139,7 +140,7 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
     by_tick = {change["tick"]: change for change in part["changes"]}
     for step in caption_steps(run, range(explained, part["last"] + 1)):
         change = by_tick.setdefault(step.tick, account.unchanged_at(step.tick))
-        change.setdefault("captions", []).append(step._asdict())
+        change.setdefault("captions", []).append(asdict(step))
     part["changes"] = [by_tick[tick] for tick in sorted(by_tick)]
     return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
 

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from typing import Final, NamedTuple
+from typing import Final
 
 from protocols.kernel.authoring.preset import Caption
 from protocols.kernel.common.wording import listed
@@ -32,7 +33,8 @@ ViewsAt = Callable[[int], Mapping[str, ViewState]]
 """gives the state views after an event, by their ids"""
 
 
-class CaptionStep(NamedTuple):
+@dataclass(frozen=True)
+class CaptionStep:
     """The step `number` of `total`. Its playhead is `count`, and its ticks begin with `start`.
 
     `events` are those to draw, with the send and the end of each message. `others` are the sends of

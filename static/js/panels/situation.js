@@ -43,7 +43,7 @@ function expandable(said) {
 }
 
 /** No line ends between “Node” and “0”. A no-break space would hide the text from a search. @param {string} text */
-const withNumbersKept = (text) =>
+export const withNumbersKept = (text) =>
   text
     .split(/(\b[A-Za-z]{1,20} \d{1,9})/)
     .map((part, index) => (index % 2 ? el("span", { class: "unbroken" }, part) : part));

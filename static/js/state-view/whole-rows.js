@@ -27,8 +27,9 @@ export function showWholeRows(scroller, heading, content) {
   const sizes = new ResizeObserver(() => {
     const before = scrolls;
     scrolls = scroller.scrollHeight > scroller.clientHeight;
-    // The rows under a rule answer the view's question.
-    const body = scrolls && !before && content.querySelector("[data-group=rule]")?.parentElement;
+    // The rows under a rule answer the view's question, unless a caption is about other cells.
+    const mayScroll = scrolls && !before && !content.querySelector("[data-ringed]");
+    const body = mayScroll && content.querySelector("[data-group=rule]")?.parentElement;
     if (body) scroller.scrollTop += body.getBoundingClientRect().bottom - scroller.getBoundingClientRect().bottom;
     if (scrolls || before) hideSliced();
   });

@@ -20,6 +20,10 @@ export function closeUpFor({ trace, story }, steps, index) {
   const own = shownEvents({ events: bug === null ? step.events : [...step.events, bug] }, story, count);
   const others = isWhole || step.others.length > FAINT_MESSAGES_MAX ? [] : step.others;
   const earlier = isWhole ? [] : endOf(steps[index - 1], step, trace.events);
+  const first = Math.min(...own);
+  const cuts = story.partitions.flatMap(({ fromSeq, toSeq }) =>
+    fromSeq < first && first < (toSeq ?? Infinity) ? fromSeq : [],
+  );
 
   /** @param {number[]} added */
   function withFaint(added) {
@@ -29,7 +33,7 @@ export function closeUpFor({ trace, story }, steps, index) {
 
   const remarks = { seq: count - 1, harm: [], events: [], causes: [], sides: [], bug, quorums: step.quorums };
   return {
-    versions: [[...others, ...earlier], others, earlier, []].map(withFaint),
+    versions: [[...others, ...cuts, ...earlier], [...others, ...cuts], others, cuts, []].map(withFaint),
     others: step.others,
     remarks: isWhole && harm ? harm : remarks,
     steps: (isWhole ? steps : steps.slice(Math.max(index - 1, 0), index + 1)).filter((one) => !one.isWhole),

@@ -1,6 +1,6 @@
 // The card of a step with its caption, and the list of all steps.
 import { wordAndText } from "../panels/account/list.js";
-import { writeSentence } from "../panels/situation.js";
+import { withNumbersKept, writeSentence } from "../panels/situation.js";
 import { explainedAt } from "../run/latest-annotation.js";
 import { button, el } from "../ui/dom.js";
 import { backButton, leavingLabel, mainButton } from "./cards.js";
@@ -23,7 +23,7 @@ function verdict({ trace }, step) {
 
 /** A reader must not take a sender's words for Parley's. @param {Step} step */
 function caption({ text, subject }) {
-  if (!subject) return text ? [el("p", { class: "watch-caption" }, text)] : [];
+  if (!subject) return text ? [el("p", { class: "watch-caption" }, ...withNumbersKept(text))] : [];
   const happened = subject.sort === "note" ? [subject.detail || subject.text] : wordAndText(subject);
   if (!text) return [el("p", { class: "watch-caption" }, ...happened)];
   return [

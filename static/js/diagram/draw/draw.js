@@ -52,7 +52,7 @@ export function drawView(frame, marks, view, range, eyes) {
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
   view.ghostCode?.drawGhosts(frame, marks, view, range.from, to);
-  paintArrows(frame, arrows, view, eyes);
+  paintArrows(frame, arrows, view, eyes, marks.scale.only?.faint);
   drawWalls(frame, marks, view, arrows, eyes);
   // While the paper moves, labels at its edge would jump from place to place.
   const sight = view.rate > 0 || eyes.jumping ? { ...eyes.sight, from: range.from - BEYOND_PX, to: range.to + BEYOND_PX } : eyes.sight;
@@ -142,8 +142,9 @@ function paintCrowd({ layers, more }, crowd, beyond) {
 /** @param {Arrow} arrow */
 const keyOf = (arrow) => arrow.key;
 
-/** @param {Frame} frame @param {Arrow[]} arrows @param {View} view @param {Eyes} eyes */
-function paintArrows({ layers }, arrows, view, eyes) {
+/** @param {Frame} frame @param {Arrow[]} arrows @param {View} view @param {Eyes} eyes
+ * @param {ReadonlySet<number>} [faint] events */
+function paintArrows({ layers }, arrows, view, eyes, faint) {
   const { count } = view;
   const tabbed = tabStop(arrows, view, eyes);
   const quiet = arrows.filter(({ weight, y0, y1 }) => weight === "quiet" && y1 >= eyes.sight.from && y0 <= eyes.sight.to);
@@ -151,10 +152,10 @@ function paintArrows({ layers }, arrows, view, eyes) {
   reconcile(layers.arrows, arrows, keyOf, makeArrow, (group, arrow) => {
     const { message, way, thin, inBand } = arrow;
     // Each change of a run makes new ways, and nearly all are equal to the old ones.
-    const isShaped = isDrawn(group.children[0], message, message.fate, message.end, thin, inBand,
+    const isShaped = isDrawn(group.children[0], message, message.fate, message.end, thin, inBand, arrow.weight,
       way.x0, way.y0, way.x1, way.y1, showsRest(arrow), way.rest?.x, way.rest?.y, way.bends);
     if (!isShaped) shapeArrow(group, arrow);
-    const look = lookOf(arrow, count, eyes);
+    const look = { ...lookOf(arrow, count, eyes), "data-faint": faint?.has(arrow.seq) };
     if (isDrawn(group, arrow === tabbed, view.spoilers, ...Object.values(look)) && isShaped) return;
     const name = messageName(arrow.message, view);
     setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name, "aria-current": look["data-chosen"] });

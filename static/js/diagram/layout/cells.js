@@ -17,11 +17,11 @@ export const BELOW_PX = 21;
 
 /** The cells of an event: its last decisive moment, and the first violation, which replaces it.
  * @param {Marks} marks @param {number} seq @param {number} x @param {number} line @returns {Mark[]} */
-export function cellMarks({ events, settings: { measure }, lanes, ground, cellWidths }, seq, x, line) {
+export function cellMarks({ events, settings: { measure, only }, lanes, ground, cellWidths }, seq, x, line) {
   const all = cellsAt(events, seq);
   if (all.length === 0) return [];
   const plain = all.filter((cell) => !cell.broken);
-  const broken = all.find((cell) => cell.broken);
+  const broken = all.find((cell) => cell.broken && cell.known < (only?.count ?? Infinity));
   const y = isFree(ground, box(x, line, 2, 2)) ? line : line + BELOW_PX;
   return [...plain.slice(-1), ...(broken ? [broken] : [])].map((cell) => {
     const wide = Math.max(measure(cell.text) * SMALLER + 2 * CELL_PX.padding, CELL_PX.height + 2);

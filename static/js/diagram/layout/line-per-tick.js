@@ -127,10 +127,20 @@ function nextShortLine(scale, seq) {
   return Math.max(line.y + SHORT_PX.line, freeForAll(scale), lastSend + fall);
 }
 
+/** Gives the height down to which a close-up's last tick needs the lifelines: for its labels, a new partition, and the
+ * messages that leave in it. @param {Scale} scale */
+export function closeUpFoot(scale) {
+  const sent = scale.line.sent.size > 0 ? Math.max(...scale.line.sent.values()) + FALL_PX.least * Math.min(scale.spread, 2) : 0;
+  return Math.max(freeForAll(scale), sent);
+}
+
+/** Gives the least height of the line that stands for omitted ticks. @param {Scale} scale */
+export const omissionHeight = (scale) => Math.max(scale.line.y + SHORT_PX.line / 2, freeForAll(scale) - ARRIVAL_PX / 2);
+
 /** Notes that a short version leaves out the ticks before an event, and gives the height of its line.
  * @param {Scale} scale @param {number} seq */
 export function lineAfterOmission(scale, seq) {
-  const y = Math.max(scale.times[seq - 1] + SHORT_PX.aboveOmission, scale.line.y + SHORT_PX.line / 2, freeForAll(scale) - ARRIVAL_PX / 2);
+  const y = Math.max(scale.times[seq - 1] + SHORT_PX.aboveOmission, omissionHeight(scale));
   scale.omissions.push(y);
   return y + SHORT_PX.belowOmission;
 }

@@ -110,9 +110,12 @@ function partitions(marks, story) {
     // A changed run may have another partition at the same event.
     const key = `${one.kind} ${one.fromSeq} ${one.groups.join("/")} ${one.oneway}`;
     const x = links.length > 0 ? (links[0][0] + links[0][1]) / 2 : walls[0]?.x ?? 0;
+    // A close-up without room for its beginning has no room for its label either.
+    const isBare = marks.scale.only?.faint && !marks.scale.only.events.has(one.fromSeq);
+    const label = isBare ? {} : wallLabel(marks, wallTexts(lanes, one, title), x, band.y0, taken);
     return [
-      { ...band, key, kind: "cut", sides: sidesOf(lanes, one), ...wallLabel(marks, wallTexts(lanes, one, title), x, band.y0, taken) },
-      { ...band, key: `walls ${key}`, kind: "walls", walls, links },
+      { ...band, key, kind: "cut", sides: sidesOf(lanes, one), ...label },
+      { ...band, key: `walls ${key}`, kind: "walls", walls, links: isBare ? [] : links },
     ];
   });
 }

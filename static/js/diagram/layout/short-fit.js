@@ -16,7 +16,7 @@ export const AROUND_STORY_PX = { above: 20, below: 36 };
 /** The factors of the gaps between ticks. At the least, an arrow just has room for its label. */
 const SPREAD = { least: 0.5, most: 2.2 };
 /** A close-up fills the height, and has its faint parts only if they leave its arrows steep enough. */
-const CLOSE_UP_SPREAD = { withFaint: 0.9, most: 5 };
+const CLOSE_UP_SPREAD = { withFaint: 0.9, most: 9 };
 
 /** Gives the height from which a reader must see the whole run to see the causes and the sides of the conflict.
  * @param {Marks} whole @param {ShortVersion} short */

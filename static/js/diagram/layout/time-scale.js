@@ -8,7 +8,7 @@
  */
 
 import { placeOnOwnLine } from "./line-per-event.js";
-import { hasSymbol, labelsFoot, lineAt, lineAfterOmission, lookOf, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
+import { closeUpFoot, hasSymbol, labelsFoot, lineAt, lineAfterOmission, lookOf, omissionHeight, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
@@ -77,7 +77,9 @@ function leaveOut(scale, seq, count) {
   const { events, times, line } = scale;
   let y = times[seq - 1] ?? 0;
   if (seq === count - 1 && events[seq].at !== line.at) y = lineAfterOmission(scale, seq);
-  if (seq === count) y += AFTER_PLAYHEAD_PX;
+  // A status that begins in an omitted tick must not seem to begin with the last drawn event.
+  else if (scale.only?.faint && seq < count && events[seq].at > (line.at ?? Infinity)) y = Math.max(y, omissionHeight(scale));
+  if (seq === count) y = Math.max(y + AFTER_PLAYHEAD_PX, scale.only?.faint ? closeUpFoot(scale) : 0);
   scale.y.push(y);
   times.push(y);
 }
