@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 RECORD_A = "do=request:p:produce:value=a@2"
 UNCOPIED = f"{RECORD_A}&do=drop:b1~b2.Fetched&do=drop:b1~b3.Fetched&do=crash:b1@5"
@@ -81,6 +83,7 @@ PRESETS = (
         "B3 is not eligible, so the controller waits for the last leader, B1.",
         action=Action("Turn off unclean elections", ISR_CRASHES,
             ("durability", "b3.log~1b", "not settled")),
+        captions=captions.UNCLEAN_ELECTION,
     ),
     Preset(
         "only-copy", "acks=all loses a record: min.insync.replicas=1",
@@ -90,6 +93,7 @@ PRESETS = (
         "Set min.insync.replicas to 2: B1 then refuses record a, and the producer knows that "
         "the record is not stored.",
         action=Action("Set min.insync.replicas=2", ONLY_COPY, ("durability",)),
+        captions=captions.ONLY_COPY,
     ),
     Preset(
         "blackout", "acks=all loses a record: power loss without fsync", BLACKOUT,
@@ -122,6 +126,7 @@ PRESETS = (
         "leader appends a record. B2 then keeps record 2c where B1 has record 1b.",
         "Fix the bug: B2 learns that B1 has no record from epoch 2, and replaces 2c with 1b.",
         action=Action("Fix the bug", THERE_AND_BACK, ("log_matching", "b2.log~1b")),
+        captions=captions.KIP_279,
     ),
     Preset(
         "kip-966", "acks=all loses a record before KIP-966",
@@ -132,5 +137,6 @@ PRESETS = (
         "Fix the bug: B3 remains an eligible leader replica (ELR) and leads with record a.",
         action=Action("Fix the bug", LAST_REPLICA,
             ("durability", "b3.role=leader", "b1.log~1a")),
+        captions=captions.KIP_966,
     ),
 )  # fmt: skip

@@ -1,0 +1,118 @@
+"""Kafka replication: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+UNCLEAN_ELECTION = (
+    Caption(6,
+        "Three brokers store copies of one log. With acks=all, the leader B1 confirms record a "
+        "only when all in-sync replicas (the ISR), here all three, store it. “1a” is record a "
+        "from epoch 1, the first leader's term.",
+        start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
+    Caption(21,
+        "A network partition drops the fetches (grey) with which B2 asks B1 for new records. B1 "
+        "asks the Controller to remove B2 from the ISR, so that new records need not wait for B2.",
+        start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr c~*.Metadata"),
+    Caption(25,
+        "B1 confirms record b, because the whole ISR, now B1 and B3, stores it. B2 lacks b, which "
+        "is safe as long as only in-sync replicas can become leader. Then B3 crashes.",
+        start=21,
+        messages="*.Produce@21 *.Produced b1~*.Fetched@22 b3~b1.Fetch@23",
+        cells=("b[13]/1", "p/1")),
+    Caption(39,
+        "B1 crashes too, so no broker with record b is running. “Unclean election” is on: instead "
+        "of waiting, the Controller elects B2, although B2 is out of sync.",
+        start=28, messages="c~*.Metadata@38", cells=("b2/1", "p/1")),
+    Caption(48,
+        "B3 restarts and still has record b. But a follower must match its leader's log, and B2's "
+        "log ends before b, so B3 deletes the confirmed record.",
+        start=44, messages="*.Register b3~b2.Fetch@46 *.Diverged", cells="p/1"),
+    Caption(48,
+        "An unclean election risks confirmed records to get a leader sooner. With the setting "
+        "off, no broker would lead until B1 returns, but record b would survive.",
+        messages="b1~b2.Fetched@22 b1~p.Produced@24 c~b2.Metadata@38 *.Diverged@47"),
+)  # fmt: skip
+
+ONLY_COPY = (
+    Caption(11,
+        "The followers B2 and B3 copy the log of the leader, B1, by fetching from it. Brokers "
+        "that keep up are the in-sync replicas (ISR). A network partition now drops all fetches "
+        "(grey), so both followers fall out of sync.",
+        start=2, messages="*.Fetch@5-10"),
+    Caption(17,
+        "B1 asks the Controller to remove B2, then B3, from the ISR. With min.insync.replicas=1, "
+        "an ISR of one broker is large enough, so B1 may keep accepting records.",
+        start=13, messages="*.AlterIsr c~b1.Metadata"),
+    Caption(20,
+        "The Producer sends record a with acks=all: “confirm when the whole ISR stores it”. The "
+        "ISR is only B1, so B1 confirms immediately, although it has the only copy (“1a”: record "
+        "a from the first leader).",
+        messages="*.Produce *.Produced *.Fetched", cells=("b1/0", "p/0")),
+    Caption(22,
+        "B1 loses power, and record a was only in its memory. Brokers do not wait for the disk "
+        "before they confirm: they rely on the copies of other brokers, and here there are none.",
+        start=19, messages="*.Produced *.Fetched", cells="p/0"),
+    Caption(22,
+        "acks=all means all in-sync replicas, which may be just one. With min.insync.replicas=2, "
+        "B1 would refuse record a instead of confirming a single copy.",
+        messages="c~b1.Metadata@16 *.Produce@18 *.Produced@19 *.Fetched@19"),
+)  # fmt: skip
+
+KIP_279 = (
+    Caption(10,
+        "B1 leads epoch 1 (each election starts a new epoch) and appends record b as “1b” at "
+        "offset 1 of its log. A network partition keeps 1b from B2, so 1b is not committed: that "
+        "needs both copies.",
+        start=8, view="logs", messages="*.Produce *.Fetched"),
+    Caption(13,
+        "The Controller moves the leadership to B2, which appends record 2c at the same offset 1. "
+        "The two logs now conflict, which is harmless as long as neither record is committed.",
+        start=10, messages="c~b?.Metadata p~b2.Produce", cells="b?/1"),
+    Caption(17,
+        "The leadership returns to B1, which appends 3d after 1b. B2 is a follower again and must "
+        "match B1's log, so B2 has to delete 2c before it copies anything.",
+        messages="c~b?.Metadata p~b1.Produce", cells=("b1/[12]", "b2/1")),
+    Caption(22,
+        "The partition heals. B2 fetches after 2c, but B1 has no record from epoch 2 and answers: "
+        "“epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only from offset "
+        "2 on, and keeps 2c.",
+        start=17, messages="b2~b1.Fetch@20 *.Diverged", cells="b2/1"),
+    Caption(24,
+        "B2 fetches from offset 2, which B1 takes as proof that B2 stores 1b, so B1 commits "
+        "offset 1. B2 appends 3d after 2c, and no later fetch will look at offset 1 again.",
+        start=22, messages="b2~b1.Fetch@22 *.Fetched", cells="b?/1"),
+    Caption(24,
+        "An offset alone does not identify a record. Since the fix KIP-279, a follower also "
+        "checks where the named epoch ends in its own log: B2 would delete 2c and fetch 1b.",
+        messages="b1~b2.Fetched@9 p~b2.Produce@12 *.Diverged@21 b1~b2.Fetched@23"),
+)  # fmt: skip
+
+KIP_966 = (
+    Caption(6,
+        "Three brokers store copies of one log. With acks=all, the leader B1 confirms record a "
+        "only when all in-sync replicas (the ISR), here all three, store it. “1a” is record a "
+        "from epoch 1, the first leader's term.",
+        start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
+    Caption(21,
+        "A network partition drops the fetches (grey) with which B2 asks B1 for new records. The "
+        "Controller removes B2 from the ISR. The two remaining members are the minimum for "
+        "confirming records (min.insync.replicas=2).",
+        start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr c~b1.Metadata"),
+    Caption(31,
+        "B3 loses its link to B1 and leaves the ISR too. B1 alone can confirm nothing, so B3 "
+        "still has every confirmed record. The bug: the Controller does not keep B3 as a possible "
+        "leader, and trusts only B1.",
+        start=21, messages="b3~b1.Fetch@21-26 *.AlterIsr c~b1.Metadata@30", cells="b3/0"),
+    Caption(37,
+        "B1 loses power, and with it record a, which was only in memory. B1 restarts and reports "
+        "the unclean shutdown, but as the last member of the ISR it is elected again, with an "
+        "empty log.",
+        start=33, messages="*.Register c~b?.Metadata", cells="b[23]/0"),
+    Caption(39,
+        "Followers must match their leader's log. B2 and B3 fetch from B1, learn that no record "
+        "matches, and delete record a. One power loss has destroyed all three copies.",
+        start=37, messages="*.Fetch@37 *.Diverged", cells="p/0"),
+    Caption(39,
+        "With the fix KIP-966, a broker whose removal leaves the ISR too small stays eligible to "
+        "lead, and a broker with an unclean shutdown does not. B3 would lead, with record a.",
+        messages="b1~p.Produced@5 b1~c.AlterIsr@29 c~b1.Metadata@36 b1~b3.Diverged@38"),
+)  # fmt: skip
