@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 A = "do=request:c1:write:value=a@1"
 UNCOPIED = f"{A}&do=crash:r1@r1~c1.Ok"
 SPLIT = (
@@ -23,6 +25,7 @@ PRESETS = (
         "replica.",
         action=Action("Restart Redis 1 at tick 30", "&do=recover:r1@30",
             ("r1.master=r2", "r1.data=[]")),
+        captions=captions.LOST_WRITE,
     ),
     Preset(
         "split-brain", "Split brain: a partition loses two confirmed writes",
@@ -33,6 +36,7 @@ PRESETS = (
         "Set min-replicas-to-write to 1: Redis 1 then refuses c, but b is still lost.",
         action=Action("Set min-replicas-to-write to 1", "&min_replicas=1",
             ("c1.refused~c", "lost_write")),
+        captions=captions.SPLIT_BRAIN,
     ),
     Preset(
         "normal", "Normal operation: confirm first, copy afterwards", A,
@@ -58,6 +62,7 @@ PRESETS = (
         "Set min-replicas-max-lag to 30: Redis 1 then confirms and loses c too.",
         action=Action("Set min-replicas-max-lag to 30", "&max_lag=30",
             ("c1.refused=[]", "lost_write")),
+        captions=captions.MIN_REPLICAS,
     ),
     Preset(
         "two-histories", "Two masters with different writes, as at GitHub in 2018",
@@ -71,6 +76,7 @@ PRESETS = (
         action=Action("Give Redis 2 and Redis 3 priority 0", "&priority2=0&priority3=0",
             ("not diverged", "not split_brain")),
         at=49,
+        captions=captions.TWO_HISTORIES,
     ),
     Preset(
         "empty-master", "A master without persistence empties its replicas",
@@ -102,6 +108,7 @@ PRESETS = (
         "crashes. Redis 2 is promoted, and Redis 3 deletes write a.",
         "Fix the bug: Redis 3 is then promoted, and write a survives.",
         action=Action("Fix the bug", ONE_COPY, ("best_replica", "not lost_write")),
+        captions=captions.IGNORES_OFFSET,
     ),
     Preset(
         "ignores-epoch", "An old Hello undoes a failover",
@@ -110,5 +117,6 @@ PRESETS = (
         "partition. Afterwards, its Hello makes Sentinels 2 and 3 return to Redis 1.",
         "Fix the bug: the higher epoch then wins, and Redis 1 becomes a replica of Redis 2.",
         action=Action("Fix the bug", MISSED, ("epochs_increase", "r1.master=r2")),
+        captions=captions.IGNORES_EPOCH,
     ),
 )  # fmt: skip
