@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 
 def _do(*interventions: str) -> str:
     return "".join(f"&do={one}" for one in interventions)
@@ -73,13 +75,15 @@ PRESETS = (
         "milk.",
         "Set “Read quorum (R)” to 3: the get also waits for Server C and returns milk and eggs.",
         action=Action("Set “Read quorum (R)” to 3", f"clients=1&w=3&r=3{STALE_READ}",
-            ("not stale_read", "c1.seen~eggs"))),
+            ("not stale_read", "c1.seen~eggs")),
+        captions=captions.STALE_READ),
     Preset("item-returns", "Shopping cart: a deleted item returns", f"servers=5{ITEM_RETURNS}",
         "During a partition, Client 1 removes milk, while Client 2 adds eggs to the cart with "
         "milk. After the partition, Client 1 gets both siblings and merges them: milk is back.",
         "Remove milk again: this put has seen both siblings, so it supersedes them.",
         action=Action("Remove milk again", "&do=request:c1:remove:key=x,item=milk@34",
-            ("c.store~eggs [A:3 C:1]",))),
+            ("c.store~eggs [A:3 C:1]",)),
+        captions=captions.ITEM_RETURNS),
     Preset("read-repair", "Read repair: a get updates a stale replica",
         f"servers=3&clients=1{READ_REPAIR}",
         "Server C is down during the put, and the ring has no substitute. Later C answers a get "

@@ -1,0 +1,59 @@
+"""Dynamo: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+STALE_READ = (
+    Caption(4,
+        "Cart x has N = 3 home replicas: Servers A, B and C. A put (write) is confirmed when W = "
+        "3 servers store it. The cart with milk is version [A:1]: one put through Server A.",
+        view="copies", cells="[abc]/x.a.1"),
+    Caption(8,
+        "Servers A and B crash. Client 1 adds eggs through Server C, which creates version [A:1 "
+        "C:1]. Only one home replica is running, but the put needs three copies.",
+        view="copies", cells="c/x.c.1"),
+    Caption(13,
+        "Server C times out and uses the substitutes D and E, which keep the copies to hand them "
+        "to A and B later. Substitutes count towards W (a sloppy quorum), so the put is "
+        "confirmed.",
+        start=10, view="copies", cells="[cde]/x.c.1"),
+    Caption(19,
+        "A and B restart, still without the eggs. A get (read) needs R = 2 answers, so Server A "
+        "replies with what A and B have: only milk. The answer of C, with the eggs, arrives one "
+        "tick too late.",
+        view="copies", messages="*.Get *.Read *.Found@17 *.Result", cells="b/x.a.1"),
+    Caption(19,
+        "R + W > N makes a read overlap a write only if both use the same N servers. Sloppy "
+        "quorums give up that guarantee to keep accepting writes while home replicas are down.",
+        messages="c~[de].Store@10 *.Confirm@12 *.Found@17 *.Result@18"),
+)  # fmt: skip
+
+ITEM_RETURNS = (
+    Caption(9,
+        "Servers A, B and C store a shopping cart. Client 1 puts milk in it, and Client 2 reads "
+        "it. Both clients now hold version [A:1], which means one write through Server A.",
+        view="copies", messages="*.Put *.Store *.Confirm *.Get *.Result", cells="[abc]/x.a.1"),
+    Caption(14,
+        "During a partition, Client 1 removes the milk, giving version [A:2]. Client 2 adds eggs "
+        "to the cart with milk, giving [A:1 C:1]. Each version counts a write that the other "
+        "lacks: they are concurrent.",
+        view="copies", messages="*.Put a~b.Store c~b.Store", cells=("a/x.a.2", "c/x.c.1")),
+    Caption(18,
+        "Server C cannot reach A or B, so it stores its version on the substitutes D and E. Both "
+        "clients are told “ok”: Dynamo accepts conflicting writes rather than refuse one.",
+        start=14,
+        view="copies",
+        messages="*.Confirm c~[de].Store [de]~c.Stored",
+        cells="[de]/x.c.1"),
+    Caption(27,
+        "The partition heals, and D and E hand their copies to A and B. Neither version may "
+        "replace the other, so A and B keep both as siblings: an empty cart, and milk with eggs.",
+        start=22, view="copies", messages="*.Handoff", cells="[ab]/x.*"),
+    Caption(33,
+        "Client 1 reads the cart, gets both siblings and must merge them. The empty cart does not "
+        "say whether milk was removed or never added, so Client 1 keeps every item of both.",
+        start=29, view="copies", messages="*.Get *.Found *.Result", cells="a/x.*"),
+    Caption(33,
+        "Dynamo accepts writes on both sides of a partition, and merging keeps every added item. "
+        "The price: a cart does not record removals, so a concurrent version can undo them.",
+        messages="*.Put@11 d~a.Handoff@26 a~c1.Result@32"),
+)  # fmt: skip
