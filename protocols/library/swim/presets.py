@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset(
         "rumour", "A suspected member refutes the suspicion",
@@ -41,6 +43,7 @@ PRESETS = (
         action=Action("Set “Suspicion timeout” to 3",
             "n=4&k=0&patience=3&seed=11&until=48&do=cut:a,b/c,d@0&do=heal@36",
             ("accuracy=holds",)),
+        captions=captions.PARTITION,
     ),
     Preset(
         "pause", "False positive: a paused member is declared dead",
@@ -52,6 +55,7 @@ PRESETS = (
         action=Action("Set “Suspicion timeout” to 2",
             "n=3&patience=2&seed=6&until=40&do=pause:c@2-30",
             ("accuracy=holds", "refutation=holds")),
+        captions=captions.PAUSE,
     ),
     Preset(
         "no-suspicion", "Without suspicion, a live member is declared dead",
@@ -80,6 +84,7 @@ PRESETS = (
         action=Action("Fix the bug",
             "n=3&k=0&patience=1&seed=1&until=42&do=crash:c@2&do=recover:c@28",
             ("stays_dead=holds", "a.view~dead", "b.view~dead")),
+        captions=captions.RESURRECTS,
     ),
     Preset(
         "any-ack", "A late Ack hides another member's crash",

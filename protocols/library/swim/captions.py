@@ -1,0 +1,82 @@
+"""SWIM: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+PARTITION = (
+    Caption(8,
+        "To detect crashes, each member pings one random member per period of 12 ticks and "
+        "expects an Ack. A partition separates A and B from C and D, and drops all four Pings."),
+    Caption(20,
+        "No Ack arrives within the period, so each member suspects the member it pinged. A live "
+        "member can refute a suspicion, but must hear of it first, and the Pings that carry the "
+        "suspicions are dropped too.",
+        start=13, cells=("a/d", "b/c", "c/b", "d/a")),
+    Caption(28,
+        "One period later, no refutation has come, so A declares D dead, and B declares C dead. "
+        "Such updates travel on Pings and Acks, so A and B soon agree on both.",
+        start=25, cells="[ab]/[cd]"),
+    Caption(33,
+        "C and D reason in the same way and declare A and B dead. Each side now believes that it "
+        "is the whole surviving group, although no member has crashed.",
+        start=29, cells="[cd]/[ab]"),
+    Caption(45,
+        "The partition heals, but the group stays split. No member pings a member that it has "
+        "declared dead, so no message ever crosses to the other side.",
+        start=33, messages="*.Ping"),
+    Caption(45,
+        "A timeout cannot tell a crash from a partition, and in SWIM “dead” is final. To reunite, "
+        "members must keep contacting dead members and let them return, as with the setting "
+        "“Members can rejoin”.",
+        messages="a~d.Ping@1 c~b.Ping@5 a~b.Ping@25 c~d.Ping@29"),
+)  # fmt: skip
+
+PAUSE = (
+    Caption(6,
+        "Members detect crashes by pinging each other. Member C is paused, as in a long garbage "
+        "collection, so A's Ping gets no Ack. A asks B to ping C too (PingReq), but C cannot "
+        "answer B either.",
+        messages="a~c.Ping@1 *.PingReq b~c.Ping@5"),
+    Caption(19,
+        "Member A suspects C and tells B. A suspected member gets one period, 12 ticks, to refute "
+        "the suspicion. But the Pings that would warn C wait unread, because C is still paused.",
+        start=13, messages="a~b.Ping b~c.Ping@15", cells="[ab]/c"),
+    Caption(27,
+        "The suspicion times out without a refutation, so A declares C dead and tells B. From the "
+        "outside, the paused member looks exactly like a crashed one.",
+        start=25, messages="a~b.Ping b~a.Ack", cells="[ab]/c"),
+    Caption(32,
+        "C resumes and refutes the suspicion: “C alive (1)”. The 1 is its new incarnation number, "
+        "the version of its status. A higher number overrides a suspicion, but nothing overrides "
+        "“dead”, so A and B ignore the refutation.",
+        start=30, messages="c~a.Ack c~b.Ping b~c.Ack", cells="[ab]/c"),
+    Caption(32,
+        "No timeout can tell a slow member from a crashed one. A suspicion timeout of two periods "
+        "would have saved C, but every real crash would then take longer to declare.",
+        messages="a~c.Ping@1 a~b.Ping@13 a~b.Ping@25 c~b.Ping@30"),
+)  # fmt: skip
+
+RESURRECTS = (
+    Caption(16,
+        "Members detect crashes by pinging each other. Member C crashes, so the Pings of A and B "
+        "get no Ack, and both suspect C. A live member would now have time to refute the "
+        "suspicion.",
+        cells="[ab]/c"),
+    Caption(27,
+        "No refutation comes, so A declares C dead and tells B: updates travel on Pings and Acks. "
+        "In SWIM, “dead” overrides every other update about a member and is meant to be final.",
+        start=25, cells="[ab]/c"),
+    Caption(30,
+        "C restarts, increments its incarnation number (the version of its status), and announces "
+        "“C alive (1)”. The bug: B lets the higher number override “dead”. Members A and B now "
+        "disagree.",
+        start=28, messages="c~b.Ping", cells="[ab]/c"),
+    Caption(42,
+        "Member A still spreads the old “C dead”, which overrides “alive” at B. Then C's next "
+        "Ping overrides “dead” again. Each update beats the other, so B believes whichever "
+        "arrived last.",
+        start=37, messages="a~b.Ping c~b.Ping", cells="b/c"),
+    Caption(42,
+        "Of two conflicting updates, the same one must win in any order of arrival. In SWIM that "
+        "is “dead”, so B would ignore “C alive (1)” and keep agreeing with A.",
+        messages="a~b.Ping@25 c~b.Ping@29 a~b.Ping@37 c~b.Ping@41"),
+)  # fmt: skip
