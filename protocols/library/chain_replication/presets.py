@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset(
         "middle", "A middle server crashes, and the chain is repaired",
@@ -66,6 +68,7 @@ PRESETS = (
         "Set “Heartbeat timeout” to 25: the Master then waits for the late heartbeat.",
         action=Action("Set “Heartbeat timeout” to 25", "&patience=25",
             ("stable=holds", "m.chain~s3")),
+        captions=captions.FALSE_ALARM,
     ),
     Preset(
         "reads-at-head", "Dirty read: the head answers a query",
@@ -110,5 +113,6 @@ PRESETS = (
         action=Action("Fix the bug",
             "n=4&do=request:c1:update:value=a@4&do=crash:s2@s2~s3.Update",
             ("once=holds", "done=holds")),
+        captions=captions.CARRIES_OUT_TWICE,
     ),
 )  # fmt: skip

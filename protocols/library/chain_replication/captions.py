@@ -1,0 +1,52 @@
+"""Chain replication: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+FALSE_ALARM = (
+    Caption(4,
+        "Updates pass along a chain of servers, from the head S1 to the tail S3. Only the tail "
+        "replies, so client C1 knows that every server has applied update a.",
+        messages="*.Update *.Reply"),
+    Caption(19,
+        "The Master removes a server whose heartbeats stop. The heartbeat of S3 is only delayed, "
+        "but the Master times out, removes S3 and makes S2 the tail. The late heartbeat does not "
+        "undo the removal.",
+        start=10, messages="s3~m.Alive@10 m~s[23].Chain"),
+    Caption(29,
+        "Update b stops at the new tail S2, which confirms it to C1. S3 lacks b, but is running "
+        "and still acts as a tail: a client that had missed the new chain would read old data "
+        "from S3.",
+        start=26, messages="*.Update *.Reply", cells="s3/C1*2"),
+    Caption(29,
+        "Chain replication assumes that the Master removes only crashed servers. A timeout "
+        "ensures that only if every heartbeat arrives in time. A longer timeout would have kept "
+        "S3, but delays every real repair.",
+        messages="s3~m.Alive@10 m~s2.Chain@14 s1~s2.Update@27 s2~c1.Reply@28"),
+)  # fmt: skip
+
+CARRIES_OUT_TWICE = (
+    Caption(7,
+        "Updates pass along a chain from the head S1 to the tail S4. Each server applies update "
+        "a, forwards it, and keeps it for resending until an Ack comes back. S2 crashes right "
+        "after forwarding.",
+        start=4),
+    Caption(10,
+        "The tail applies update a and replies to client C1. Its Ack travels back up the chain, "
+        "but is dropped at the crashed S2. S1 therefore cannot know whether the update got past "
+        "S2.",
+        messages="*.Update *.Reply *.Ack"),
+    Caption(15,
+        "The Master gets no heartbeat from S2 and removes it from the chain. S3 now follows S1. "
+        "S1 has no Ack for update a, so it must resend the update, in case S2 never forwarded it.",
+        start=10, messages="m~s[13].Chain s[134]~m.Alive@10"),
+    Caption(16,
+        "S3 receives update a for the second time. The bug: S3 does not check whether it already "
+        "has the update, and applies it again. If the update were a payment, the client would pay "
+        "twice.",
+        start=14, messages="m~s1.Chain s1~s3.Update", cells="s3/*"),
+    Caption(16,
+        "Resending prevents lost updates, but creates duplicates. Each update therefore carries "
+        "its client's name and a number: S3 must recognise update a, skip it, and only send an "
+        "Ack.",
+        messages="s1~s2.Update@5 s2~s3.Update@6 s3~s2.Ack@9 s1~s3.Update@15"),
+)  # fmt: skip
