@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 PRESETS = (
     Preset("add-wins", "OR-Set: an add wins over a concurrent remove",
         "data=or-set&start=alike&do=request:a:remove:item=milk@3&do=request:b:add:item=milk@5",
@@ -91,5 +93,6 @@ PRESETS = (
         "Fix the bug: Replica B then keeps the tombstone, and milk does not come back.",
         action=Action("Fix the bug",
             "data=or-set&start=alike&do=cut:a,b/c@1&do=request:a:remove:item=milk@3"
-            "&do=heal@17", ("right_value=holds", "b.value=nothing"))),
+            "&do=heal@17", ("right_value=holds", "b.value=nothing")),
+        captions=captions.FORGETS_TOMBSTONES),
 )  # fmt: skip
