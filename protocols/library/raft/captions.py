@@ -28,3 +28,48 @@ FIGURE_8_BROKEN = (
         "committed with that entry. With an entry of term 4 on three servers, S5 could not have "
         "won."),
 )  # fmt: skip
+
+CUT_LOG = (
+    Caption(8,
+        "S1, the leader, sends each new log entry to its followers in an AppendEntries message. "
+        "The first entry is 1a: term 1, command a. The network duplicates the message to S2 and "
+        "delays the copy.",
+        start=6, messages="s1~*.AppendEntries@6 s2~s1.AppendReply@7", cells="s[123]/1"),
+    Caption(11,
+        "A partition keeps entry 1b from S3, but S2 stores it. Two of three servers are a "
+        "majority, so S1 commits 1b: from now on, every leader must have this entry.",
+        cells="s[12]/2"),
+    Caption(13,
+        "S1 crashes, and the delayed copy reaches S2. The copy contains only 1a, because it is "
+        "older than 1b. The bug: S2 deletes everything after 1a, so no running server stores 1b.",
+        start=6, messages="s1~s2.AppendEntries@6-9", cells=("s1/2", "s2/1")),
+    Caption(20,
+        "S2 hears from no leader and starts an election. Its log is now the same as the log of "
+        "S3, so S3 votes for S2. The new leader lacks the committed entry 1b.",
+        start=18, cells="s[23]/1"),
+    Caption(20,
+        "A follower may delete entries only from the first conflict on: same index, different "
+        "term. The late copy conflicts with nothing, so S2 would have kept 1b."),
+)  # fmt: skip
+
+LONGEST_LOG = (
+    Caption(10,
+        "S1 leads term 1, but a partition isolates it. S1 appends 1a, 1b and 1c (term 1, commands "
+        "a to c). Its log grows, but S1 can commit only entries that a majority stores.",
+        start=6, messages="s1~s2.AppendEntries@7-9", cells="s1/*"),
+    Caption(14,
+        "Meanwhile, S2 wins term 2 with the vote of S3. Both store entry 2d, and two of three "
+        "servers are a majority, so S2 commits 2d. Every later leader must have this entry.",
+        start=8, messages="s2~s3.* s3~s2.*", cells="s[23]/1"),
+    Caption(21,
+        "S2 crashes, and the partition heals. S1 learns of term 2 and steps down. The next leader "
+        "will be S1, with the longer log, or S3, with the committed entry.",
+        start=16, cells=("s1/*", "s3/1")),
+    Caption(27,
+        "S1 asks for votes in term 3. The bug: S3 compares the lengths of the logs, and votes for "
+        "S1 because three entries are more than one. S1 wins, and will overwrite 2d.",
+        start=25, cells=("s1/*", "s3/1")),
+    Caption(27,
+        "A voter compares the terms of the last entries first; length only breaks a tie. S3's log "
+        "ends in term 2 and S1's in term 1, so S3 would have refused its vote."),
+)  # fmt: skip

@@ -174,6 +174,7 @@ PRESETS = (
         "command b.",
         action=Action("Fix the bug", f"n=3&{LATE_COPY}",
             ("leader_completeness=holds", "s2.log~1b")),
+        captions=captions.CUT_LOG,
     ),
     Preset(
         "own-length", "A follower confirms an entry that it lacks",
@@ -233,5 +234,6 @@ PRESETS = (
         "term.",
         action=Action("Fix the bug", f"n=3&t=40&h=10&{LONG_OLD_LOG}",
             ("leader_completeness=holds", "s1.led=[1]", "s3.log~2d")),
+        captions=captions.LONGEST_LOG,
     ),
 )  # fmt: skip
