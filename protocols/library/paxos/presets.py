@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 ACCEPTED_ONCE = (
     "do=request:p1:propose:value=x@0&do=drop:p1~a2.Accept&do=drop:p1~a3.Accept&do=crash:p1@4"
@@ -179,6 +181,7 @@ PRESETS = (
         "Fix the bug: P3 then adopts value y, because ballot 2 is higher than ballot 1.",
         action=Action("Fix the bug", f"proposers=3&{TWO_REPORTED_VALUES}",
             ("agreement=holds", "p3.decision=y")),
+        captions=captions.ADOPTS_LOWEST,
     ),
     Preset(
         "skips-promise", "Broken promises: two values are chosen",
