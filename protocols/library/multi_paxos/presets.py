@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # The beginnings of several presets.
 A_FIRST = "&do=request:r1:submit:command=a@0"
 LATE = f"{A_FIRST}&do=request:r1:submit:command=b@3&do=drop:r1~r2.Accept&do=drop:r1~r3.Accept"
@@ -118,6 +120,7 @@ PRESETS = (
             "&do=delay:r1~r2.Accept.2:6&do=delay:r1~r3.Accept.2:6&do=request:r2:take_over@7"
             "&do=request:r2:submit:command=c@10&do=crash:r3@13&do=recover:r3@13",
             ("agreement=holds", "r3.promised=2")),
+        captions=captions.FORGETS_PROMISE,
     ),
     Preset(
         "skips-holes", "Replicas skip a hole and execute out of order",
