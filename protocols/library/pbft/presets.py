@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 ALONE = "".join(f"&do=drop:{one}.Commit" for one in ("0~2", "0~3", "1~2", "1~3")) + "&do=crash:0@6"
 TWINS = "requests=2&do=twin:0:client,1/2@0&do=twin:0:1/client,2@5"
 
@@ -72,7 +74,8 @@ PRESETS = (
         "Fix the bug: the new primary then gets the proof, and operation a keeps sequence "
         "number 1.",
         action=Action("Fix the bug", f"until=27&requests=2{ALONE}",
-            ("agreement=holds", '2.executed=["a", "b"]'))),
+            ("agreement=holds", '2.executed=["a", "b"]')),
+        captions=captions.NO_PROOF),
     Preset("no-order", "A replica executes operations out of order",
         "requests=2&mutation=no-order&do=drop:0~3.PrePrepare",
         "Replica 3 does not receive the PrePrepare for operation a and executes operation b "
@@ -80,5 +83,6 @@ PRESETS = (
         "first.",
         "Fix the bug: Replica 3 then waits for sequence number 1 and executes nothing.",
         action=Action("Fix the bug", "requests=2&do=drop:0~3.PrePrepare",
-            ("same_order=holds", "3.executed=[]"))),
+            ("same_order=holds", "3.executed=[]")),
+        captions=captions.NO_ORDER),
 )  # fmt: skip
