@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 S1_LEADS = "do=request:s1:campaign@2"
 WRITES_A = f"{S1_LEADS}&do=request:c1:write:value=a@7"
@@ -100,6 +102,7 @@ PRESETS = (
         "confirmed the write of b. S1 answers the read of C1 with the old value a.",
         "Set “Reads” to “index”: S1 finds no majority and gives no value. C1 reads b later.",
         action=Action("Read with ReadIndex", OLD_LEADER, ("linearizable",)),
+        captions=captions.STALE_READ,
     ),
     Preset(
         "slow-clock", "Leader lease and a slow clock: a stale read",
@@ -108,6 +111,7 @@ PRESETS = (
         "elected and confirms the write of b, but S1 still trusts its lease and answers a.",
         "Give S1 a correct clock: its lease then ends before S3 is elected, and C1 reads b.",
         action=Action("Correct the clock of S1", OLD_LEASE, ("linearizable",)),
+        captions=captions.SLOW_CLOCK,
     ),
     Preset(
         "rollback", "Rollback with w: 1 (MongoDB)", f"confirm=leader&{ONE_COPY}",
@@ -123,6 +127,7 @@ PRESETS = (
         "for S3, which never had the write.",
         "Let S2 keep its disk: S2 then refuses to vote for S3, and the write survives.",
         action=Action("Let S2 keep its disk", TWO_COPIES, ("durability", "s3.value=a")),
+        captions=captions.EMPTY_DISK,
     ),
     Preset(
         "new-leader", "Stale read at a new leader (etcd, 2017)",
@@ -131,6 +136,7 @@ PRESETS = (
         "that b is committed, and answers a read with a.",
         "Fix the bug: S2 first commits its no-op entry, and then answers b.",
         action=Action("Fix the bug", NEW_LEADER, ("linearizable",)),
+        captions=captions.NEW_LEADER,
     ),
     Preset(
         "lost-fsync", "Power loss before fsync (NATS)",
@@ -139,6 +145,7 @@ PRESETS = (
         "loses power, restarts without the entry and votes for S3, which never had it.",
         "Fix the bug: S2 still has the entry after the power loss and refuses to vote for S3.",
         action=Action("Fix the bug", POWER_LOSS, ("durability", "linearizable", "s3.value=a")),
+        captions=captions.LOST_FSYNC,
     ),
     Preset(
         "applied-twice", "A retried write is applied twice",
@@ -147,6 +154,7 @@ PRESETS = (
         "repeats its write, which overwrites b.",
         "Fix the bug: the servers recognise the number of the write and keep b.",
         action=Action("Fix the bug", LATE_RETRY, ("at_most_once", "s1.value=b")),
+        captions=captions.APPLIED_TWICE,
     ),
     Preset(
         "skipped-entry", "A crash skips an entry (etcd 3.5)",

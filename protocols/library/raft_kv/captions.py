@@ -1,0 +1,152 @@
+"""Key-value store on Raft: the captions that explain its long scenarios step by step."""
+
+from protocols.kernel import Caption
+
+STALE_READ = (
+    Caption(11,
+        "Three servers replicate one value. C1 writes a, and S1, the leader, confirms the write "
+        "once a majority stores its log entry (1a: term 1, value a). Later reads must return this "
+        "value or a newer one.",
+        start=7, view="log_entries", cells="s[123]/2"),
+    Caption(26,
+        "A partition separates S1 and C1 from the others, and S2 wins term 2 with the vote of S3. "
+        "No message of the new term reaches S1, so S1 still believes that it leads.",
+        start=15, messages="*.RequestVote *.VoteReply s1~s2.AppendEntries@18"),
+    Caption(32,
+        "C2 writes b. S2 and S3 store the entry 2b and are a majority, so S2 confirms the write. "
+        "The value a at S1 is now outdated, but S1 cannot know that.",
+        start=28, messages="*.Write *.Written s2~*.AppendEntries@29 s3~s2.AppendReply@30",
+        view="log_entries", cells=("s1/2", "s[23]/4")),
+    Caption(37,
+        "C1 reads after the write of b has ended. With “local” reads, a leader answers from its "
+        "own copy and asks no other server. S1 therefore returns the outdated value a: a stale "
+        "read.",
+        start=35, messages="*.Read *.Value", view="operations", cells=("c1/5*", "c2/*")),
+    Caption(37,
+        "A leader can be replaced without knowing it. With ReadIndex, a leader answers a read "
+        "only after a majority has answered new heartbeats. S1 reaches no majority, so it would "
+        "not have returned a."),
+)  # fmt: skip
+
+SLOW_CLOCK = (
+    Caption(15,
+        "S1 leads and stores the value a. A majority answers its heartbeats of tick 13, which "
+        "gives S1 a lease: S1 may answer reads alone for 10 ticks, because the followers refuse "
+        "to vote for 12 ticks.",
+        start=10, messages="*.Written s1~*.AppendEntries@13 *~s1.AppendReply@14"),
+    Caption(29,
+        "S1's clock slows to a quarter of real speed, and a partition isolates S1 and C1. The "
+        "lease should end at tick 23, but lasts until tick 47. The followers wait out their 12 "
+        "ticks and elect S3.",
+        start=15, messages="*.RequestVote *.VoteReply"),
+    Caption(40,
+        "C2 writes b. S3 and S2 are a majority, so S3 commits and confirms the write (entry 2b: "
+        "term 2, value b). The value a at S1 is now outdated.",
+        start=36, messages="*.Write *.Written s3~*.AppendEntries@37 s2~s3.AppendReply@38",
+        view="log_entries", cells=("s1/2", "s[23]/4")),
+    Caption(44,
+        "C1 reads after the write of b has ended. The lease began 30 ticks ago, but S1's clock "
+        "has counted only 9. S1 trusts the lease and returns a: a stale read.",
+        start=42, messages="*.Read *.Value", view="operations", cells=("c1/5*", "c2/*")),
+    Caption(44,
+        "A lease saves a round of messages per read, but is safe only if the clocks run at nearly "
+        "the same speed. Asking a majority for each read (ReadIndex) is safe with any clock.",
+        messages="s1~s2.AppendEntries@13 s2~s1.AppendReply@14 s2~s3.VoteReply@28 c2~s3.Write@36 "
+        "*.Written@39 *.Read@42 *.Value@43"),
+)  # fmt: skip
+
+EMPTY_DISK = (
+    Caption(12,
+        "C1 writes a. S1, the leader, and S2 store the log entry (1a: term 1, value a), but a "
+        "partition keeps it from S3. Two of three servers are a majority, so S1 confirms the "
+        "write.",
+        start=8, view="log_entries", cells="s[12]/2"),
+    Caption(15,
+        "S2 loses its disk and restarts with an empty log, so only S1 still stores the confirmed "
+        "write. The partition then changes: S1 can reach neither S2 nor S3.",
+        view="log_entries", start=11, messages="*.Written s1~*.AppendEntries@14"),
+    Caption(19,
+        "S3, which never had 1a, asks for votes. A server refuses a candidate whose log is behind "
+        "its own, so S2 should protect the write. But S2's log is empty: S2 grants its vote, and "
+        "S3 wins.",
+        start=17, messages="*.RequestVote *.VoteReply", view="log_entries", cells="s[13]/2"),
+    Caption(19,
+        "Raft tolerates crashes, but not lost disks: two majorities may share only one server, "
+        "and that server must remember its entries. A server with an empty disk must join as a "
+        "new member.",
+        messages="s1~s2.AppendEntries@9 s2~s1.AppendReply@10 *.Written@11 s3~s2.RequestVote@17 "
+        "s2~s3.VoteReply@18"),
+)  # fmt: skip
+
+NEW_LEADER = (
+    Caption(19,
+        "The stored value is a, and C1 writes b. S1, the leader, copies the entry (1b: term 1, "
+        "value b) to S2, commits it and confirms the write. S1 crashes before telling S2 of the "
+        "commit.",
+        start=15, view="log_entries", cells="s[12]/3"),
+    Caption(24,
+        "S2 is elected for term 2. S2 stores 1b but cannot tell whether it is committed, so its "
+        "value is still a. To settle this, S2 appends an empty entry (no-op, ∅): committing it "
+        "commits 1b too.",
+        start=22, view="log_entries", cells="s2/[34]"),
+    Caption(26,
+        "C2 reads. A leader answers with the value at the last entry that it knows to be "
+        "committed. The bug: S2 does not wait until its no-op is committed, so it picks entry 1a "
+        "and misses 1b.",
+        start=24, messages="*.Read s2~s3.AppendEntries@25", view="log_entries", cells="s2/2"),
+    Caption(28,
+        "Before answering, S2 checks that it still leads. S3's reply rejects the no-op but "
+        "accepts S2 as the leader, so S2 returns the outdated value a. One tick later, S2 commits "
+        "the no-op, and 1b with it.",
+        start=25, messages="s2~s3.AppendEntries@25 s3~s2.AppendReply@26-27 *.Value",
+        view="log_entries", cells="s2/[34]"),
+    Caption(28,
+        "A new leader has all committed entries, but does not know which they are. It must delay "
+        "reads until it has committed an entry of its own term. S2 would then have answered b."),
+)  # fmt: skip
+
+LOST_FSYNC = (
+    Caption(10,
+        "C1 writes a, and S1, the leader, copies the entry (1a: term 1, value a) to S2; a "
+        "partition isolates S3. The bug: S2 answers “stored” before flushing the entry from "
+        "memory to disk (fsync).",
+        start=8, messages="*.Write s1~*.AppendEntries@9 s2~s1.AppendReply@10", view="log_entries",
+        cells="s2/2"),
+    Caption(15,
+        "S1 counts two of three copies, a majority, and confirms the write. Then S2 loses power, "
+        "and with it all entries that it has not flushed. Only S1 still stores the confirmed "
+        "write.",
+        start=10, messages="s2~s1.AppendReply@10 *.Written", view="log_entries"),
+    Caption(19,
+        "S1 is now isolated, and S3, which never had 1a, asks for votes. If S2 still had 1a, it "
+        "would refuse a candidate without that entry. But S2's log is empty: S2 grants its vote, "
+        "and S3 wins.",
+        start=17, messages="*.RequestVote *.VoteReply", view="log_entries", cells="s[13]/2"),
+    Caption(19,
+        "A server must flush an entry before it answers “stored”, because the leader counts that "
+        "answer as a lasting copy. S2 would then have kept 1a and refused to vote for S3.",
+        messages="s1~s2.AppendEntries@9 s2~s1.AppendReply@10 *.Written@11 s3~s2.RequestVote@17 "
+        "s2~s3.VoteReply@18"),
+)  # fmt: skip
+
+APPLIED_TWICE = (
+    Caption(11,
+        "C1 writes a. S1, the leader, replicates the log entry (1a: term 1, value a) and applies "
+        "it, but the confirmation is dropped. C1 cannot tell whether its write has taken effect.",
+        start=7, view="log_entries", cells="s1/2"),
+    Caption(24,
+        "C2 reads a, so C1's write has visibly taken effect. C2 then writes b, and S1 confirms "
+        "this write. The value should now stay b, because no client starts another write.",
+        start=17, messages="*.Value c2~s1.Write *.Written", view="operations", cells="c2/*"),
+    Caption(32,
+        "C1 times out and repeats its write, with the same request number. The log now holds this "
+        "write twice, at indexes 2 and 4. The bug: S1 ignores the number and applies the write "
+        "again, overwriting b.",
+        start=27, messages="*.Write *.Redirect s1~s3.AppendEntries@30 s3~s1.AppendReply@31",
+        view="log_entries", cells="s1/[24]"),
+    Caption(32,
+        "Retries can put a write into the log twice. Each server must remember every client's "
+        "last applied request number and skip repeats. S1 would then have confirmed the retry and "
+        "kept b.",
+        messages="c1~s1.Write@7-29 s1~c1.Written@10 c2~s1.Write@20 s1~c2.Written@23"),
+)  # fmt: skip
