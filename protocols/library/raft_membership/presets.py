@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 ELECTED = "do=fire:s1.election@2"
 # S1 adds S5, but reaches only S5. S2 wins term 2, reaches only S3, and is asked to remove S1.
 # S1 then wins term 3 with S4 and S5.
@@ -102,6 +104,7 @@ PRESETS = (
         "Fix the bug: S2 refuses to remove S1 and commits nothing. S1 still wins term 3.",
         action=Action("Fix the bug", RIVAL_CHANGES,
             ("leader_completeness", "state_machine_safety", "s1.led~3")),
+        captions=captions.MEMBERSHIP_BUG,
     ),
     Preset(
         "two-majorities", "From three to five servers: two majorities",
@@ -112,6 +115,7 @@ PRESETS = (
         "S2, so no committed entry is lost.",
         action=Action("Use joint consensus", f"changes=joint&{TWO_MORE}",
             ("leader_completeness", "state_machine_safety")),
+        captions=captions.TWO_MAJORITIES,
     ),
     Preset(
         "no-learner", "A new voter that is down stops all commits",
@@ -130,6 +134,7 @@ PRESETS = (
         "Fix the bug: S1 discards its log, needs the snapshot once, and appends command e.",
         at=34,
         action=Action("Fix the bug", CONFLICT, ("settled", "s1.log~2e")),
+        captions=captions.SNAPSHOT_LOOP,
     ),
     Preset(
         "old-snapshot", "A late snapshot deletes applied entries",
@@ -146,5 +151,6 @@ PRESETS = (
         "snapshot without the client table, and executes command a a second time.",
         "Fix the bug: the snapshot tells S3 that command a is already executed.",
         action=Action("Fix the bug", RETRY, ("equal_data", "s3.counter=1")),
+        captions=captions.RETRY_AFTER_SNAPSHOT,
     ),
 )  # fmt: skip
