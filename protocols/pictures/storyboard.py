@@ -19,7 +19,7 @@ from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, sender_n
 from protocols.pictures.selection import headline, preset_title
 from protocols.pictures.story import read_story
 from protocols.pictures.story_shapes import draw_number, missing_notes
-from protocols.pictures.storyboard_panels import Caption, Panel, Topic, read_panels
+from protocols.pictures.storyboard_panels import Panel, Sentences, Topic, read_panels
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.text_direction import EMBEDDING, END_OF_EMBEDDING, directed
 from protocols.pictures.themes import PRINT, THEMES, Theme
@@ -194,7 +194,7 @@ def _count_missing_notes(
     return count
 
 
-def _caption(caption: Caption, width: float, height: float, size: int) -> Group:
+def _caption(caption: Sentences, width: float, height: float, size: int) -> Group:
     """The most important sentences that fit the height, in their order."""
     pitch = size * LINE_HEIGHT_EM
     kept: dict[str, list[str]] = {}

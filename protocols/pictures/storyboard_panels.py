@@ -47,7 +47,7 @@ class Topic(IntEnum):
     VIEW = auto()
 
 
-Caption = dict[str, Topic]
+Sentences = dict[str, Topic]
 
 
 class Panel(NamedTuple):
@@ -56,7 +56,7 @@ class Panel(NamedTuple):
     tick: int
     event: int  # the number of the last one in that tick
     state: ViewState | None
-    caption: Caption
+    caption: Sentences
     moments: tuple[Moment, ...]  # those whose numbers it shows
 
 
@@ -128,12 +128,12 @@ def _is_about_sending(moment: Moment, number: int, run: Run) -> bool:
 
 def _moment_sentences(
     moments: list[Moment], shown: tuple[Moment, ...], tick: int, *, has_ticks: bool
-) -> Caption:
+) -> Sentences:
     """Those of the shown moments, and of others that have a note but no panel.
 
     `has_ticks`: the outcomes name their ticks, as those of an account do.
     """
-    caption: Caption = {}
+    caption: Sentences = {}
     for one in moments:
         if (one in shown or one.note) and not (one.sort == "added" and one.tick == tick):
             topic = Topic.FAULT if one.is_intervention else Topic.OUTCOME
