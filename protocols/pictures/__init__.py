@@ -63,7 +63,7 @@ def slide_png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
 
 
 def storyboard_png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:
-    """The picture of `storyboard_svg` as a PNG of 2560×1440 pixels."""
+    """The picture of `storyboard_svg` as a PNG: 2560×1440 pixels, or taller with captions."""
     picture = raster.sharp_png(storyboard_svg(run, options))
     return raster.with_link(picture, options.link(run.scenario))
 

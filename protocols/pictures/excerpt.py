@@ -1,4 +1,4 @@
-"""What a picture draws of a run if it shows the short version."""
+"""What a picture draws of a run if it shows the short version, or a caption's step."""
 
 from __future__ import annotations
 
@@ -31,15 +31,23 @@ class Excerpt(NamedTuple):
 
 def read_excerpt(events: Sequence[Event], short: ShortVersion) -> Excerpt:
     """Finds it for a picture that ends with the last of these events."""
-    kept = {*short.events, *_late_ends(events, short)}
-    # A lie needs its liar, and the bar of an office would cover that of a traitor.
-    kept.update(seq for seq in range(short.seq) if events[seq].kind == "node-turned")
-    kept.update(list(_partitions_around(events, kept)))
-    start = bisect_left(events, events[short.events[0]].at, key=lambda event: event.at)
-    drawn = sum(events[number].kind in SENDS for number in kept)
+    excerpt = excerpt_of(events, {*short.events, *_late_ends(events, short)}, short.seq)
+    drawn = sum(events[number].kind in SENDS for number in excerpt.events)
     sent = quantity(sum(event.kind in SENDS for event in events), "message")
+    return excerpt._replace(causes=short.causes, title=f"Short version: {drawn} of {sent}")
+
+
+def excerpt_of(events: Sequence[Event], chosen: set[int], stop: int) -> Excerpt:
+    """Takes at least one chosen event, and the traitors that have turned before the event `stop`.
+
+    It has no causes and no title.
+    """
+    # A lie needs its liar, and the bar of an office would cover that of a traitor.
+    kept = chosen | {seq for seq in range(stop) if events[seq].kind == "node-turned"}
+    kept.update(list(_partitions_around(events, kept)))
+    start = bisect_left(events, events[min(chosen)].at, key=lambda event: event.at)
     gaps = tuple(_gaps(events, start, {events[number].at for number in kept}))
-    return Excerpt(frozenset(kept), start, short.causes, gaps, f"Short version: {drawn} of {sent}")
+    return Excerpt(frozenset(kept), start, (), gaps, "")
 
 
 def _late_ends(events: Sequence[Event], short: ShortVersion) -> Iterator[int]:

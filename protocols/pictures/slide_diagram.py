@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
+from math import ceil
 from typing import Final, NamedTuple
 
 from protocols.graphics.shapes import Shape, Text
@@ -42,6 +43,7 @@ EVENTS_MAX: Final = 600
 STRETCH_MAX: Final = 60  # of a tick, if the run is short
 TITLE_Y: Final = 15
 LEGEND_HEIGHT: Final = 28
+UNLIMITED_HEIGHT: Final = 1_000_000
 
 
 class Part(NamedTuple):
@@ -83,6 +85,12 @@ def draw_latest(
         *draw_margin(layout, indent + NUMBER_PX / 2 + 4, theme),
     ]
     return [*moved(shapes, -indent * scale, 0, scale), *moved(legend, 0, 0, scale)], timeline.shown
+
+
+def needed_height(run: Run, selected: range, story: Story, width: int, theme: Theme) -> int:
+    """The height of a box in which `draw_latest` draws all that its limits on events allow."""
+    part = _fitting(run, selected, story, (width, UNLIMITED_HEIGHT), theme)
+    return ceil(UNLIMITED_HEIGHT - part.spare * part.scale) + 1
 
 
 def _told_by_sender(run: Run, selected: range, story: Story) -> range:

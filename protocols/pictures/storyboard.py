@@ -1,4 +1,7 @@
-"""A run as one slide: a state view at up to six ticks, each with a caption. Lengths are in px."""
+"""A run as one slide: a state view at up to six ticks, each with a caption. Lengths are in px.
+
+A scenario that its author explains has those steps instead: see `storyboard_rows.py`.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +23,12 @@ from protocols.pictures.selection import headline, preset_title
 from protocols.pictures.story import read_story
 from protocols.pictures.story_shapes import draw_number, missing_notes
 from protocols.pictures.storyboard_panels import Panel, Sentences, Topic, read_panels
+from protocols.pictures.storyboard_rows import describe_steps, draw_rows
+from protocols.pictures.storyboard_steps import StepPanel, read_step_panels
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.text_direction import EMBEDDING, END_OF_EMBEDDING, directed
 from protocols.pictures.themes import PRINT, THEMES, Theme
-from protocols.pictures.view_picture import painted
+from protocols.pictures.view_picture import moved, painted
 from protocols.run import Run
 from protocols.views.layout.parts import (
     Body,
@@ -79,16 +84,20 @@ class Arrangement(NamedTuple):
 def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     """A 16:9 picture of `options.view` at the ticks `options.panels`; both have defaults.
 
+    Without `options.panels`, a scenario with captions has their steps, in a taller picture.
     Raises Malformed for an unknown view, or a tick outside the selected part of the run.
     """
     if drawn_figure(run):
         raise Malformed("A drawn diagram has no storyboard.", "Choose the diagram or the slide.")
     theme = THEMES[options.theme]
+    if steps := read_step_panels(run, options):
+        return _steps_svg(run, options, steps)
     options = until_last_panel(run, options)
     panels, remark = _without_common_remark(read_panels(run, options))
     bodies = list(_bodies(panels))
     arrangement = max(_arrangements(panels, bodies), key=partial(_rank, panels))
-    title, subtitle = _titles(run, options, panels)
+    question = next((one.state.question for one in panels if one.state), "")
+    title, subtitle = _titles(run, options, question)
     missing = missing_notes(_count_missing_notes(run, options, panels, arrangement))
     shapes = [
         *directed(_title(title, theme), sender_notes(options).title, ROOM),
@@ -98,6 +107,19 @@ def storyboard_svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     ]
     description = " ".join(f"Tick {one.tick}: {' '.join(one.caption)}" for one in panels)
     return svg_document(run, options, (WIDTH, HEIGHT), title, description, shapes)
+
+
+def _steps_svg(run: Run, options: PictureOptions, panels: list[StepPanel]) -> str:
+    theme = THEMES[options.theme]
+    title, subtitle = _titles(run, options, "")
+    rows, height = draw_rows(run, panels, ROOM, theme)
+    shapes = [
+        *directed(_title(title, theme), sender_notes(options).title, ROOM),
+        *_subtitle(subtitle, site_name(options), theme),
+        *moved(rows, MARGIN, PANELS_TOP, 1),
+    ]
+    size = WIDTH, ceil(PANELS_TOP + height)
+    return svg_document(run, options, size, title, " ".join(describe_steps(panels)), shapes)
 
 
 def _without_common_remark(panels: list[Panel]) -> tuple[list[Panel], str]:
@@ -243,10 +265,9 @@ def _draw_panels(
         y += HEADING_HEIGHT + height + SPACE + spare
 
 
-def _titles(run: Run, options: PictureOptions, panels: list[Panel]) -> tuple[str, str]:
+def _titles(run: Run, options: PictureOptions, question: str) -> tuple[str, str]:
     """A run that is no preset and has no title from its sender has its result in place of one."""
     protocol = run.scenario.protocol
-    question = next((one.state.question for one in panels if one.state), "")
     subject = " · ".join(filter(None, (protocol.title, question)))
     mutation = protocol.mutations.get(protocol.mutation)
     bug = f"{mutation.plate()}." if mutation else ""

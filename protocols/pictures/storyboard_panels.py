@@ -64,11 +64,7 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
     """The panels in order. Raises Malformed for an unknown view or a tick outside the selection."""
     selected, (first, last) = selected_events(run, options), selected_ticks(run, options)
     events = run.events[: max(selected.stop, 1)]
-    views = view_histories(run.scenario.protocol, events, map(run.beside, range(len(events))))
-    view = next((one for one in views if options.view in ("", one.id)), None)
-    if view is None:
-        known = ", ".join(one.id for one in views)
-        raise Malformed(f"This run shows no view “{options.view}”.", f"Known: {known}.")
+    view = chosen_view(run, options)
     for tick in options.panels:
         if not first <= tick <= last:
             raise Malformed(f"The tick of a panel must be between {first} and {last}, not {tick}.")
@@ -107,6 +103,17 @@ def read_panels(run: Run, options: PictureOptions) -> list[Panel]:
         panels.append(Panel(tick, stop - 1, state, caption, own_moments))
         start = stop
     return panels
+
+
+def chosen_view(run: Run, options: PictureOptions) -> ViewHistory:
+    """`options.view`, or else the view that tells most. Raises Malformed for an unknown one."""
+    events = run.events[: max(selected_events(run, options).stop, 1)]
+    views = view_histories(run.scenario.protocol, events, map(run.beside, range(len(events))))
+    view = next((one for one in views if options.view in ("", one.id)), None)
+    if view is None:
+        known = ", ".join(one.id for one in views)
+        raise Malformed(f"This run shows no view “{options.view}”.", f"Known: {known}.")
+    return view
 
 
 def _shown_moments(moments: list[Moment], tick: int) -> tuple[Moment, ...]:

@@ -27,6 +27,12 @@ ROW_TOLERANCE_PX = 12
 FIGURE_8 = "raft/figure-8-broken"
 
 
+@pytest.fixture(autouse=True)
+def _without_captions(monkeypatch):
+    """The long scenarios are the hardest cases for the panels that a changed run gets."""
+    monkeypatch.setattr("protocols.pictures.storyboard_steps.captions_of", lambda _: ())
+
+
 def panels(document):
     """The texts of each panel, by its tick."""
     found, current = {}, []

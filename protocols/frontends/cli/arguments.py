@@ -180,7 +180,7 @@ def _add_picture_options(parser: Parser) -> None:
     add("--events", metavar="N", type=int, help="draw only the first N events")
     add("--show-all", action="store_true", help="do not fold quiet ticks")
     add("--slide", action="store_true", help="draw the last moment as a 16:9 slide")
-    add("--storyboard", action="store_true", help="draw several moments on a 16:9 slide")
+    add("--storyboard", action="store_true", help="draw several moments, or a scenario's steps")
     add("--panels", metavar="TICK,…", default="", help="the ticks of a storyboard")
     add("--view", metavar="NAME", default="", help="the state view of a slide or a storyboard")
 

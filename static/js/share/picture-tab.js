@@ -11,7 +11,8 @@ import { withProgress } from "./progress.js";
 /** @typedef {import("./addresses.js").PictureOptions} PictureOptions */
 /** @typedef {import("./types.js").Shared} Shared */
 
-const KINDS = { "This moment": "slide", Diagram: "run", Storyboard: "storyboard" };
+const PLAIN_KINDS = { "This moment": "slide", Diagram: "run" };
+const KINDS = { ...PLAIN_KINDS, Storyboard: "storyboard" };
 const DRAWN_KINDS = { Slide: "slide", Diagram: "run" };
 
 /** @param {Shared} shared @returns {import("./types.js").Tab} */
@@ -49,7 +50,7 @@ export function pictureTab(shared) {
   const controls = el(
     "div",
     { class: "share-side" },
-    choice("Kind", drawn ? DRAWN_KINDS : KINDS, kind, (value) => {
+    choice("Kind", kindsFor(state), kind, (value) => {
       kind = /** @type {PictureOptions["kind"]} */ (value);
       draw();
     }),
@@ -88,6 +89,14 @@ export function pictureTab(shared) {
     drawing = new AbortController();
     void preview.load(withProgress(frame, drawing.signal, (watcher) => files().preview(chosen(), watcher)));
   }
+}
+
+/** The captions in a scenario's storyboard could answer an open question or a hold, of which Python knows nothing.
+ * @param {State} state @returns {{[label: string]: string}} */
+function kindsFor({ description, scenario, hidesSituation, held }) {
+  if (description.drawn) return DRAWN_KINDS;
+  const isCaptioned = description.presets.some((one) => one.has_captions && one.query === scenario);
+  return isCaptioned && (hidesSituation || held) ? PLAIN_KINDS : KINDS;
 }
 
 /** Null if the server cannot draw it, or no phone could open it. @param {Shared} shared */

@@ -1,5 +1,6 @@
 // A run as pictures and texts that Python in the browser writes. It may run a stranger's code, so they are a
 // stranger's data. Each gets the page's link in place of the link to the library's protocol.
+import { readAim } from "../player/opening-position.js";
 import { notesIn } from "../text/link-notes.js";
 import { safeSvg } from "../ui/safe-svg.js";
 import { asPng, dataAddress } from "./svg-to-png.js";
@@ -33,7 +34,10 @@ export function sandboxFiles(call, link, loadedScenario) {
     const events = name === "events" ? Number(value) : null;
     const words = notesIn(link);
     const optional = { ...(panels && { panels }), ...(showsAll && { show_all: true }), ...(words && { words }) };
-    const args = { scenario, origin, theme, ticks, events, ...optional, ...(isDecisive && { decisive: true }) };
+    // The storyboard of a challenge has no captions.
+    const challenge = format === "storyboard" && readAim(`#${link.split("#")[1] ?? ""}`);
+    const flags = { ...(challenge && { challenge }), ...(isDecisive && { decisive: true }) };
+    const args = { scenario, origin, theme, ticks, events, ...optional, ...flags };
     const limit = { seconds: DRAWING_SECONDS };
     if (isShort(scenario, ticks, events)) return String(await call(format, args, limit));
     return String(await call(format, { ...args, ...limit }, { ...limit, signal, onLine: onTick }));
