@@ -5,7 +5,7 @@ import { toldCount } from "../panels/account/follow.js";
 import { sentencesAt } from "../panels/narration.js";
 import { plainText } from "../panels/situation.js";
 import { addressOf } from "../player/undo-history.js";
-import { accountAt, leadOf, stopsAt } from "../run/account.js";
+import { accountAt } from "../run/account.js";
 import { joinUntil } from "../text/live-text.js";
 import { byId, el } from "../ui/dom.js";
 import { closeButton, openModal } from "../ui/modal.js";
@@ -13,17 +13,14 @@ import { addressOfPath } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 import { DRAFT, saveDraft, savedDraft } from "./draft.js";
 import { createLessonEditor } from "./editor.js";
+import { tourSteps } from "./tour-steps.js";
 
 /** The editor keeps this lesson in its address, so the draft stays as it is.
  * @param {import("../store.js").State} state @param {string} origin @param {Location} page */
 export async function openAsTour(state, origin, page) {
-  const { trace, notes, description } = state;
+  const { trace, description } = state;
   const told = toldCount(state);
-  const steps = stopsAt(trace, told, notes).map((stop) => ({
-    ...stop,
-    text: leadOf(stop) + stop.text,
-    note: notes.get(stop.key) ?? "",
-  }));
+  const steps = tourSteps(state, told);
   const now = { text: description.title, tick: state.tick, count: state.count, detail: "", note: "" };
   const title = state.title || accountAt(trace, told).title || description.title;
   const markdown = tourOf(title, origin + addressOf(joinUntil(state), null, ""), steps.length > 0 ? steps : [now]);

@@ -5,7 +5,9 @@ const EMPTY_LESSON = "# My tour";
 const STEPS_MAX = 50;
 const HEADING_MAX_CHARS = 120;
 
-/** @typedef {{text: string, tick: number, count: number, detail: string, note: string}} Step */
+/** @typedef {{text: string, tick: number, count: number, detail: string, note: string, keys?: string[]}} Step
+ *   With `keys`, such as `view=logs`, the step names the run and opens at its playhead. Any other step stays
+ *   where the one before is, and its link plays on. */
 
 /** One line that Markdown reads as text, also at the start of a paragraph. The server takes an option
  * or a comment for one even after a backslash, so their signs become entities. @param {string} text */
@@ -33,9 +35,9 @@ export function tourOf(title, link, moments) {
   const kept = new Set([...moments].sort((a, b) => Number(!a.note) - Number(!b.note)).slice(0, STEPS_MAX));
   const steps = moments
     .filter((moment) => kept.has(moment))
-    .flatMap(({ text, tick, count, detail, note }, index) => [
+    .flatMap(({ text, tick, count, detail, note, keys }, index) => [
       `## ${heading(text) || `Tick ${tick}`}`,
-      `[Tick ${tick}.](${index === 0 ? link : ""}#e=${count}) ${escaped(detail)}`.trim(),
+      `[Tick ${tick}.](${index === 0 || keys ? link : ""}#${[`e=${count}`, ...(keys ?? [])].join("&")}) ${escaped(detail)}`.trim(),
       quoted(note),
     ]);
   return `${[`# ${heading(title) || "My tour"}`, ...steps].filter(Boolean).join("\n\n")}\n`;
