@@ -81,8 +81,8 @@ def test_a_changed_scenario_has_no_captions(run):
 
 
 def test_a_part_of_the_run_has_the_steps_that_end_in_it(run):
-    count = caption_steps(run)[1].count
-    for events, numbers in ((count - 1, [1]), (count, [1, 2])):
+    count = caption_steps(run)[2].count
+    for events, numbers in ((count - 1, [1, 2]), (count, [1, 2, 3])):
         unfinished = run_for_export(protocols.parse(run.scenario.text), "storyboard")
         picture = storyboard_svg(unfinished, PictureOptions(events=events))
         assert list(rows(picture)) == numbers
