@@ -117,14 +117,14 @@ def _add_view(column: _Column, state: ViewState, ringed: tuple[str, ...]) -> Non
     column.add_text(state.question, HEADING_SIZE, column.theme.text, bold=True)
     column.y += SPACE / 2
     layout = lay_out(state)
-    rings = {key: _ring(layout.groups[key]) for key in ringed}
+    rings = {f"ring {key}": _ring(layout.groups[key]) for key in ringed}
     scale = column.width / layout.width
-    for groups in (layout.groups, rings):
-        column.shapes += painted(groups, column.theme, 0, column.y, scale)
+    column.shapes += painted(layout.groups | rings, column.theme, 0, column.y, scale)
     column.y += scale * layout.height
 
 
 def _ring(cell: Group) -> Group:
+    """It lies behind the cells, so that it does not cover the note below one."""
     width, height = cell.size
     size = width + 2 * RING_GAP, height + 2 * RING_GAP
     ring = Box(width / 2, height / 2, *size, "none", "amber", radius=6, stroke_width=RING_WIDTH)
