@@ -41,7 +41,7 @@ export const FOLDERS = {
   share: ["ui", "connection", "editor", "player", "panels", "standalone", "text", "run"],
   exercises: ["ui", "editor", "text"],
   lesson: ["ui", "connection", "editor", "text"],
-  "lesson-editor": ["ui", "lesson", "player", "panels", "text", "run"],
+  "lesson-editor": ["ui", "lesson", "player", "panels", "state-view", "text", "run"],
   import: ["ui", "connection", "editor", "exercises", "lesson"],
   watch: ["ui", "interventions", "player", "panels", "diagram/layout", ...READING],
   room: [
