@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 LATE_VOTES = "do=lag:v0/v1/v2/v3:4:Vote"
 ONE_TWIN = "epochs=2&do=twin:v0:v2/v3@0&do=cut:v2/v3@0"
 HALVES = "do=cut:v0,v1/v2,v3@0"
@@ -46,7 +48,8 @@ PRESETS = (
         "They justify all four checkpoints, but finalise none of them.",
         "Set “Ticks per epoch” to 6: the votes then arrive before the next votes are due.",
         action=Action("Make the epochs longer", "&epoch_ticks=6", ("progress=holds",)),
-        group="beyond"),
+        group="beyond",
+        captions=captions.LATE_VOTES),
     Preset("unequal-stakes", "Stake counts, not the number of validators",
         f"stakes=64-32-16-16&epochs=3&{TWO_DOWN}",
         "Half of the validators have crashed. V0 and V1 still have a stake of 96 of 128, so they "
@@ -58,7 +61,8 @@ PRESETS = (
         "V0 and V1 help to finalise a1. V2 has missed that, and builds a3 on genesis. Both "
         "traitors then vote g0→a3, which surrounds their vote a1→a2, and a3 becomes final too.",
         "Make V1 honest: the votes g0→a3 then justify nothing, and V0 can still be slashed.",
-        action=Action("Make V1 honest", ONE_SURROUNDS, ("finality=holds", "slashable"))),
+        action=Action("Make V1 honest", ONE_SURROUNDS, ("finality=holds", "slashable")),
+        captions=captions.SURROUND_VOTES),
     Preset("leak", "The inactivity leak restores finality", f"epochs=5&leak=1&{TWO_DOWN}",
         "V2 and V3 have crashed. The stake of each falls from 32 to 24, 18 and 14. V0 and V1 "
         "then have a stake of 64 of 92, which is enough to finalise.",
@@ -70,7 +74,8 @@ PRESETS = (
         "finalise conflicting checkpoints, and nobody has broken a rule.",
         "Turn off “Inactivity leak”: neither side then finalises anything.",
         action=Action("Turn off the leak", f"epochs=4&{HALVES}",
-            ("finality=holds", "progress=violated"))),
+            ("finality=holds", "progress=violated")),
+        captions=captions.LEAK_PARTITION),
     Preset("empty-disk", "An honest validator loses its disk, and can be slashed",
         "epochs=4&do=wipe:v3@8",
         "V3 restarts with an empty disk, and knows only genesis as justified. Its next vote "
@@ -83,17 +88,20 @@ PRESETS = (
         "Blocks a1 and a2 both extend genesis, and votes are late. The links a1→a3 and a2→a4 "
         "finalise both blocks. Neither vote surrounds the other, so nobody is guilty.",
         "Fix the bug: both links then only justify, and a1 never becomes final.",
-        action=Action("Fix the bug", TWO_BRANCHES, ("finality=holds",))),
+        action=Action("Fix the bug", TWO_BRANCHES, ("finality=holds",)),
+        captions=captions.FINALISES_ACROSS_GAP),
     Preset("only-double-votes", "Without the second condition, traitors keep their stake",
         f"mutation=only-double-votes&{TWO_SURROUND}",
         "V0 and V1 help to finalise a1, and later the conflicting a3. They vote only once in "
         "each epoch, so the first slashing condition convicts nobody.",
         "Fix the bug: the surround votes then convict half of the stake.",
-        action=Action("Fix the bug", TWO_SURROUND, ("accountable_safety=holds",))),
+        action=Action("Fix the bug", TWO_SURROUND, ("accountable_safety=holds",)),
+        captions=captions.ONLY_DOUBLE_VOTES),
     Preset("longest-chain", "The longest chain misses the justified checkpoint",
         f"mutation=longest-chain&{LATE_BLOCK}",
         "Block a1 is late, so the validators justify g0 again, for epoch 1. They then "
         "extend the longer chain with a1. No valid vote leads from that checkpoint to that chain.",
         "Fix the bug: block a2 then leaves out a1, and becomes final.",
-        action=Action("Fix the bug", LATE_BLOCK, ("progress=holds", "v0.final~a2"))),
+        action=Action("Fix the bug", LATE_BLOCK, ("progress=holds", "v0.final~a2")),
+        captions=captions.LONGEST_CHAIN),
 )  # fmt: skip
