@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # Only Replica 3 learns that 2b is certified, and the next leader, a traitor, ignores block 1a.
 HIDDEN = "do=cut:3~0,1,2@5&do=heal@9&do=traitor:0:starts_anew"
 GAP = "".join(f"&do=drop:{way}.Proposal" for way in ("2~0", "2~1", "2~3", "0~1", "0~2", "0~3"))
@@ -19,7 +21,8 @@ PRESETS = (
         "but every fourth leader is Replica 0. No block is executed.",
         "Set “Replicas” to 5: four leaders in a row then work, and block 1a is executed.",
         action=Action("Add a fifth replica", "&n=5", ("progress=holds", "1.executed~1a")),
-        group="beyond"),
+        group="beyond",
+        captions=captions.DEAD_LEADER),
     Preset("steady", "Three-chain rule: three certificates commit a block", "",
         "Each leader proposes a block on top of the previous block. The replicas execute block "
         "1a in view 4, when block 1a and the next two blocks have quorum certificates.",
@@ -75,7 +78,8 @@ PRESETS = (
         "Fix the bug: Replica 3 then waits for a third quorum certificate, and does not "
         "execute block 1a.",
         action=Action("Fix the bug", f"views=7&{HIDDEN}",
-            ("same_order=holds", '3.executed=["4a"]'))),
+            ("same_order=holds", '3.executed=["4a"]')),
+        captions=captions.TWO_CHAIN),
     Preset("ignores-gaps", "A commit across skipped views is unsafe",
         "views=8&mutation=ignores-gaps" + GAP,
         "The replicas execute block 1a after quorum certificates for the blocks 1a, 5b and 6c, "
@@ -83,14 +87,16 @@ PRESETS = (
         "certificate too.",
         "Fix the bug: the replicas then wait for three successful views in a row, and execute "
         "block 1a only in view 8.",
-        action=Action("Fix the bug", f"views=8{GAP}", ("kept=holds", "1.executed~1a"))),
+        action=Action("Fix the bug", f"views=8{GAP}", ("kept=holds", "1.executed~1a")),
+        captions=captions.IGNORES_GAPS),
     Preset("wants-both", "A lock that is never released stops all commits",
         "views=8&mutation=wants-both&do=crash:0@10&" + HIDDEN,
         "Replica 3 has locked block 1a, and never gives up the lock. The other replicas have "
         "abandoned block 1a, but Replica 3 refuses to vote for their new blocks, and no block "
         "is executed.",
         "Fix the bug: a newer quorum certificate lets Replica 3 vote again.",
-        action=Action("Fix the bug", f"views=8&do=crash:0@10&{HIDDEN}", ("3.voted=7",))),
+        action=Action("Fix the bug", f"views=8&do=crash:0@10&{HIDDEN}", ("3.voted=7",)),
+        captions=captions.WANTS_BOTH),
     Preset("votes-twice", "Double voting certifies two blocks in one view",
         "views=4&mutation=votes-twice&do=crash:2@3&do=recover:2@4",
         "Replica 2 crashes, restarts and proposes a second block for view 2. The other "
