@@ -4,6 +4,8 @@ from itertools import permutations
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 LATE_VOTES = "".join(f"&do=delay:v{a}~v{b}.Vote:2" for a, b in permutations(range(4), 2) if a)
 ALL_VOTES_LATE = "until=10&do=lag:v0/v1/v2/v3:3:Vote"
 TWIN = "epochs=2&do=twin:v0:v2/v3@0"
@@ -49,17 +51,20 @@ PRESETS = (
         "finalises it. Block 4a extends 2a and finalises that conflicting block.",
         "Fix the bug: neither chain has three consecutive epochs, so no block is final.",
         action=Action("Fix the bug", ALL_VOTES_LATE,
-            ("consistency=holds", "v0.final=[]"))),
+            ("consistency=holds", "v0.final=[]")),
+        captions=captions.IGNORES_GAPS),
     Preset("finalises-third", "The third block can still be replaced",
         f"epochs=5&mutation=finalises-third&{ONLY_V1}",
         "Only V1 receives the votes for block 2a, and finalises it. The other validators do not "
         "know that 2a is notarised, so block 3a replaces it and becomes final.",
         "Fix the bug: V1 then finalises only 1a, which 3a extends too.",
-        action=Action("Fix the bug", f"epochs=5&{ONLY_V1}", ("consistency=holds", "v1.final~3a"))),
+        action=Action("Fix the bug", f"epochs=5&{ONLY_V1}", ("consistency=holds", "v1.final~3a")),
+        captions=captions.FINALISES_THIRD),
     Preset("any-chain", "Votes for a shorter chain undo a final block",
         f"mutation=any-chain&{V2_BEHIND}",
         "Block 1a is final. V2 gets its votes late, so V2's block 3a extends genesis. V3 also "
         "lacks a vote, and extends 3a. All vote for this chain, and finalise 3a.",
         "Fix the bug: the other validators know a longer chain, and refuse 3a.",
-        action=Action("Fix the bug", V2_BEHIND, ("consistency=holds",))),
+        action=Action("Fix the bug", V2_BEHIND, ("consistency=holds",)),
+        captions=captions.ANY_CHAIN),
 )  # fmt: skip
