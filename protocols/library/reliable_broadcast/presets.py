@@ -2,6 +2,8 @@
 
 from protocols.kernel import Action, Preset
 
+from . import captions
+
 # What a preset and its suggested change have in common.
 TWO_READY = (
     "do=traitor:0:person&do=say:0~3.Init:value=b&do=say:0~3.Echo:nothing&do=say:0~2.Ready:nothing"
@@ -122,5 +124,6 @@ PRESETS = (
         "Fix the bug: a node then needs five Echo messages, and no node delivers a value.",
         action=Action("Fix the bug", "n=7&do=traitor:0:split",
             ("consistency=holds", "totality=holds", "1.delivered=")),
+        captions=captions.SMALL_QUORUM,
     ),
 )  # fmt: skip
