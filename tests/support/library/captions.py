@@ -30,7 +30,7 @@ def transcript(slug, name):
     lines = [f"== {name}"]
     for step in steps:
         lines += ["", f"-- {step.number} of {step.total}, ticks {step.start} to {step.tick}"]
-        lines.append(fill(step.text, WIDTH_CHARS))
+        lines.append(fill(step.text, WIDTH_CHARS, break_on_hyphens=False))
         if step.number == step.total and (situation := run.situation_at(step.count - 1)):
             lines.append(f"  verdict: {situation['word']}: {situation['text']}")
         lines += drawn_lines(run, step)

@@ -10,6 +10,8 @@ import { setAttributes, svg } from "../../ui/svg.js";
 const HATCH = "dg-hatch";
 const HATCH_LIGHT = "dg-hatch-light";
 const INSET = 8;
+/** Below the beginning of a partition, so that the arc of a cut link passes under its label. */
+const ARC_FOOT_PX = 16;
 /** As many as diagram-walls.css has. */
 const SIDE_TINTS = 3;
 
@@ -100,7 +102,7 @@ function sides(parts, { sides: all = [], y0, y1 }) {
 /** @type {Placer} */
 function walls(parts, { walls: all = [], links = [], y0, y1 }) {
   all.forEach(({ x }, index) => setAttributes(parts[index], { d: `M${x} ${y0}V${y1}` }));
-  links.forEach((ends, index) => setAttributes(parts[all.length + index], { d: linkArc(ends, y0 + INSET) }));
+  links.forEach((ends, index) => setAttributes(parts[all.length + index], { d: linkArc(ends, y0 + ARC_FOOT_PX) }));
 }
 
 /** @type {Placer} */

@@ -124,9 +124,13 @@ function partitions(marks, story) {
 const healings = (marks, story) => [...new Set(story.partitions.flatMap(({ toSeq }) => toSeq ?? []))]
   .filter((seq) => marks.events[seq]?.kind === "network-healed" && (marks.scale.only?.events.has(seq) ?? true)).flatMap((seq) => {
     const y = placeOf(marks, seq);
-    const isShort = story.partitions.some(({ fromSeq, toSeq }) => toSeq === seq && y - placeOf(marks, fromSeq) < 3 * TEXT_HEIGHT_PX);
+    const { only } = marks.scale;
+    const hasTitle = (/** @type {number} */ fromSeq) => !only?.faint || (only.events.has(fromSeq) && !only.faint.has(fromSeq));
+    const isShort = story.partitions.some(({ fromSeq, toSeq }) =>
+      toSeq === seq && hasTitle(fromSeq) && y - placeOf(marks, fromSeq) < 3 * TEXT_HEIGHT_PX);
+    const isReplaced = story.partitions.some(({ fromSeq, fromAt }) => fromSeq > seq && fromAt === marks.events[seq].at);
     const words = caption(marks, ["The partition heals"], y - 9);
-    return isShort ? [] : { key: `healed ${seq}`, kind: "cut-title", seq, xs: [], ...words, y0: y, y1: y };
+    return isShort || isReplaced ? [] : { key: `healed ${seq}`, kind: "cut-title", seq, xs: [], ...words, y0: y, y1: y };
   });
 
 /** A span moves aside with the lifeline of a node that becomes a twin. @param {Marks} marks @param {Story["spans"][number]} span */
