@@ -29,8 +29,8 @@ const GAP_PX = { oneTick: 32, perQuietTick: 6, most: 72 };
 /** The share of that gap which follows a line of quiet messages. It leaves room for the tick's number. */
 const QUIET_SHARE = 18 / GAP_PX.oneTick;
 
-/** In a short version: between two ticks, below faint messages, and around the line that stands for omitted ones. */
-const SHORT_PX = { line: 18, faint: 22, aboveOmission: 4, belowOmission: 13 };
+/** In a short version: between two ticks, below faint messages and those in flight, and around the line that stands for omitted ones. */
+const SHORT_PX = { line: 18, faint: 22, inFlight: 48, aboveOmission: 4, belowOmission: 13 };
 
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const SYMBOLS = new Set(["timer-fired", "request-made", "coin-tossed", "message-withheld",
@@ -130,7 +130,7 @@ function nextShortLine(scale, seq) {
 /** Gives the height down to which a close-up's last tick needs the lifelines: for its labels, a new partition, and the
  * messages that leave in it. @param {Scale} scale */
 export function closeUpFoot(scale) {
-  const sent = scale.line.sent.size > 0 ? Math.max(...scale.line.sent.values()) + FALL_PX.least * Math.min(scale.spread, 2) : 0;
+  const sent = scale.line.sent.size > 0 ? Math.max(...scale.line.sent.values()) + SHORT_PX.inFlight : 0;
   return Math.max(freeForAll(scale), sent);
 }
 
