@@ -50,6 +50,15 @@ def test_released_links_show_their_title_and_all_notes(page):
         expect(page).to_have_title(re.compile(released["title"]))
         notes = [one["note"] for one in released["moments"] if one["note"]]
         expect(page.locator(".senders-note")).to_contain_text(notes)
+        page.locator("#watch").click()
+        shown = []
+        for number in range(1, len(notes) + 1):
+            expect(page.locator("#watch-card")).to_contain_text(
+                f"Step {number} of {len(notes) + 1}"
+            )
+            shown.append(page.inner_text("#watch-card .senders-note > span"))
+            page.keyboard.press("ArrowRight")
+        assert sorted(shown) == sorted(notes)
 
 
 def test_a_released_link_with_a_second_run_opens_compared(page):

@@ -14,7 +14,9 @@ RUN = (
 END = "522"
 TITLE = "Two leaders"
 NOTE = "<b>S5</b> never notices"
-LINK = f"{RUN}#e={END}&title=Two%20leaders&note=30f:%3Cb%3ES5%3C%2Fb%3E%20never%20notices"
+FAULT = "S4 and S5 are cut off"
+LINK = f"{RUN}#e={END}&title=Two%20leaders"
+NOTED = f"{LINK}&note=30f:%3Cb%3ES5%3C%2Fb%3E%20never%20notices"
 PHONE = {"viewport": {"width": 390, "height": 844}, "reduced_motion": "reduce"}
 
 
@@ -37,19 +39,19 @@ def test_a_phone_shows_the_list_then_the_moments_then_the_stage(person, accessib
     page.goto(f"/{LINK}")
     card, scrubber = page.locator("#watch-card"), page.locator("#scrubber")
     expect(page.locator(".watch-head").get_by_role("heading", name=TITLE)).to_be_visible()
-    expect(card.get_by_role("listitem").filter(has_text=NOTE)).to_contain_text("tick 30")
+    expect(card.get_by_role("listitem").filter(has_text=FAULT)).to_contain_text("tick 30")
     expect(page.locator(".watch-ending")).to_have_text(situation_of(RUN, int(END))["text"])
     expect(page.locator("#diagram text", has_text="becomes").last).to_be_in_viewport()
     accessible(page)
 
     press(page, "Play from the start")
-    watch_until(page, NOTE)
+    watch_until(page, FAULT)
     assert page.locator("#diagram").bounding_box()["height"] > PHONE["viewport"]["height"] / 2
     accessible(page)
     press(page, "Next")
-    expect(card).not_to_contain_text(NOTE)
+    expect(card).not_to_contain_text(FAULT)
     press(page, "Back")
-    expect(card).to_contain_text(NOTE)
+    expect(card).to_contain_text(FAULT)
     watch_until(page, "Take over at tick")
     card.get_by_role("button", name="Take over").click()
     expect(scrubber).to_have_value(END)
@@ -66,8 +68,8 @@ def test_watch_hides_what_comes_later_and_escape_returns(person):
     page.goto(f"/{LINK}")
     expect(page.locator("#watch-card")).to_be_hidden()
     page.locator("#watch").click()
-    watch_until(page, NOTE)
-    expect(page.locator("#side-panel .account-line[aria-current]")).to_contain_text(NOTE)
+    watch_until(page, FAULT)
+    expect(page.locator("#side-panel .account-line[aria-current]")).to_contain_text(FAULT)
     expect(page.locator("#place")).to_have_text(re.compile("^Tick 31"))
     assert "term 4" not in page.locator("body").inner_text()
     page.keyboard.press("Escape")
@@ -77,9 +79,23 @@ def test_watch_hides_what_comes_later_and_escape_returns(person):
     expect(page.locator("#watch")).to_be_hidden()
 
 
+def test_a_phone_shows_a_note_in_the_list_and_as_a_step(person, accessible):
+    page = person(**PHONE)
+    page.goto(f"/{NOTED}&note=10:early")
+    card = page.locator("#watch-card")
+    card.get_by_role("listitem").filter(has_text=NOTE).get_by_text(FAULT).click()
+    expect(card).to_contain_text("Step 2 of 3")
+    expect(card.locator(".senders-note")).to_contain_text(NOTE)
+    for words in ("partition", "blocked"):
+        expect(page.locator("#diagram text", has_text=words).first).to_be_in_viewport()
+    accessible(page)
+    press(page, "Next")
+    expect(card).to_contain_text(situation_of(RUN, int(END))["text"])
+
+
 def test_a_small_phone_scrolls_to_the_last_of_many_notes(person):
     page = person(viewport={"width": 320, "height": 568})
-    page.goto(f"/{LINK}" + "".join(f"&note={tick}:{'long+' * 20}" for tick in range(50, 80, 5)))
+    page.goto(f"/{NOTED}" + "".join(f"&note={tick}:{'long+' * 20}" for tick in range(50, 80, 5)))
     notes = page.locator("#watch-card .senders-note")
     expect(notes).to_have_count(7)
     page.locator("#diagram").hover()
@@ -116,8 +132,8 @@ def test_an_embed_without_faults_cannot_be_taken_over(page):
 
 def test_a_recording_can_be_watched(browser, watch, tmp_path):
     path = tmp_path / "run.html"
-    path.write_text(page_of(LINK), "utf-8")
+    path.write_text(page_of(NOTED), "utf-8")
     with offline_page(browser, watch, tmp_path, viewport=PHONE["viewport"]) as page:
         page.goto(path.as_uri())
-        press(page, "Play from the start")
-        watch_until(page, NOTE)
+        press(page, "Explain step by step")
+        expect(page.locator("#watch-card .watch-caption")).to_contain_text(NOTE)

@@ -42,16 +42,24 @@ export function titleAndEnding(state, { end, origin }) {
   ];
 }
 
+/** Finds the step of a line's note, or else the first one that has reached the line.
+ * @param {Plan["steps"]} steps @param {{seq: number, key?: string}} line */
+function indexOfLine(steps, { seq, key }) {
+  const own = steps.findIndex(({ subject }) => subject && subject.key === key);
+  const reached = steps.findIndex(
+    ({ subject, count, isWhole }) => isWhole || (subject ? subject.seq + 1 : count) > seq,
+  );
+  return own >= 0 ? own : reached;
+}
+
 /** @param {State} state @param {Plan} plan @param {{go: (index: number) => void, leave: () => void}} hands
  * @returns {Card} */
 export function listCard(state, { steps, moments, end, origin }, { go, leave }) {
   const { trace, notes } = state;
   const lines = linesAt(trace, end, notes);
   const list = el("ol", { class: "account-lines" });
-  const stepAt = (/** @type {number} */ seq) =>
-    Math.min(steps.filter(({ count }) => count <= seq).length, steps.length - 1);
-  const visit = (/** @type {{seq: number}} */ { seq }) =>
-    go(steps.length > 0 ? stepAt(seq) : currentIndex(moments, seq + 1));
+  const visit = (/** @type {{seq: number, key?: string}} */ line) =>
+    go(steps.length > 0 ? indexOfLine(steps, line) : currentIndex(moments, line.seq + 1));
   drawAccount(list, lines, { notes, count: end, watchEnd: null }, { visit });
   return {
     text: [lines.some(isFault) && el("h3", {}, "The faults"), list],

@@ -1,6 +1,6 @@
 // Tells the diagram what to draw for a step.
 import { shortVersionAt, shownEvents } from "../run/short-version.js";
-import { hasWords } from "./steps.js";
+import { hasWords } from "./note-picture.js";
 
 /** @typedef {import("./types.js").Step} Step */
 /** @typedef {import("../diagram/layout/view.js").CloseUp} CloseUp */
@@ -17,26 +17,35 @@ export function closeUpFor({ trace, story }, steps, index) {
   const harm = shortVersionAt(trace, steps[steps.length - 1].count);
   const acts = harm?.bug ?? Infinity;
   const bug = acts < count && (isWhole || trace.events[acts].at >= step.start) ? acts : null;
-  const own = shownEvents({ events: bug === null ? step.events : [...step.events, bug] }, story, count);
   const others = isWhole || step.others.length > FAINT_MESSAGES_MAX ? [] : step.others;
   const earlier = isWhole ? [] : endOf(steps[index - 1], step, trace.events);
-  const first = Math.min(...own);
+  const first = Math.min(...step.events);
   const cuts = story.partitions.flatMap(({ fromSeq, toSeq }) =>
     fromSeq < first && first < (toSeq ?? Infinity) ? fromSeq : [],
   );
 
-  /** @param {number[]} added */
-  function withFaint(added) {
+  /** @param {number[]} added @param {number[]} events in full colour */
+  function withFaint(added, events = step.events) {
+    const own = shownEvents({ events: bug === null ? events : [...events, bug] }, story, count);
     const faint = new Set([...shownEvents({ events: added }, story, count)].filter((seq) => !own.has(seq)));
     return { events: new Set([...own, ...faint]), faint, bug, count };
   }
 
+  // An author has seen that a caption's events fit. Those of a note give way, the earliest first.
+  const { least = step.events } = step;
+  const spare = step.events.filter((seq) => !least.includes(seq));
+  const spareTicks = [...new Set(spare.map((seq) => trace.events[seq].at))];
+  const fewer = spareTicks.map((tick) => [...least, ...spare.filter((seq) => trace.events[seq].at > tick)]);
+  const before = steps[index - 1]?.count <= count ? [steps[index - 1]] : [];
   const remarks = { seq: count - 1, harm: [], events: [], causes: [], sides: [], bug, quorums: step.quorums };
   return {
-    versions: [[...others, ...cuts, ...earlier], [...others, ...cuts], others, cuts, []].map(withFaint),
-    others: step.others,
+    versions: [
+      ...[[...others, ...cuts, ...earlier], [...others, ...cuts], others, cuts, []].map((added) => withFaint(added)),
+      ...fewer.map((events) => withFaint([], events)),
+    ],
+    others: [...step.others, ...spare.filter((seq) => trace.events[seq].arrow)],
     remarks: isWhole && harm ? harm : remarks,
-    steps: (isWhole ? steps : steps.slice(Math.max(index - 1, 0), index + 1)).filter((one) => !one.isWhole),
+    steps: (isWhole ? steps : [...before, step]).filter((one) => !one.isWhole),
     isWhole,
   };
 }
@@ -44,7 +53,7 @@ export function closeUpFor({ trace, story }, steps, index) {
 /** Lists the labels of the last tick of the step before, which tell the reader where this one goes on.
  * @param {Step | undefined} before @param {Step} step @param {import("../types.js").WireEvent[]} events */
 function endOf(before, step, events) {
-  if (!before || before.tick >= step.start) return [];
+  if (!before || step.subject || before.tick >= step.start) return [];
   const isLabel = (/** @type {number} */ seq) => events[seq].node && !events[seq].arrow && hasWords(events[seq]);
   return before.events.filter((seq) => events[seq].at === before.tick && isLabel(seq));
 }

@@ -1,6 +1,7 @@
 // Where Watch stops: at each of its moments, and at its end.
 import { lastCount } from "../run/account.js";
 import { countWhile } from "../run/binary-search.js";
+import { tickOfKey } from "../text/link-notes.js";
 
 /** @typedef {import("../run/account.js").Line} Line */
 /** @typedef {import("../types.js").WireEvent} Event */
@@ -16,7 +17,10 @@ const BY_USER = ["fault", "request"];
 export function endOf({ count, spoilers, notes, trace: { events } }, moments) {
   const isMissed = (/** @type {Line} */ moment) =>
     moment.seq >= count && (spoilers || BY_USER.includes(moment.sort) || notes.has(moment.key));
-  if (!moments.some(isMissed)) return count;
+  // A note at or after the last tick of free play is no moment.
+  const isLater = (/** @type {string} */ key) =>
+    tickOfKey(key) >= (events[count]?.at ?? Infinity) && !moments.some((moment) => moment.key === key);
+  if (!moments.some(isMissed) && ![...notes.keys()].some(isLater)) return count;
   return lastCount(events);
 }
 

@@ -11,8 +11,10 @@
  * @property {() => (() => void) | null} fixOf gives what shows the run without its deliberate bug, if the page can
  */
 /**
- * @typedef {import("../wire.js").CaptionStep & {isWhole: boolean, subject?: import("../run/account.js").Line}} Step
- *   a caption, or a sender's note with the line that it is about. `isWhole`: it shows the whole story
+ * @typedef {import("../wire.js").CaptionStep & {isWhole: boolean, subject?: import("../run/account.js").Line,
+ *   least?: number[]}} Step
+ *   a caption, or a sender's note with the line that it is about. `isWhole`: it shows the whole story.
+ *   `least`: those of its events that a low window must still show
  */
 /**
  * @typedef {object} Plan

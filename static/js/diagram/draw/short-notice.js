@@ -30,10 +30,11 @@ function listed({ trace: { events }, short }, shown) {
   return lines;
 }
 
-/** @param {import("../layout/view.js").CloseUp} closeUp @param {ReadonlySet<number>} shown */
-function omission({ others }, shown) {
-  if (others.length === 0) return "";
-  return `${plural(others.length, "other message")} ${shown.has(others[0]) ? "in grey" : "left out"}`;
+/** @param {import("../layout/view.js").CloseUp} closeUp @param {import("../layout/scale-types.js").Only} only */
+function omission({ others }, { events, faint }) {
+  const leftOut = others.filter((seq) => !events.has(seq)).length;
+  const number = leftOut || others.filter((seq) => faint?.has(seq)).length;
+  return number === 0 ? "" : `${plural(number, "other message")} ${leftOut ? "left out" : "in grey"}`;
 }
 
 /** @param {HTMLElement} notice @param {import("../layout/layout-types.js").Marks} marks
@@ -41,7 +42,7 @@ function omission({ others }, shown) {
 export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffered) {
   const closeUp = only && view.closeUp;
   const shown = only?.events ?? new Set();
-  const isWorded = closeUp ? closeUp.isWhole || closeUp.others.length > 0 : Boolean(only);
+  const isWorded = closeUp ? closeUp.isWhole || omission(closeUp, only) !== "" : Boolean(only);
   setAttributes(notice, { hidden: !(isOffered || closeUp), "data-in-margin": lanes.margin, "data-short": isWorded });
   if (!(isOffered || closeUp)) return;
   const [sentence, button, list] = notice.children;
@@ -49,7 +50,7 @@ export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffe
   const all = plural(sentBefore(view.story.messages, view.count), "message");
   // A newcomer in a class does not know how many messages the skipped past has.
   const share = wholeFrom(view.trace.events) > 0 ? plural(arrows, "message") : `${arrows} of ${all}`;
-  if (closeUp) write(sentence, closeUp.isWhole ? `Drawn: ${share}` : omission(closeUp, shown));
+  if (closeUp) write(sentence, closeUp.isWhole ? `Drawn: ${share}` : omission(closeUp, only));
   else write(sentence, only ? `Short version: ${share}` : "");
   setAttributes(button, { hidden: Boolean(closeUp) });
   write(button, only ? "Show everything" : "Show the short version");

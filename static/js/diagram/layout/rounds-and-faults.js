@@ -151,7 +151,11 @@ const spans = (marks, story) => story.spans.filter(({ fromSeq }) => fromSeq < (m
 /** @param {Marks} marks @param {Story} story @returns {Band[]} */
 function twinSides(marks, story) {
   const all = story.spans.filter(({ type }) => type === "twins");
-  return all.flatMap(({ fromAt, fromSeq: seq }) => {
+  const { only } = marks.scale;
+  // A close-up has no place for the sides before and after its ticks.
+  const firstTick = only ? story.events[Math.min(...only.events)].at : -1;
+  const shown = all.filter(({ fromSeq, toAt }) => fromSeq < (only?.count ?? Infinity) && (toAt ?? Infinity) > firstTick);
+  return shown.flatMap(({ fromAt, fromSeq: seq }) => {
     const begun = all.filter((one) => one.fromAt <= fromAt);
     const twins = new Map(begun.map(({ node, fromSeq }) => [node, story.events[fromSeq].sides ?? []]));
     return sideCaptions(marks, seq, twins).map(({ text, words }, side) =>
