@@ -32,7 +32,12 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
 
   show(source.notes);
   store.watch(["trace"], update);
-  return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, restore, write, visit };
+  return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, hasOwnNotes, restore, write, visit };
+
+  /** Whether somebody has written notes for the run on the stage, and not for one before a change. */
+  function hasOwnNotes() {
+    return Boolean(written.get(store.get().scenario)?.notes.size);
+  }
 
   /** Whether a run, by default that on the stage, is the link's. Playing on does not change it. */
   function isShown(text = store.get().scenario) {

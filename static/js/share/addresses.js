@@ -23,6 +23,7 @@ import { currentPath, siteOrigin } from "../ui/site.js";
  * @property {(options: PictureOptions, watcher: Watcher) => Promise<string>} preview the address of an image
  */
 /** @typedef {import("../text/link-notes.js").Notes} Notes */
+/** @typedef {{count: number, stepNumber?: number}} Place where a link opens; a step has the playhead of its story's end */
 
 const EMBED_HEIGHT_PX = 600;
 
@@ -40,16 +41,25 @@ export const pathOf = (link) => withoutNotes(currentPath(link) + link.search + l
 /** The picture (`png`) or the words (`json`) that a chat gets for this link. @param {URL} link @param {string} suffix */
 export const previewAddress = (link, suffix) => `${currentPath(link)}preview.${suffix}${link.search}`;
 
-/** It repeats the playhead after the notes, so that punctuation behind the link does not become a part of them.
- * @param {string} shortLink @param {Notes} notes @param {number} count */
-export const shortLinkWith = (shortLink, notes, count) => (writeNotes(notes) ? withNotes(`${shortLink}#e=${count}`, notes) : shortLink);
+/** @param {Place} place */
+const placeFields = ({ count, stepNumber }) => `${stepNumber ? `step=${stepNumber}&` : ""}e=${count}`;
+
+/** The link of a step, with another step or playhead. @param {string} link @param {Place} place */
+export const withPlace = (link, place) =>
+  link.replace(/([#&])step=\d+&/, "$1").replace(/([#&])e=\d+/, `$1${placeFields(place)}`);
+
+/** The server stores neither the notes nor the step, whose number depends on them. The playhead is repeated after the
+ * notes, so that punctuation behind the link does not become a part of them.
+ * @param {string} shortLink @param {Notes} notes @param {Place} place */
+export const shortLinkWith = (shortLink, notes, place) =>
+  writeNotes(notes) || place.stepNumber ? withNotes(`${shortLink}#${placeFields(place)}`, notes) : shortLink;
 
 /** @param {URL} link @param {string} suffix */
 export const qrAddress = (link, suffix) => `/qr.${suffix}?path=${encodeURIComponent(pathOf(link))}`;
 
-/** @param {URL} link @param {{title: string, count: number, faults: boolean, notes?: Notes}} options */
-export function embedCode(link, { title, count, faults, notes = NO_NOTES }) {
-  const source = `${siteOrigin(link)}/embed${currentPath(link)}${link.search}#e=${count}${faults ? "&faults=1" : ""}`;
+/** @param {URL} link @param {Place & {title: string, faults: boolean, notes?: Notes}} options */
+export function embedCode(link, { title, faults, notes = NO_NOTES, ...place }) {
+  const source = `${siteOrigin(link)}/embed${currentPath(link)}${link.search}#${placeFields(place)}${faults ? "&faults=1" : ""}`;
   return frameCode(withNotes(source, notes), notes.title || title, EMBED_HEIGHT_PX);
 }
 

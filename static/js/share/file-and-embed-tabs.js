@@ -38,12 +38,12 @@ export function embedTab(shared) {
   if (shared.hasCode) {
     return { nodes: [el("div", { class: "share-body" }, row("Not offered for edited code", NOT_OFFERED))] };
   }
-  const { description, count } = shared.state;
+  const { description } = shared.state;
   const { action, copy } = shared.buttons;
   const faults = option(description.drawn ? "Readers may change the diagram" : "Readers may add faults");
   const field = el("textarea", { class: "field link", readonly: true, rows: 6, "aria-label": "Code to embed" });
   const shown = () => {
-    const options = { title: description.title, count, faults: faults.input.checked, notes: shared.notes };
+    const options = { title: description.title, ...shared.place(), faults: faults.input.checked, notes: shared.notes };
     field.value = embedCode(new URL(shared.link()), options);
   };
   faults.input.addEventListener("change", shown);

@@ -6,7 +6,7 @@ import { button, el, fill, set, setText, show } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { reachOf, reachWarning } from "../ui/link-reach.js";
 import { lacks } from "../ui/site.js";
-import { pathOf, previewAddress, shortLinkWith } from "./addresses.js";
+import { pathOf, previewAddress, shortLinkWith, withPlace } from "./addresses.js";
 import { checked } from "./files.js";
 import { noteFields } from "./note-fields.js";
 import { imageOrReason, linkField, row, showsAllNodes } from "./pieces.js";
@@ -25,7 +25,7 @@ export function linkTab(shared, copied, teaching) {
   const withoutWords = el("p", { class: "small share-left-out" }, "A class does not show your title and notes.");
   const warnOfWords = () => show(withoutWords, writeNotes(shared.notes) !== "");
   warnOfWords();
-  const fields = noteFields(shared.stage.store, shared.state, (notes) => {
+  const fields = noteFields(shared, (notes) => {
     shared.notes = notes;
     shared.stage.shared.write(notes);
     foot.changed();
@@ -88,6 +88,8 @@ function linkFoot(shared, copied) {
   const [name, subject] = lacks("pages") ? ["Text to paste into Parley", "text"] : ["Link", "link"];
   const field = linkField(shared.link(), { id: "share-link", "aria-label": name });
   field.addEventListener("focus", () => field.select());
+  let shortLink = "";
+  const opens = el("span");
   const status = el("strong", { class: "share-status", role: "status" });
   if (!lacks("pages")) say(copied, howToCopy("link"));
   const main = action("Copy", `Copy the ${subject}`, () => copyLink(Promise.resolve(field.value)));
@@ -100,9 +102,15 @@ function linkFoot(shared, copied) {
     "div",
     { class: "share-foot" },
     el("div", { class: "share-line" }, field, main),
-    el("p", {}, status, " ", ...aboutLink(shared), " ", short),
+    el("p", {}, status, " ", ...aboutLink(shared), " ", opens, short),
   );
+  sayStep();
   return { node, changed };
+
+  function sayStep() {
+    const { stepNumber } = shared.place();
+    setText(opens, stepNumber ? `It opens at step ${stepNumber}. ` : "");
+  }
 
   /** @param {boolean} isCopied @param {string} otherwise */
   function say(isCopied, otherwise) {
@@ -111,7 +119,8 @@ function linkFoot(shared, copied) {
   }
 
   function changed() {
-    field.value = shared.shortLink ? shortLinkWith(shared.shortLink, shared.notes, shared.state.count) : shared.link();
+    field.value = shortLink ? shortLinkWith(shortLink, shared.notes, shared.place()) : shared.link();
+    sayStep();
     say(false, `Copy the changed ${subject}.`);
   }
 
@@ -123,8 +132,10 @@ function linkFoot(shared, copied) {
   }
 
   async function shorten() {
-    const response = await request("/s/", { method: "POST", body: pathOf(new URL(shared.link())) });
-    shared.shortLink = new URL((await response.json()).path, shared.link()).href;
+    const stored = shared.state.step ? withPlace(shared.link(), { count: shared.place().count }) : shared.link();
+    const response = await request("/s/", { method: "POST", body: pathOf(new URL(stored)) });
+    shortLink = new URL((await response.json()).path, shared.link()).href;
+    if (!shared.state.step) shared.shortLink = shortLink;
     changed();
     return field.value;
   }

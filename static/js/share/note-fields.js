@@ -1,9 +1,10 @@
 // The share dialog's fields for the title and for notes: at each fault, and at any tick.
 import { toldCount, withAccount } from "../panels/account/follow.js";
 import { faultNumber } from "../panels/account/number.js";
+import { linkedPlace } from "../player/opening-position.js";
 import { accountAt, isFault, linesAt } from "../run/account.js";
 import { isAddedKey, lengthOf, NOTE_MAX_CHARS, NOTES_MAX, plainLine, TITLE_MAX_CHARS } from "../text/link-notes.js";
-import { button, crossButton, el, set, setText, show } from "../ui/dom.js";
+import { button, crossButton, el, icon, set, setText, show } from "../ui/dom.js";
 import { elementByKey, reconcile } from "../ui/svg.js";
 
 /** @typedef {import("../run/account.js").Line} Line */
@@ -11,14 +12,17 @@ import { elementByKey, reconcile } from "../ui/svg.js";
 
 const TOO_MANY = `A link holds ${NOTES_MAX} notes. Remove one to add this one.`;
 
-/** @param {import("../store.js").Store} store @param {import("../store.js").State} state as the dialog opens
- * @param {(notes: Notes) => void} onChange */
-export function noteFields(store, state, onChange) {
+/** @param {import("./types.js").Shared} shared @param {(notes: Notes) => void} onChange */
+export function noteFields({ stage: { store }, state, preview }, onChange) {
   const { hidesSituation } = state;
   let told = state;
   const notes = new Map(state.notes);
   let { title } = state;
-  const changed = () => onChange({ title, notes: new Map(notes) });
+  const previewButton = button({ class: "button button-small" }, showPreview, icon("play"), "Preview the steps");
+  const changed = () => {
+    onChange({ title, notes: new Map(notes) });
+    offerPreview();
+  };
   const titleField = textField({ id: "share-run-title", value: title }, TITLE_MAX_CHARS, (text) => {
     title = text;
     changed();
@@ -34,6 +38,7 @@ export function noteFields(store, state, onChange) {
     el("strong", {}, "Add a note"),
     el("span", { class: "muted" }, ` at tick ${now}`),
   );
+  offerPreview();
   drawAll(state);
   void withAccount(store, state).then(drawAll);
   return [
@@ -43,12 +48,25 @@ export function noteFields(store, state, onChange) {
       "p",
       { class: "share-notes-head" },
       el("strong", { class: "share-label" }, "Notes"),
-      el("span", { class: "muted" }, " “Play from the start” stops at each note and shows it."),
+      el("span", { class: "muted" }, " Each note becomes a step with a close-up for your reader."),
     ),
     list,
-    add,
+    el("div", { class: "share-notes-foot" }, add, previewButton),
     full,
   ];
+
+  function offerPreview() {
+    show(previewButton, preview !== null && notes.size > 0);
+  }
+
+  async function showPreview() {
+    try {
+      await preview?.();
+    } catch {
+      setText(full, "The preview could not be loaded. Check your connection, then try again.");
+    }
+    previewButton.focus();
+  }
 
   /** @param {typeof state} next */
   function drawAll(next) {
@@ -62,7 +80,8 @@ export function noteFields(store, state, onChange) {
 
   function drawRows() {
     const { trace } = told;
-    const reached = linesAt(trace, toldCount(told), notes).filter(({ key }) => key);
+    // A step shows only a part of the story that its link has.
+    const reached = linesAt(trace, Math.max(toldCount(told), linkedPlace(state).count), notes).filter(({ key }) => key);
     const isLater = (/** @type {Line} */ { key }) => notes.has(key) && !reached.some((line) => line.key === key);
     const lines = hidesSituation ? [] : [...reached, ...linesAt(trace, trace.events.length, notes).filter(isLater)];
     reconcile(

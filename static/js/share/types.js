@@ -10,7 +10,9 @@
  * @property {string} origin
  * @property {import("../ui/toast.js").Toast} toast
  * @property {() => string} link
- * @property {{writeAddress: () => void}} session
+ * @property {Pick<ReturnType<typeof import("../player/session.js").createSession>,
+ *   "writeAddress" | "seek" | "open" | "expect">} session
+ * @property {{pause: () => void}} playback
  * @property {{write: (notes: Notes) => void}} shared
  */
 /**
@@ -43,7 +45,9 @@
  * @property {OwnCode} [own]
  * @property {boolean} hasCode the link carries code, which the server never gets
  * @property {Notes} notes as typed so far
- * @property {string} shortLink without a fragment; "" until it is made
+ * @property {string} shortLink opens the same place without the sender's words, for the QR code; "" if `link` will do
+ * @property {() => Required<import("./addresses.js").Place>} place where the link opens; `stepNumber` is 0 for no step
+ * @property {(() => Promise<void>) | null} preview shows the steps in place of the dialog, until the sender returns
  * @property {() => string} link for others, with the notes; in a saved web page it has no host
  * @property {() => Files} files with the notes
  * @property {import("./addresses.js").PictureOptions} options of the diagram, as chosen in the dialog

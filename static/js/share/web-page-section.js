@@ -44,7 +44,7 @@ export function webPageSection(shared) {
   const save = button({ class: "button button-main", id: "save-page" }, onSave, SAVE);
   const opens = first.endsHere
     ? "It ends at this moment, because the class does not see the future."
-    : "It opens at this moment.";
+    : `It opens at this ${shared.state.step ? "step" : "moment"}.`;
   return el(
     "div",
     { class: "save-page" },
@@ -65,7 +65,9 @@ export function webPageSection(shared) {
       await own?.loaded?.();
       // A live run plays on behind the dialog, but an edit may have replaced the run.
       const moment = /** @type {Moment} */ (own?.loaded && now()?.description !== first?.description ? now() : first);
-      const noted = { ...moment, notes: { ...shared.notes, sees: stage.store.get().sees } };
+      const stepNumber = moment === first && !moment.endsHere ? shared.place().stepNumber : 0;
+      const count = stepNumber ? shared.place().count : moment.count;
+      const noted = { ...moment, count, notes: { ...shared.notes, sees: stage.store.get().sees, stepNumber } };
       const page = new Blob([
         await withProgress(progress, closed, (watcher) => webPage(stage, noted, own, { ...order, ...watcher })),
       ]);

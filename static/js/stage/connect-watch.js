@@ -8,6 +8,7 @@ import { accountAt } from "../run/account.js";
 import { hasCaptions, watchLabel } from "../run/captions.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
 import { suggestionOf } from "../run/original.js";
+import { watchLoaders } from "../share/watch-loader.js";
 import { isRequest } from "../text/intervention-text.js";
 import { fragmentOf } from "../text/link-text.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
@@ -49,6 +50,7 @@ export function offerWatchOnStage(stage, fragment) {
   const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !isAgain);
   const isPhone = matchMedia(NARROW_STAGE).matches;
   const { load, showStep } = offerWatch(parts, { ...shared, isOpened }, fragment ?? "", { isPhone, hasCard });
+  watchLoaders.set(store, load);
   byId("scenario-play").addEventListener("click", async () => (await load()).start() || replay());
   window.addEventListener("popstate", ({ state }) => showStep(readStep(fragmentOf(location)), entryOf(state)?.text));
 
@@ -120,7 +122,8 @@ export function offerWatch(parts, shared, fragment, { isPhone, hasCard = false }
           0;
       const isChanged = trace.header !== null && !shared.isShown();
       const isOffered = (isShared && hasStops) || ((isShared || isEmbed) && hasCaptions(state));
-      show(opener, isOffered && !isChanged && watchEnd === null && !aim);
+      const isNoted = shared.hasOwnNotes() && !hidesSituation && (isChanged || !hasCard);
+      show(opener, ((isOffered && !isChanged) || isNoted) && watchEnd === null && !aim);
       setText(/** @type {Element} */ (opener.lastElementChild), watchLabel(state));
       for (const one of waysBack) show(one, needsWayBack && isChanged && !aim);
     },

@@ -3,7 +3,7 @@
 
 /** How often a link may have been percent-encoded. */
 export const ENCODINGS_MAX = 3;
-const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|sees|vs|title|note|[ebdtkc])\b.*)/;
+const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|sees|step|vs|title|note|[ebdtkc])\b.*)/;
 const AMPERSAND = /&(?:amp;|amp%3B|#0*38;|#x26;)*/i;
 const NEVER_IN_A_LINK = /[\s\p{Cf}\p{Quotation_Mark}\x60\\]/gu;
 /** Nothing in it needs repair. The expressions with Unicode classes take milliseconds to compile, before the first diagram. */
