@@ -63,11 +63,15 @@ export function pictureOf(subject, run) {
   const causes = labels.map((seq) => messageOf(seq)?.sent ?? seq);
   const all = ascending([...least, ...near, ...labels, ...causes]);
   const shown = all.length > 0 ? all : [count - 1];
+  // The words that say whom a twin talks to have room only if their event is drawn.
+  const sides = story.spans
+    .filter(({ type, fromSeq, toSeq }) => type === "twins" && fromSeq < shown[0] && shown[0] < (toSeq ?? Infinity))
+    .map(({ fromSeq }) => fromSeq);
   return {
     start: events[shown[0]].at,
     tick,
     count,
-    events: shown,
+    events: ascending([...sides, ...shown]),
     others: ascending(messages.map(({ sent }) => sent).filter((seq) => !all.includes(seq))),
     least: least.length > 0 ? least : shown.slice(-1),
   };
