@@ -1570,7 +1570,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `at` is the server's time in ms, from which a client works out how far the playhead has come.
  * `fraction`: in a live run, how far it was on the way to the next event. `whole`: no short
- * version replaces the run. A playhead that the server chooses, as in a reveal, never has it.
+ * version replaces the run. `caption`: the number of the step of “Explain step by step” that is
+ * shown. A playhead that the server chooses, as in a reveal, has neither.
  *
  * @typedef {object} Playhead
  * @property {number} count
@@ -1579,6 +1580,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} at
  * @property {number} [fraction]
  * @property {boolean} [whole]
+ * @property {number} [caption]
  */
 
 /**
@@ -1883,6 +1885,17 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The first steps of a scenario, as far as the class may know them. The run's frames have none.
+ *
+ * `end`: the playhead of the last step, whether or not it is among them.
+ *
+ * @typedef {object} RoomCaptions
+ * @property {string} scenario
+ * @property {CaptionStep[]} steps
+ * @property {number} end
+ */
+
+/**
  * A frame from the server: exactly one of these.
  *
  * @typedef {object} RoomDown
@@ -1907,5 +1920,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomPong} [pong]
  * @property {RoomGame|null} [game]
  * @property {FrameTrace} [trace]
+ * @property {RoomCaptions} [captions]
  * @property {ServerFault} [error]
  */

@@ -3,15 +3,17 @@
 A frame depends only on what a client has and how many events it may see, so for a whole class it is
 written once. Nothing beyond that number is in it: no event, no end and no report. During a hold
 it has no verdict on the latest events either, and of the account only the names of the faults.
+No frame has captions: a class gets those one by one, as its host reaches them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Final, NamedTuple, cast
+from typing import Any, Final, NamedTuple, cast
 
 from playground.features.rooms.model.frames import write
 from playground.infrastructure.wire.frames import trace_frame
+from playground.infrastructure.wire.view_shapes import CaptionStep
 from protocols import Run, header
 from protocols.frontends.stage import (
     Entry,
@@ -25,6 +27,7 @@ from protocols.frontends.stage import (
     final_report,
     is_tick_whole,
 )
+from protocols.run import caption_steps
 
 SKIPPED_MIN_EVENTS: Final = 1_024
 """a client that lacks no more events before the playhead gets them all"""
@@ -47,7 +50,8 @@ class RunFrame(NamedTuple):
     """A frame, how many events of the run a client has with it, and whether that is all.
 
     `explained` as in Progress. `explaining`: more of the account of these events is to come.
-    `near`: that of the ShortPast whose rest is to come; else 0.
+    `near`: that of the ShortPast whose rest is to come; else 0. `captions`: beside the last frame
+    of the whole run, all its steps. They are not in `text`.
     """
 
     text: str
@@ -56,6 +60,7 @@ class RunFrame(NamedTuple):
     explained: int
     explaining: bool
     near: int = 0
+    captions: tuple[CaptionStep, ...] = ()
 
 
 class FrameWriter:
@@ -107,10 +112,13 @@ class FrameWriter:
         frame = self._frame(keep, entries, upto, is_first=first)._replace(
             done=done,
             report=final_report(self.run) if done else None,
-            account=part,
+            account=_without_captions(part),
             explaining=explaining,
         )
-        return RunFrame(write(trace=trace_frame(frame)), upto, done, explained, explaining)
+        steps = caption_steps(self.run) if done and not explaining else []
+        captions = tuple(cast(CaptionStep, step._asdict()) for step in steps)
+        text = write(trace=trace_frame(frame))
+        return RunFrame(text, upto, done, explained, explaining, captions=captions)
 
     def _of_past(self, past: ShortPast, progress: Progress) -> RunFrame:
         keep = progress.sent or 0
@@ -131,3 +139,10 @@ class FrameWriter:
             report=None,
             until=scenario.until if scenario.live else None,
         )
+
+
+def _without_captions(part: dict[str, Any] | None) -> dict[str, Any] | None:
+    if part is None:
+        return None
+    changes = [{key: one[key] for key in one if key != "captions"} for one in part["changes"]]
+    return part | {"changes": changes}

@@ -84,7 +84,7 @@ def decide(state: RoomState, asked: Request, play: GameState | None = None) -> D
 
 def _plain(playhead: PlayheadSet) -> dict[str, Any]:
     body = {"count": playhead.count, "playing": playhead.playing, "speed": playhead.speed}
-    optional = {"fraction": playhead.fraction, "whole": playhead.whole}
+    optional = {"fraction": playhead.fraction, "whole": playhead.whole, "caption": playhead.caption}
     return body | {key: value for key, value in optional.items() if value}
 
 

@@ -46,6 +46,7 @@ from playground.infrastructure.wire.frames import (
     encode,
     id_of,
 )
+from playground.infrastructure.wire.view_shapes import CaptionStep
 from protocols import errors
 
 __all__ = ["ROOM_COMMANDS", "RoomCommand", "RoomDown", "id_of"]
@@ -81,7 +82,8 @@ class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
     """The host's playhead: how many events are shown, whether it plays, how fast.
 
     `fraction`: in a live run, how far it is on the way to the next event. `whole`: the host has
-    stepped, scrubbed or asked for everything, so no short version replaces the run.
+    stepped, scrubbed or asked for everything, so no short version replaces the run. `caption`: the
+    number of the step of “Explain step by step” that the host shows; 0 is none.
     """
 
     count: Count
@@ -89,6 +91,7 @@ class PlayheadSet(Struct, forbid_unknown_fields=True, frozen=True):
     speed: Annotated[float, Meta(ge=0.25, le=8)] = 1.0
     fraction: Annotated[float, Meta(ge=0, le=1)] = 0.0
     whole: bool = False
+    caption: Count = 0
 
 
 class RoomShow(Struct, forbid_unknown_fields=True, frozen=True):
@@ -277,6 +280,17 @@ class RoomLater(Struct, frozen=True):
     retry_ms: int
 
 
+class RoomCaptions(Struct, frozen=True):
+    """The first steps of a scenario, as far as the class may know them. The run's frames have none.
+
+    `end`: the playhead of the last step, whether or not it is among them.
+    """
+
+    scenario: str
+    steps: list[CaptionStep]
+    end: int
+
+
 class RoomDown(Struct, frozen=True):
     """A frame from the server: exactly one of these."""
 
@@ -301,6 +315,7 @@ class RoomDown(Struct, frozen=True):
     pong: RoomPong | UnsetType = UNSET
     game: RoomGame | UnsetType | None = UNSET
     trace: FrameTrace | UnsetType = UNSET
+    captions: RoomCaptions | UnsetType = UNSET
     error: ServerFault | UnsetType = UNSET
 
 

@@ -38,7 +38,8 @@ class Playhead(Struct, frozen=True):
 
     `at` is the server's time in ms, from which a client works out how far the playhead has come.
     `fraction`: in a live run, how far it was on the way to the next event. `whole`: no short
-    version replaces the run. A playhead that the server chooses, as in a reveal, never has it.
+    version replaces the run. `caption`: the number of the step of “Explain step by step” that is
+    shown. A playhead that the server chooses, as in a reveal, has neither.
     """
 
     count: int = 0
@@ -47,6 +48,7 @@ class Playhead(Struct, frozen=True):
     at: int = 0
     fraction: float | UnsetType = UNSET
     whole: bool | UnsetType = UNSET
+    caption: int | UnsetType = UNSET
 
 
 class RoomHold(Struct, forbid_unknown_fields=True, frozen=True):
@@ -154,7 +156,7 @@ def _held(state: RoomState, change: RoomChange) -> dict[str, Any]:
 
 
 def _playhead(body: dict[str, Any], at: int) -> Playhead:
-    optional = {key: body[key] for key in ("fraction", "whole") if key in body}
+    optional = {key: body[key] for key in ("fraction", "whole", "caption") if key in body}
     return Playhead(int(body["count"]), bool(body["playing"]), float(body["speed"]), at, **optional)
 
 

@@ -170,7 +170,8 @@ class Member:
 
     def news(self) -> str | None:
         """The next frame to send, if there is one."""
-        frame = self.changes.next(self.room, monotonic())
+        # A caption comes before the change that shows it, so that a page draws its step only once.
+        frame = self.run.next_captions(self.room.state) or self.changes.next(self.room, monotonic())
         if (
             frame is None
             and self.changes.sent == self.room.state.revision

@@ -13,11 +13,13 @@ from playground.features.rooms.live.live_room import Waker
 from playground.features.rooms.live.run_cache import RunCache, SharedRun, Start
 from playground.features.rooms.live.run_frames import Progress, RunFrame
 from playground.features.rooms.model import room_limits
-from playground.features.rooms.model.frames import write
+from playground.features.rooms.model.frames import RoomCaptions, write
 from playground.features.rooms.model.game.masked_run import public_scenario
 from playground.features.rooms.model.live_text import live_until, same_run
+from playground.features.rooms.model.state import RoomState
 from playground.infrastructure.simulator.shared_runs import BROKEN
 from playground.infrastructure.wire.frames import Opening, ServerFault
+from playground.infrastructure.wire.view_shapes import CaptionStep
 from protocols import errors
 
 NOTHING = Start(None, 0)
@@ -46,6 +48,8 @@ class RunSubscription:
         self.done = False
         self.held_since: int | None = None  # as in Start
         self.explained, self.explaining = 0, False  # as in RunFrame
+        self.captions: tuple[CaptionStep, ...] = ()  # as in RunFrame
+        self.told_captions = ("", 0)  # of which run it was sent steps last, and how many
         self.told_broken = ""  # the broken run that it was told of
         self.frames = 0
         self.unacknowledged: deque[tuple[int, int, float]] = deque()  # frame, bytes, when
@@ -82,6 +86,24 @@ class RunSubscription:
             progress = progress._replace(near=seen - seen % NEAR_STEP_EVENTS if playing else seen)
         frame = run.frame(start, progress, self.waker)
         return self._sent(run, start, frame, now) if frame else None
+
+    def next_captions(self, state: RoomState) -> str | None:
+        """The steps up to the one that the host shows, or all if the future shows too.
+
+        None if the client has them, and while a question, a game or a hold hides anything.
+        """
+        steps, number = self.captions, state.playhead.caption or 0
+        if state.curtain is not None or state.game or self.text != state.scenario:
+            return None
+        # The playhead may be left over from another run.
+        if not 0 < number <= len(steps) or steps[number - 1]["count"] != state.playhead.count:
+            return None
+        allowed = len(steps) if state.future else number
+        told_text, told = self.told_captions
+        if told_text == self.text and told >= allowed:
+            return None
+        self.told_captions = (self.text, allowed)
+        return write(captions=RoomCaptions(self.text, list(steps[:allowed]), steps[-1]["count"]))
 
     def begin_again(self, *, skips: bool) -> None:
         """The client needs events that were skipped, and drops those that it has."""
@@ -124,6 +146,7 @@ class RunSubscription:
     def _sent(self, run: SharedRun, start: Start, frame: RunFrame, now: float) -> str:
         self.run, self.text, self.has, self.done = run, run.text, frame.upto, frame.done
         self.explained, self.explaining = frame.explained, frame.explaining
+        self.captions = frame.captions
         # A client drops its old events at `done`, so any later frames cannot refer to them.
         self.start, self.near = NOTHING if frame.done else start, frame.near
         self.frames += 1
