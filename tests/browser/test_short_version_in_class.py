@@ -7,6 +7,7 @@ from playwright.sync_api import Locator, expect
 
 from protocols import parse
 from tests.support.browser.lesson import RUN, Profile, at, begin
+from tests.support.browser.own_question import ask, press, reveal
 from tests.support.browser.stage import Stage, promised
 from tests.support.rooms.late_loss import HEAL_TICK, LATE_LOSS
 
@@ -16,27 +17,6 @@ WITHOUT_TOTAL = re.compile(r"^Short version: \d+ messages$")
 
 def short_version(stage: Stage) -> Locator:
     return stage.page.locator(".dg-short[data-short]:visible")
-
-
-def press(stage: Stage, name: str) -> None:
-    stage.page.get_by_role("button", name=name, exact=True).click()
-
-
-def ask(host: Stage) -> None:
-    press(host, "Ask a question")
-    dialog = host.page.get_by_role("dialog")
-    expect(dialog).not_to_contain_text("Looking ahead")
-    for folded in dialog.locator("details:not([open]) > summary", has_text="Write your own").all():
-        folded.click()
-    for label, text in (("Question", "What now?"), ("Option A", "this"), ("Option B", "that")):
-        dialog.get_by_label(label, exact=True).fill(text)
-    press(host, "Ask this")
-
-
-def reveal(host: Stage, phone: Stage) -> None:
-    phone.page.locator("#question").get_by_role("radio").first.check()
-    expect(host.page.locator(".question-count")).to_contain_text("1 of 1")
-    host.page.locator('#question [data-key="reveal"]').click()
 
 
 def test_a_late_phone_shows_the_version_that_the_teacher_shows(profile: Profile):

@@ -2,6 +2,7 @@
 // (host, viewer or screen) requires.
 import { NOBODY } from "./audience-texts.js";
 import { countAfterStart } from "./class-positions.js";
+import { createClassSteps } from "./class-steps.js";
 import { createRoomHeader, whyClosed } from "./header.js";
 import { createFutureSwitch } from "./hidden-future.js";
 import { createHold, restoreUndo, wantsHold } from "./hold.js";
@@ -95,6 +96,7 @@ export function enterRoom(stage, inRoom) {
       lacksVerdicts = !frame.done && (lacksVerdicts || Boolean(place.state?.held));
       return run.hear(frame);
     },
+    onCaptions: (captions) => steps.take(captions),
     onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
@@ -122,12 +124,12 @@ export function enterRoom(stage, inRoom) {
   const leads = () => mode === "host" && !isPlayed(place.state);
   const follows = () => !leads() && !place.exploring && !place.over;
   const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown), (resend) => socket.command({ resend }));
-  const follower = createRevealingFollower(stage, socket.now, bring, () => leader?.known(stage.store.get()),
-    (revealing) => put({ revealing }));
+  const follower = createRevealingFollower(stage, socket.now, bring, arrived, (revealing) => put({ revealing }));
+  const steps = createClassSteps({ stage, place, socket }, inRoom.watch, { follows, shown: () => leader?.known(stage.store.get()) });
   const hold = mode === "host" ? createHold(stage, () => !place.over && wantsHold(place)) : null;
   const leader = mode === "host"
     ? createLeader(stage.store, socket.command,
-      () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching() && !hold?.isAwaited(),
+      () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching() && !hold?.isAwaited() && !steps.isAwaited(),
       () => stage.playback.fraction) : null;
   const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, switched) : null;
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
@@ -157,10 +159,16 @@ export function enterRoom(stage, inRoom) {
     set(page.body, { "data-room": stance });
     strip.draw(place);
     desk?.draw(place);
-    for (const part of [future, map, lobby, lost, projector]) part?.draw();
+    for (const part of [steps, future, map, lobby, lost, projector]) part?.draw();
     lesson.draw();
     questions.draw();
     game.draw();
+  }
+
+  /** The stage has the room's run and playhead. */
+  function arrived() {
+    leader?.known(stage.store.get());
+    steps.arrived();
   }
 
   /** @param {RoomState["held"]} held */

@@ -19,11 +19,11 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
     const { state, over, exploring, mode } = place;
     const free = Boolean(over) || (!isOpen(state) && !isPlayed(state));
     // A lesson has a curtain before it asks its question.
-    const { held } = store.get(); // a host has it before the room does
+    const { held, watchEnd } = store.get(); // a host has the hold before the room does
     const curtain = held && free ? held.count : state?.curtain;
     const countdowns = Boolean(over) || curtain === null;
     const controls = free && (mode === "host" || exploring || (mode === "viewer" && Boolean(over)));
-    diagram.update({ curtain, countdowns, controls, marksCurrent: free, hidesHonest: !free });
+    diagram.update({ curtain, countdowns, controls: controls && watchEnd === null, marksCurrent: free, hidesHonest: !free });
     store.set({ hidesSituation: !(free && countdowns), offersActions: controls && (Boolean(over) || !state?.lesson) });
     const shown = showsFuture(place) && !held;
     if (shown === applied) return;
@@ -37,5 +37,6 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
     const chosenByHost = !drawing && place.mode === "host" && place.state && !place.over;
     if (chosenByHost && !isOpen(place.state)) socket.command({ future: spoilers });
   });
+  store.watch(["watchEnd"], () => applied !== null && draw());
   return { draw };
 }

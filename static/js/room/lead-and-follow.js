@@ -145,14 +145,17 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
 
-/** @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held" | "showsWholeRun">} Told */
+/**
+ * @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held" | "showsWholeRun">
+ *   & {step?: {number: number} | null}} Told
+ */
 
 /** No more often: a drag along the axis is many places a second, and each is kept in the room. */
 const LEAST_MS = 140;
 
 /** @param {RoomState} state @returns {Told} */
-export const shownIn = ({ scenario, until, held, playhead: { count, playing, speed, whole = false } }) =>
-  ({ scenario, until, count, playing, speed, held, showsWholeRun: whole });
+export const shownIn = ({ scenario, until, held, playhead: { count, playing, speed, whole = false, caption } }) =>
+  ({ scenario, until, count, playing, speed, held, showsWholeRun: whole, step: caption ? { number: caption } : null });
 
 /** What the room must be told, after it was told something else. While it plays, everybody works
  * out by themselves how far it has come. Pure.
@@ -160,8 +163,11 @@ export const shownIn = ({ scenario, until, held, playhead: { count, playing, spe
 export function updateFor(told, now, fraction = 0) {
   const { scenario, until, count, playing, speed } = now;
   const whole = now.showsWholeRun && !playing;
-  const playhead = { count, playing, speed, ...(fraction > 0 && until > 0 && { fraction }), ...(whole && { whole }) };
-  const showsOtherEvents = count !== told.count || now.showsWholeRun !== told.showsWholeRun;
+  const caption = now.step?.number;
+  // During an update, a worker of the version before refuses a field that it does not know.
+  const optional = { ...(fraction > 0 && until > 0 && { fraction }), ...(whole && { whole }), ...(caption && { caption }) };
+  const playhead = { count, playing, speed, ...optional };
+  const showsOtherEvents = count !== told.count || now.showsWholeRun !== told.showsWholeRun || caption !== told.step?.number;
   const moved = (!playing && showsOtherEvents) || playing !== told.playing || speed !== told.speed;
   const show = { scenario: joinUntil(now), playhead, ...(now.held && { held: now.held }) };
   if (!sameHold(now.held, told.held)) return { show };
@@ -204,7 +210,7 @@ export function createLeader(store, say, may, fraction = () => 0) {
     say(news);
   }
 
-  store.watch(["scenario", "trace", "count", "playing", "speed", "held", "showsWholeRun"], look);
+  store.watch(["scenario", "trace", "count", "playing", "speed", "held", "showsWholeRun", "step"], look);
   return {
     /** The room knows this by now. @param {Told} known */
     known: (known) => { told = known; },

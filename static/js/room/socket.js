@@ -26,6 +26,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {(state: RoomState, changes: RoomChange[] | null) => void} onState by which changes;
  *   null where that is not known
  * @property {(trace: import("../types.js").FrameTrace) => boolean} onTrace whether none is missing
+ * @property {(captions: import("../wire.js").RoomCaptions) => void} [onCaptions]
  * @property {(fault: import("../connection/stage-socket.js").ServerFault) => void} onFault
  * @property {(role: Role) => void} onRole
  * @property {(crowd: import("../wire.js").RoomCrowd) => void} onCrowd for hosts
@@ -123,6 +124,7 @@ function hear(room, frame, chars) {
   noteUpToDate(room);
   if (frame.pong) room.clock = frame.pong.now - Date.now();
   if (frame.trace) traced(room, frame.trace, chars);
+  if (frame.captions) options.onCaptions?.(frame.captions);
   if (frame.error) options.onFault(frame.error);
   if (frame.role) options.onRole(frame.role.role);
   if ("game" in frame) takeGame(room, frame.game);

@@ -11,6 +11,12 @@ import { byId } from "../ui/dom.js";
  * @property {(() => string) | null} held what to say instead
  * @property {(() => boolean) | null} loosen a change is asked for: whether it may be made after all
  */
+/**
+ * @typedef {object} Watch what a class needs of the page's Watch
+ * @property {(number: number, sent?: import("../wire.js").RoomCaptions) => boolean} showStep
+ * @property {() => void} close
+ */
+/** @typedef {{load: (() => Promise<Watch>) | null, loaded: Watch | null}} WatchOffer the page fills it in */
 /** @typedef {ReturnType<typeof createStageInRoom>} InRoom */
 
 /** What only looks, and what comes from the server, goes on. */
@@ -21,12 +27,14 @@ export function createStageInRoom(tab, say) {
   const { code, mode, count, scenario = "" } = byId("stage").dataset;
   /** @type {Reins} */
   const reins = { held: null, loosen: null };
+  /** @type {WatchOffer} */
+  const watch = { load: null, loaded: null };
   /** @type {Session | null} */
   let led = null;
   const fragment = fragmentOf(tab.location);
   if (!code) {
     return {
-      code: "", mode: "", led: false, fragment, reins, guard: same,
+      code: "", mode: "", led: false, fragment, reins, watch, guard: same,
       hands: /** @type {(act: (n: number) => void) => (n: number) => void} */ (same),
       browser: tab.history, address: addressOf,
     };
@@ -56,7 +64,7 @@ export function createStageInRoom(tab, say) {
   const hands = (act) => (n) => void (free() && act(n));
 
   return {
-    code, mode: mode ?? "viewer", led: mode !== "host", browser, reins, guard, hands,
+    code, mode: mode ?? "viewer", led: mode !== "host", browser, reins, watch, guard, hands,
     // Where the room stands; the first time a host comes, the link says where.
     fragment: /[#&]e=/.test(fragment) ? fragment : `${fragment || "#"}&e=${count}`,
     address: () => tab.location.pathname,

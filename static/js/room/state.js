@@ -12,8 +12,8 @@ import { countAt, PACE, pacesOf } from "../player/playback.js";
 import { joinUntil, splitUntil } from "../text/live-text.js";
 
 /** @param {any} body @param {number} at @returns {RoomPlayhead} */
-const playheadOf = ({ count, playing, speed, fraction, whole }, at) =>
-  ({ count, playing, speed, at, ...(fraction && { fraction }), ...(whole && { whole }) });
+const playheadOf = ({ count, playing, speed, fraction, whole, caption }, at) =>
+  ({ count, playing, speed, at, ...(fraction && { fraction }), ...(whole && { whole }), ...(caption && { caption }) });
 
 /** The class sees as much as it has played. @param {any} body @param {number} at */
 const further = ({ curtain, playhead }, at) => ({ curtain, playhead: playheadOf(playhead, at) });

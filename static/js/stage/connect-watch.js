@@ -39,9 +39,9 @@ function readSender({ scenario, description, aim }, { isOpened, hasWords }, frag
 export function offerWatchOnStage(stage, fragment) {
   const { store, session, playback, diagram, shared, closePanel } = stage;
   const replay = () => byId("replay").click();
-  if (stage.inRoom.code || store.get().description.drawn)
-    return byId("scenario-play").addEventListener("click", replay);
+  if (store.get().description.drawn) return byId("scenario-play").addEventListener("click", replay);
   const parts = { store, session, playback, diagram, closePanel, fixOf };
+  if (stage.inRoom.code) return offerWatchInClass(parts, stage.inRoom, replay);
   // The address of one's own run has a playhead too.
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isAgain = navigation?.type === "reload" || navigation?.type === "back_forward";
@@ -63,6 +63,39 @@ export function offerWatchOnStage(stage, fragment) {
   }
 }
 
+/** A class has no sender and no links to steps. room/class-steps.js shows the host's steps to the others.
+ * @param {Parts} parts @param {import("../room/stage-in-room.js").InRoom} inRoom @param {() => void} replay */
+function offerWatchInClass(parts, { mode, watch }, replay) {
+  const opener = byId("scenario-play");
+  const left = () => (opener.offsetParent ? opener : byId("play")).focus({ preventScroll: true });
+  /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
+  let own;
+
+  async function load() {
+    const createWatch = await loadWatch(parts.store);
+    own ??= createWatch({ ...parts, isInClass: true }, left);
+    watch.loaded = own;
+    return own;
+  }
+
+  watch.load = load;
+  opener.addEventListener("click", async () => {
+    // The class cannot follow the moments of a run without captions, so its host plays that run.
+    const mayWatch = mode !== "host" || hasCaptions(parts.store.get());
+    if (!(mayWatch && (await load()).start())) replay();
+  });
+}
+
+/** Resolves once the whole run and its account are there too. @param {Parts["store"]} store */
+async function loadWatch(store) {
+  const [{ createWatch }] = await Promise.all([
+    import("../watch/watch.js"),
+    loadSheet(byId("watch-card").dataset.sheet ?? ""),
+    accountedTrace(store),
+  ]);
+  return createWatch;
+}
+
 /** @param {Parts} parts @param {ReturnType<typeof import("../player/shared-run.js").followSharedRun>} shared
  * @param {string} fragment of the opened link
  * @param {{isPhone: boolean, hasCard?: boolean}} page `hasCard`: a scenario's card has the buttons for this run */
@@ -77,13 +110,8 @@ export function offerWatch(parts, shared, fragment, { isPhone, hasCard = false }
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let watch;
 
-  /** Resolves once the whole run and its account are there too. */
   async function load() {
-    const [{ createWatch }] = await Promise.all([
-      import("../watch/watch.js"),
-      loadSheet(byId("watch-card").dataset.sheet ?? ""),
-      accountedTrace(store),
-    ]);
+    const createWatch = await loadWatch(store);
     watch ??= createWatch(parts, focusControls);
     return watch;
   }

@@ -10,11 +10,11 @@ const FAINT_MESSAGES_MAX = 40;
 
 /** @param {import("../store.js").State} state @param {Step[]} steps @param {number} index
  * @returns {CloseUp | null} null: the ordinary diagram shows the step */
-export function closeUpFor({ trace, story }, steps, index) {
+export function closeUpFor({ trace, story, watchEnd }, steps, index) {
   const step = steps[index];
   if (step.events.length === 0) return null;
   const { count, isWhole } = step;
-  const harm = shortVersionAt(trace, steps[steps.length - 1].count);
+  const harm = shortVersionAt(trace, watchEnd ?? steps[steps.length - 1].count);
   const acts = harm?.bug ?? Infinity;
   const bug = acts < count && (isWhole || trace.events[acts].at >= step.start) ? acts : null;
   const others = isWhole || step.others.length > FAINT_MESSAGES_MAX ? [] : step.others;

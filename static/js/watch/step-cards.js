@@ -65,20 +65,16 @@ export function stepCard(state, step, { back, next, leave, fix }) {
   };
 }
 
-/** @param {Step[]} steps @param {number} current its number @param {(index: number) => void} go */
+/** @param {Step[]} steps @param {number} current its number
+ * @param {((index: number) => void) | null} go null: the reader cannot choose */
 export function stepList(steps, current, go) {
   const items = [];
   for (const [index, step] of steps.entries()) {
     const words = step.text || (step.subject ? step.subject.detail || step.subject.text : "The whole story");
     const attributes = { "data-key": `step ${step.number}`, "aria-current": step.number === current && "step" };
     const number = el("span", { class: "step-number" }, String(step.number));
-    items.push(
-      el(
-        "li",
-        {},
-        button(attributes, () => go(index), number, " ", el("span", { dir: "auto" }, words)),
-      ),
-    );
+    const label = [number, " ", el("span", { dir: "auto" }, words)];
+    items.push(el("li", {}, go ? button(attributes, () => go(index), ...label) : el("div", attributes, ...label)));
   }
   return items;
 }

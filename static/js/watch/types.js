@@ -9,6 +9,7 @@
  *   update: (view: {controls: boolean}) => void}} diagram
  * @property {() => void} [closePanel] closes what covers the diagram
  * @property {() => (() => void) | null} fixOf gives what shows the run without its deliberate bug, if the page can
+ * @property {boolean} [isInClass] there, notes are no steps, and the room decides on the diagram's controls
  */
 /**
  * @typedef {import("../wire.js").CaptionStep & {isWhole: boolean, subject?: import("../run/account.js").Line,
@@ -26,6 +27,7 @@
  * @property {number[]} stops the playhead for each moment
  * @property {number} end the playhead at the end
  * @property {number} origin the playhead before Watch began
+ * @property {boolean} [isLed] a class's host chooses the step, and `steps` may lack the later ones
  */
 
 export {};

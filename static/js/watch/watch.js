@@ -41,6 +41,11 @@ function planOf(state) {
   };
 }
 
+/** @param {Plan} plan @param {import("../wire.js").RoomCaptions} sent @returns {Plan} */
+function ledPlan(plan, { steps, end }) {
+  return { ...plan, steps: steps.map((one) => ({ ...one, isWhole: one.number === one.total })), end, isLed: true };
+}
+
 /** @param {Parts} parts @param {() => void} left the card has closed while it had the focus */
 export function createWatch(parts, left) {
   const { store, diagram } = parts;
@@ -91,9 +96,13 @@ export function createWatch(parts, left) {
   page.defaultView?.addEventListener("resize", () => screen === "step" && showCells());
   return { start, showList, showStep, close: closeCard };
 
+  function newPlan() {
+    return planOf(parts.isInClass ? { ...store.get(), notes: new Map() } : store.get());
+  }
+
   /** Begins, or goes on at the step at which the reader has left. Tells whether the run has anything to stop at. */
   function start() {
-    plan = planOf(store.get());
+    plan = newPlan();
     const left = visited.scenario === plan.scenario ? plan.steps[visited.left] : undefined;
     const hasStops = plan.steps.length + plan.moments.length > 0;
     if (hasStops) go(left && !left.isWhole && left.count === store.get().count ? visited.left : 0);
@@ -101,9 +110,9 @@ export function createWatch(parts, left) {
   }
 
   /** Shows a step by its number, or the last one if there are fewer. Tells whether the run has steps.
-   * @param {number} number */
-  function showStep(number) {
-    const next = planOf(store.get());
+   * @param {number} number @param {import("../wire.js").RoomCaptions} [sent] to a reader who follows a class */
+  function showStep(number, sent) {
+    const next = sent ? ledPlan(newPlan(), sent) : newPlan();
     if (next.steps.length === 0) return false;
     plan = next;
     go(Math.min(Math.max(number, 1), plan.steps.length) - 1);
@@ -111,7 +120,7 @@ export function createWatch(parts, left) {
   }
 
   function showList() {
-    plan = planOf(store.get());
+    plan = newPlan();
     if (plan.moments.length + plan.steps.length === 0) return closeCard();
     mover.jump(plan.origin);
     store.set({ showsWholeRun: false });
@@ -128,8 +137,9 @@ export function createWatch(parts, left) {
     } else if (next !== "moment" && before === "moment") store.set({ watchEnd: null, spoilers: usualSpoilers });
     if (next !== "step" && before === "step") showCloseUp(null);
     if (next && next !== before) parts.closePanel?.();
-    diagram.update({ controls: next === null });
+    if (!parts.isInClass) diagram.update({ controls: next === null });
     set(page.body, { "data-watch": next });
+    set(card, { "data-led": Boolean(plan?.isLed) });
     show(card, next !== null);
     show(head, next === "list");
     show(list, next === "step");
@@ -137,7 +147,7 @@ export function createWatch(parts, left) {
     // The diagram learns its new height in the next frame.
     if (next === "list" || before === "list") frameAfter(() => frameAfter(scrollDiagram, 0), 0);
     // The list comes with the page, and a page that opens takes no focus.
-    if (next && next !== before && next !== "list") {
+    if (next && next !== before && next !== "list" && !plan?.isLed) {
       /** @type {HTMLElement} */ (buttons.querySelector(".button-main") ?? text).focus({ preventScroll: true });
     }
   }
@@ -213,7 +223,7 @@ export function createWatch(parts, left) {
 
   /** The reader can also move the playhead in the diagram and in the list. @param {import("../store.js").State} state */
   function followPlayhead({ count }) {
-    if (!plan || !screen || mover.isSeeking()) return;
+    if (!plan || plan.isLed || !screen || mover.isSeeking()) return;
     mover.stop();
     if (screen === "list") return closeCard();
     if (screen === "step") {
@@ -240,11 +250,11 @@ export function createWatch(parts, left) {
       const step = plan.steps[place.index];
       const listed = state.tellsFuture ? plan.steps : plan.steps.slice(0, visited.furthest + 1);
       diagram.showLifeline(step.events.findLast((seq) => state.trace.events[seq].node) ?? -1);
-      fill(list, ...stepList(listed, step.number, go));
+      fill(list, ...stepList(listed, step.number, plan.isLed ? null : go));
       contents = stepCard(state, step, { back, next, leave, fix: parts.fixOf() });
     }
     fill(text, ...contents.text);
-    fill(buttons, ...contents.buttons);
+    fill(buttons, ...(plan.isLed ? [] : contents.buttons));
   }
 
   /** A reader of steps goes on from the step, and one of moments from where Watch began. */
@@ -266,7 +276,7 @@ export function createWatch(parts, left) {
   function pressed(event) {
     const target = /** @type {HTMLElement} */ (event.target);
     const isElsewhere = target.closest("input, textarea, select, dialog, .drop, .drawer, .menu, [role=tab]");
-    if (!screen || event.defaultPrevented || isElsewhere) return;
+    if (!screen || plan?.isLed || event.defaultPrevented || isElsewhere) return;
     const key = keyName(event);
     // Space presses the button that has the focus, also after a click, where it usually plays.
     if (key === " " && (buttons.contains(target) || list.contains(target))) return event.stopPropagation();

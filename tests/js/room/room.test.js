@@ -301,3 +301,12 @@ test("who was removed or finds no room does not knock again", () => {
   mock.timers.tick(60_000);
   assert.equal(peers.length, 1);
 });
+
+test("a playhead names the step of the captions only while one is shown", () => {
+  const told = { scenario: "a", until: 0, count: 3, playing: false, speed: 1, step: null };
+  const playhead = { count: 3, playing: false, speed: 1 };
+  const [fifth, sixth] = [5, 6].map((number) => ({ ...told, step: { number } }));
+  assert.deepEqual(updateFor(fifth, sixth), { playhead: { ...playhead, caption: 6 } });
+  assert.equal(updateFor(sixth, { ...sixth, step: { number: 6 } }), null);
+  assert.deepEqual(updateFor(sixth, told), { playhead });
+});
