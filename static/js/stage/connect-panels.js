@@ -79,7 +79,10 @@ export function connectPanels(parts, selection, options) {
   createScenarioList(store, openers.open);
   followAccount(store, diagram.update);
   followShortVersion(store, diagram.update);
-  createScenarioCard(store, { ...openers, hasSender: (text) => shared.hasWords && shared.isShown(text) });
+  createScenarioCard(store, {
+    ...openers,
+    hasSender: (text) => !inRoom.code && shared.hasWords && shared.isShown(text),
+  });
   createRunSwitch(store, branches);
   createUndoButtons(store, { undo: history.undo, redo: history.redo });
   createCausalityOptions(store, diagram.update);
