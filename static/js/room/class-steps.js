@@ -17,7 +17,10 @@ export function createClassSteps({ stage: { store, toast }, place, socket }, wat
   let isAwaited = false;
   let isLoading = false;
 
-  const hasCome = () => store.get().trace.done && !store.get().trace.explaining;
+  function hasCome() {
+    const { trace, scenario } = store.get();
+    return trace.header?.text === scenario && trace.done && !trace.explaining;
+  }
 
   function draw() {
     // Neither the class's steps nor a student's own go on in the other's run.
@@ -37,8 +40,8 @@ export function createClassSteps({ stage: { store, toast }, place, socket }, wat
   function showStep(loaded, number, count) {
     const state = store.get();
     isAwaited = false;
-    // A follower is still on its way there, and a host has moved on meanwhile.
-    if (state.count !== count || (state.step?.number === number && drawn === sent)) return;
+    // While the run was arriving, the playhead may have stopped short of the room's. The step then moves it.
+    if (state.count === count && state.step?.number === number && drawn === sent) return;
     if (followed && !(sent?.scenario === state.scenario && number <= sent.steps.length)) return;
     drawn = sent;
     show(() => loaded.showStep(number, followed ? sent : undefined));
