@@ -26,7 +26,10 @@ from protocols.pictures.preparation import prepare, run_for_export
 from protocols.teaching.link_fragment import Notes, fragment_fields, read_notes
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
-KEPT_KEYS: Final = ("goal", "with", "locked", "sees", "e", "b", "vs", "faults", "compact", "theme")
+KEPT_KEYS: Final = (
+    *("goal", "with", "locked", "sees", "step", "e", "b", "vs"),
+    *("faults", "compact", "theme"),
+)
 """of a link's fragment; the others may hold code, or the secret of a room's host"""
 
 
