@@ -9,6 +9,7 @@ No frame has captions: a class gets those one by one, as its host reaches them.
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import asdict
 from typing import Any, Final, NamedTuple, cast
 
 from playground.features.rooms.model.frames import write
@@ -116,7 +117,7 @@ class FrameWriter:
             explaining=explaining,
         )
         steps = caption_steps(self.run) if done and not explaining else []
-        captions = tuple(cast(CaptionStep, step._asdict()) for step in steps)
+        captions = tuple(cast(CaptionStep, asdict(step)) for step in steps)
         text = write(trace=trace_frame(frame))
         return RunFrame(text, upto, done, explained, explaining, captions=captions)
 
