@@ -30,9 +30,9 @@ LOST_WRITE = (
         "down.",
         start=10, messages="s2~r1.Ping@10 s2~*.IsDown *~s2.DownReply"),
     Caption(17,
-        "Only one Sentinel may replace the master, so the Sentinels hold an election; its number "
-        "is the epoch. Sentinel 2 wins a majority. The vote only picks the Sentinel that acts, "
-        "and protects no data.",
+        "Only one Sentinel may choose the new master, so the Sentinels hold an election, numbered "
+        "by an epoch. Sentinel 2 wins a majority. The vote only picks the Sentinel that acts, and "
+        "protects no data.",
         messages="*.AskVote *.Vote"),
     Caption(21,
         "Sentinel 2 looks for the replica with the most writes, but neither has write a. It "
@@ -41,8 +41,7 @@ LOST_WRITE = (
         start=17, messages="*.Info *.InfoReply *.Promote *.Promoted", cells="r1/1"),
     Caption(21,
         "Replication is asynchronous: no client waits for a replica, which makes writes fast. The "
-        "price is that “OK” promises only one copy, and a failover to a replica can lose the "
-        "write.",
+        "price: “OK” means only that the master has the write, so a failover can lose it.",
         messages="*.Write@3 *.Ok@4 *.InfoReply@18 *.Promote@19"),
 )  # fmt: skip
 
@@ -132,17 +131,17 @@ IGNORES_OFFSET = (
         "Redis 3 deletes write a. No running server has the confirmed write any more.",
         view="writes", messages="*.Follow *.FullCopy"),
     Caption(24,
-        "Replicas copy the new master, so the choice decides which writes survive. Among replicas "
-        "of equal priority, a Sentinel must promote the one with the highest offset: Redis 3 "
-        "would have kept write a.",
+        "Replicas copy the new master, so the choice decides which writes survive. Unless "
+        "configured to prefer one replica, a Sentinel must promote the one with the highest "
+        "offset: Redis 3 would have kept write a.",
         messages="r1~*.Copy@4 *.InfoReply@18 *.Promote@19 *.FullCopy@23"),
 )  # fmt: skip
 
 IGNORES_EPOCH = (
     Caption(14,
-        "Three Sentinels watch the master, Redis 1, to replace it if it fails. A partition leaves "
-        "only Sentinel 1 on the master's side. Sentinels 2 and 3 get no answer to their Pings and "
-        "agree that Redis 1 is down.",
+        "Three Sentinels watch the master, Redis 1, to replace it if it fails. A partition "
+        "separates Sentinels 2 and 3 from Redis 1 and Sentinel 1. Their Pings go unanswered, so "
+        "they agree that Redis 1 is down.",
         start=3, view="support", messages="s2~r1.Ping@10 s2~s3.IsDown s3~s2.DownReply"),
     Caption(20,
         "Sentinel 2 wins an election with two of three votes, and promotes Redis 2. Each election "
@@ -157,7 +156,7 @@ IGNORES_EPOCH = (
         "The partition heals, and Hellos cross. Sentinel 1 learns of Redis 2, but its own Hello "
         "still names Redis 1 and epoch 0. The bug: Sentinel 2 believes that Hello without "
         "comparing epochs, and returns to Redis 1.",
-        start=22, view="support", messages="s1~s2.Hello@30 s3~s1.Hello@30", cells="s2/"),
+        start=22, view="support", messages="s1~s2.Hello@30 s3~s1.Hello@30", cells="s[12]/"),
     Caption(31,
         "The latest Hello to arrive need not be the newest. A Sentinel must adopt only a higher "
         "epoch: Sentinel 2 would ignore the old Hello, and all Sentinels would settle on Redis 2.",
