@@ -29,9 +29,9 @@ ONE_CERTIFICATE = (
         "only certificate, A3, is not among them, so all three must skip A1.",
         start=16, messages="[cd]~b.Block@16", view="decisions", cells="[bcd]/1"),
     Caption(21,
-        "Committing without an anchor takes three certificates, not one. Every anchor descends "
-        "from at least three of round 3's four blocks, so a certificate would be among them, and "
-        "no validator would skip A1.",
+        "Committing without an anchor takes three certificates: every anchor descends from three "
+        "round-3 blocks, so it finds one. With just one certificate, A must wait for the anchor, "
+        "and skip A1 too.",
         messages="[bc]~a.Block@4 a~b.Block@8 d~b.Block@12", view="decisions", cells="[ab]/1"),
 )  # fmt: skip
 
@@ -53,9 +53,9 @@ VOTES_SUFFICE = (
         "commit D4, but find no certificate for A1 among its ancestors, so they must skip A1.",
         start=12, messages="d~[bc].Block@12 [cd]~b.Block@16", view="decisions", cells="[bcd]/1"),
     Caption(17,
-        "Validator A may commit on its own only with three certificates, because every anchor "
-        "then has one among its ancestors. Three votes leave no such trace, so A had to wait for "
-        "the anchor.",
+        "Committing without an anchor takes three certificates, because every anchor then "
+        "descends from one. Three votes do not guarantee that: A should have waited for the "
+        "anchor, and skipped A1 too.",
         messages="[bc]~a.Block@4 a~b.Block@4 d~b.Block@12", view="decisions", cells="[ab]/1"),
 )  # fmt: skip
 
