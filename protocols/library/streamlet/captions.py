@@ -4,9 +4,9 @@ from protocols.kernel import Caption
 
 IGNORES_GAPS = (
     Caption(3,
-        "Validators build a chain from genesis. Each epoch's leader extends a notarised block: "
-        "one with three votes. But votes take longer than an epoch here, so V1 cannot extend 1a "
-        "yet, and proposes the rival 2a.",
+        "Validators build a chain from genesis. In each epoch (time slot), a leader extends a "
+        "notarised block: one with three votes. Here votes arrive an epoch late, so V1 cannot "
+        "extend 1a yet, and proposes the rival 2a.",
         messages="v0~v1.Propose v[23]~v1.Vote@1 v1~v0.Propose@2", cells="[12]a/"),
     Caption(7,
         "The late votes notarise 1a, then 2a, and the next leaders extend one each: 3a follows "
@@ -22,16 +22,16 @@ IGNORES_GAPS = (
         "notarised too, so the same faulty rule finalises 2a, which conflicts with 1a.",
         start=7, messages="v2~v0.Vote@7", cells=("genesis/", "[24]a/")),
     Caption(10,
-        "Finalising needs three notarised blocks from consecutive epochs, which leave no epoch "
-        "for a rival chain to keep up. Here both chains skip epochs, so no block would be final.",
+        "The three adjacent blocks must come from consecutive epochs, so that no rival block is "
+        "notarised in between. Here both chains skip epochs, so no block would be final.",
         messages="v0~v1.Propose@0 v[123]~v0.Propose@2-6"),
 )  # fmt: skip
 
 FINALISES_THIRD = (
     Caption(2,
-        "Validators agree on a chain that starts at genesis (epoch 0). Each epoch's leader "
-        "proposes a block, here 1a, and three votes notarise it. Three notarised blocks from "
-        "consecutive epochs make the middle one final.",
+        "Validators build a chain from genesis (epoch 0). Each epoch's leader proposes a block, "
+        "here 1a, and three votes notarise it. Three adjacent notarised blocks from consecutive "
+        "epochs make the middle one final.",
         messages="v0~*.Propose v[23]~v1.Vote", cells="1a/"),
     Caption(4,
         "V1 proposes 2a, but the votes reach only V1. Genesis, 1a and 2a rightly finalise 1a. The "
@@ -45,7 +45,8 @@ FINALISES_THIRD = (
         start=4, view="knowledge", messages="v2~*.Propose v[03]~v2.Vote@5", cells="v1/[23]"),
     Caption(10,
         "Blocks 4a and 5a extend 3a, and even V1 votes for them: their chain is now a longest "
-        "one. Epochs 3, 4 and 5 are consecutive, so 3a becomes final, and 2a is left out.",
+        "one. Epochs 3, 4 and 5 are consecutive, so this chain becomes final, including 3a, the "
+        "rival of 2a.",
         start=6, messages="v[03]~v1.Propose v1~v0.Vote", cells="[345]a/"),
     Caption(10,
         "Finality must stop at the middle block: three validators are known to have seen that "
@@ -61,13 +62,14 @@ ANY_CHAIN = (
         "not see 1a notarised.",
         view="knowledge", messages="v0~*.Propose v[13]~v2.Vote@1", cells="v2/1"),
     Caption(4,
-        "V0 and V1 see 2a notarised. Three notarised blocks from consecutive epochs make the "
-        "middle one final: genesis, 1a and 2a finalise 1a. V3 still waits for V0's delayed vote.",
+        "V0 and V1 see 2a notarised. Three adjacent notarised blocks from consecutive epochs make "
+        "the middle one final: genesis, 1a and 2a finalise 1a. V3 still waits for V0's delayed "
+        "vote.",
         start=2, view="knowledge", messages="v1~v[03].Propose v3~v[01].Vote@3 v0~v3.Vote@3",
         cells=("v[01]/1", "v3/2")),
     Caption(6,
-        "V2 leads epoch 3, knows no notarised block, and builds 3a on genesis. The bug: the "
-        "others vote for 3a although they know a longer notarised chain. A rival of the final "
+        "V2 leads epoch 3 before the delayed votes arrive, so it builds 3a on genesis. The bug: "
+        "the others vote for 3a although they know a longer notarised chain. A rival of the final "
         "block 1a is notarised.",
         start=4, view="knowledge", messages="v2~*.Propose v[01]~v2.Vote@5", cells="v0/[123]"),
     Caption(10,
