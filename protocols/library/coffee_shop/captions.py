@@ -36,7 +36,7 @@ NOBODY_COMES = (
     Caption(24,
         "The shop reserves the ingredients, and the Barista brews the coffee. The ingredients are "
         "now used up, whether or not the Customer picks the coffee up.",
-        start=8, messages="*.ActivityTask *.ActivityCompleted", cells=("Ingredients/", "Coffee/")),
+        start=8, messages="*.ActivityTask *.ActivityCompleted", cells="Coffee/"),
     Caption(31,
         "The Notifier calls the Customer. The workflow must not wait forever, so it starts a "
         "pickup timer of 40 ticks. The timer is durable: the Server records it, so it would "
