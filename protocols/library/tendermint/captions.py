@@ -109,9 +109,9 @@ THIS_ROUND_ONLY = (
         "to Validator 2.",
         messages="*.Proposal"),
     Caption(6,
-        "Three precommits decide a value. Validators 1 and 3 precommit b, get the third precommit "
-        "from the traitor, and decide b. The traitor sends Validator 2 a precommit for a, so "
-        "Validator 2 cannot decide.",
+        "Validators 1 and 3 count three prevotes for b and precommit b. Three precommits decide a "
+        "value: the traitor adds the third, and both decide b. Validator 2 cannot decide, because "
+        "the traitor sends it a precommit for a.",
         start=2, messages="1~3.Precommit 3~1.Precommit 0~*.Precommit", view="quorum_votes",
         cells=("1/Precommit*", "2/Precommit*")),
     Caption(14,
@@ -133,14 +133,14 @@ THIS_ROUND_ONLY = (
 
 COUNTS_COPIES = (
     Caption(1,
-        "Four validators must decide one value. A value needs three first votes (prevotes), then "
-        "three second votes (precommits). Validator 0, a traitor, proposes b to Validators 1 and "
-        "3, but a to Validator 2.",
-        messages="*.Proposal"),
+        "Four validators decide a value by three first votes (prevotes), then three second votes "
+        "(precommits). Validator 0, a traitor, proposes a to Validator 2, but b to the others. "
+        "The bug: Validator 2 counts a duplicated vote twice.",
+        messages="*.Proposal 0~2.Prevote*"),
     Caption(2,
-        "The network duplicates the traitor's prevote for a. The bug: Validator 2 counts both "
-        "copies. With its own prevote, it reaches three and precommits a, although only two "
-        "validators have prevoted a.",
+        "The network has duplicated the traitor's prevote for a. With both copies and its own "
+        "prevote, Validator 2 counts three and precommits a, although only two validators have "
+        "prevoted a.",
         start=0, messages="0~2.Prevote* 2~1.Precommit", view="quorum_votes", cells="2/Prevote*"),
     Caption(3,
         "Validators 1 and 3 count three real prevotes for b: their own two and the traitor's. "
