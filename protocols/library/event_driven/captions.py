@@ -11,7 +11,7 @@ ORPHAN = (
     Caption(14,
         "Notes Service stores ann's first note, ann/1, and publishes an event about it. The "
         "network delays this event, so neither the Broker nor Notifier knows of the note yet.",
-        start=12, messages="*.Command *.Answer notes~broker.Publish@14",
+        start=12, messages="*.Command notes~broker.Publish@14",
         cells=("Database/Note*", "broker/Note*")),
     Caption(28,
         "The Client deletes ann. The event about her deletion comes from User Service and "
@@ -30,7 +30,7 @@ ORPHAN = (
 )  # fmt: skip
 
 COMPETING = (
-    Caption(4,
+    Caption(5,
         "User Service announces each change as an event. Two workers share the job of passing "
         "events from the Broker to Notes Service. Worker 1 gets “User created: ann”, but its "
         "message to Notes Service is delayed.",
