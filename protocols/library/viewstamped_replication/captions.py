@@ -42,14 +42,14 @@ FORGOTTEN_VIEW_CHANGE = (
 STATE_TRANSFER_LOSES_DATA = (
     _FIRST_COMMIT,
     Caption(10,
-        "A partition isolates R1 before it learns of the commit. R1 cannot lead view 1, so R2 "
-        "starts view 2, but both StartView messages are dropped. The logs of R0 and R1 still date "
-        "from view 0.",
+        "A partition isolates R1 before it learns of the commit. R2 times out twice and starts "
+        "view 2, but its StartView messages, which carry the new log, are dropped. The logs of R0 "
+        "and R1 still date from view 0.",
         start=4, messages="r0~r2.DoViewChange *.StartView", view="logs", cells="r[01]/1"),
     Caption(17,
-        "After the partition, a Prepare from R2 reveals view 2 to R1. The bug: R1 enters that "
-        "view and deletes operation a, not knowing it is committed, before fetching the new log. "
-        "R2 has crashed and never answers.",
+        "The partition heals, and R1 hears of view 2. The bug: R1 enters view 2 immediately and "
+        "deletes operation a, which it considers uncommitted. Only then does R1 request the new "
+        "log (GetState), but R2 has crashed.",
         start=12, messages="r2~r1.Prepare@15 *.GetState", view="logs", cells="r0/1"),
     Caption(20,
         "R0 collects logs for view 3, and must choose the log from the latest view. R1's empty "
