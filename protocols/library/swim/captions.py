@@ -31,13 +31,13 @@ PARTITION = (
 )  # fmt: skip
 
 PAUSE = (
-    Caption(6,
+    Caption(13,
         "Members detect crashes by pinging each other. Member C is paused, as in a long garbage "
-        "collection, so A's Ping gets no Ack. A asks B to ping C too (PingReq), but C cannot "
-        "answer B either.",
+        "collection, so A's Ping gets no Ack. A asks B to ping C too (PingReq), without success, "
+        "and then suspects C.",
         messages="a~c.Ping@1 *.PingReq b~c.Ping@5"),
     Caption(19,
-        "Member A suspects C and tells B. A suspected member gets one period, 12 ticks, to refute "
+        "Member A tells B of its suspicion. C now has one period, 12 ticks, to refute "
         "the suspicion. But the Pings that would warn C wait unread, because C is still paused.",
         start=13, messages="a~b.Ping b~c.Ping@15", cells="[ab]/c"),
     Caption(27,
