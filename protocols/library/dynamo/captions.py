@@ -17,8 +17,8 @@ STALE_READ = (
         "confirmed.",
         start=10, view="copies", cells="[cde]/x.c.1"),
     Caption(19,
-        "A and B restart, still without the eggs. A get (read) needs R = 2 answers, so Server A "
-        "replies with what A and B have: only milk. The answer of C, with the eggs, arrives one "
+        "Servers A and B restart without the eggs. A get (read) needs R = 2 answers, and theirs "
+        "come first, so Client 1 reads only milk. C's answer, with the eggs, repairs A's copy one "
         "tick too late.",
         view="copies", messages="*.Get *.Read *.Found@17 *.Result", cells="b/x.a.1"),
     Caption(19,
