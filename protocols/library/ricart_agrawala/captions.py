@@ -4,14 +4,14 @@ from protocols.kernel import Caption
 
 DEAF_CLOCK = (
     Caption(2,
-        "To enter the critical section, where only one node may be, a node needs permission (a "
-        "Reply) from all others. Each request carries a timestamp from its sender's clock, a "
-        "counter. The lower timestamp goes first.",
+        "Only one node may be in the critical section, so entering needs everyone's permission (a "
+        "Reply). Each request carries a timestamp from its sender's clock. The bug: Nodes 1 and 2 "
+        "do not raise their clocks to that timestamp.",
         cells="0/*"),
     Caption(12,
-        "Node 0 enters again, with timestamp 2. The bug: both times, Nodes 1 and 2 reply without "
-        "raising their clocks to the timestamps that they receive. Their clocks stay at 0, so "
-        "their own requests will look too old.",
+        "A clock is a counter that grows with each request, so Node 0 enters again with timestamp "
+        "2. The other clocks fall further behind, which is dangerous: when two requests compete, "
+        "the lower timestamp goes first.",
         start=10),
     Caption(22,
         "Node 0 requests a third time, with timestamp 3. Node 1 gives its permission and cannot "
@@ -24,7 +24,8 @@ DEAF_CLOCK = (
         start=22, messages="1~*.Request *~1.Reply", cells=("0/1", "1/0")),
     Caption(26,
         "Node 2's delayed Reply arrives. Node 0 now has both permissions and enters, while Node 1 "
-        "is still inside. Node 0 has no reason to wait: Node 1 gave its permission earlier.",
+        "is still in the critical section. Node 0 has no reason to wait: Node 1 gave its "
+        "permission earlier.",
         start=24, messages="2~0.Reply*@21", cells="0/*"),
     Caption(26,
         "A node must raise its clock to every timestamp that it receives. Node 1 would then "
