@@ -14,8 +14,9 @@ LATE_VOTES = (
         "g0→a2.",
         start=1, messages="v[12]~v0.Vote@1 v1~v0.Block v0~v1.Vote@4", cells="a1/"),
     Caption(11,
-        "The source stays one epoch behind: the next votes are a1→a3, and they justify a3. But a "
-        "link finalises its source only if it leads to the very next epoch, so a1 is not final.",
+        "At tick 7, a2 is not justified yet, so the validators vote a1→a3, which justifies a3. "
+        "But a link finalises its source only if it leads to the very next epoch, so a1 is not "
+        "final.",
         start=6, messages="v2~v0.Block v[12]~v0.Vote@7", cells="a[13]/"),
     Caption(14,
         "The votes a2→a4 skip an epoch too, and finalise nothing. The rule must be this strict: "
@@ -29,9 +30,9 @@ LATE_VOTES = (
 
 _A1_BECOMES_FINAL = (
     Caption(2,
-        "To make blocks final, validators vote source→target in each epoch. Three votes g0→a1 "
-        "justify a1, the block (checkpoint) of epoch 1: a1 can now be a source. A partition "
-        "isolates V2.",
+        "To make blocks (checkpoints) final, validators vote source→target in each epoch. Three "
+        "votes g0→a1, from the first block to the new one, justify a1: it can now be a source. A "
+        "partition isolates V2.",
         messages="*.Block v[01]~v3.Vote", cells="a1/"),
     Caption(5,
         "V0, V1 and V3 vote a1→a2. Three votes from one epoch to the very next finalise their "
@@ -71,11 +72,13 @@ LEAK_PARTITION = (
         messages="v1~v0.Block v2~v3.Block v1~v2.Vote@4", cells=("a2/", "a3/")),
     Caption(9,
         "Each side now counts a total stake of 92, so its own 64 exceed two thirds. V2 and V3 "
-        "justify a3. V0 and V1 got no block in epoch 3, so they justify a2 again, as “empty 3”.",
+        "justify a3. V0 and V1 got no block in epoch 3, so they justify “empty 3”, which repeats "
+        "block a2.",
         start=7, messages="v1~v0.Vote v2~v3.Vote", cells=("a2.3/", "a3/")),
     Caption(11,
         "A justified block becomes final when two thirds vote from it to the very next epoch, as "
-        "in a3→a4. So V2 and V3 finalise a3, while V0 and V1 finalise its rival “empty 3” (a2.3).",
+        "in a3→a4. V2 and V3 finalise a3; V0 and V1 finalise its rival “empty 3” (a2.3: block a2, "
+        "epoch 3).",
         messages="v1~v0.Vote v3~v2.Vote", cells=("a2.3/", "a3/")),
     Caption(11,
         "The leak restores finality after mass crashes, but a partition looks just like a crash. "
@@ -113,9 +116,9 @@ FINALISES_ACROSS_GAP = (
 ONLY_DOUBLE_VOTES = (
     *_A1_BECOMES_FINAL,
     Caption(8,
-        "The partition heals. V2 has missed a1, and builds a3 on the first block, g0. The "
-        "traitors help justify a3 with a surround vote: g0→a3 starts earlier and ends later than "
-        "their own a1→a2.",
+        "The partition heals. V2 has missed a1, and builds the rival a3 on g0. The traitors help "
+        "justify a3 with a surround vote: g0→a3 starts earlier and ends later than their own "
+        "a1→a2.",
         view="votes_by_epoch", messages="v2~v3.Block v[012]~v3.Vote", cells="V[01]/[23]"),
     Caption(11,
         "All vote a3→a4, so a3 is final too. The bug: validators are slashed (lose stake) only "
@@ -145,7 +148,7 @@ LONGEST_CHAIN = (
         start=3, messages="v1~v0.Block v[123]~v0.Vote", cells=("a2/", "g0.1/")),
     Caption(11,
         "Blocks a3 and a4 make the wrong chain still longer, so no validator leaves it. Every "
-        "vote arrives, but none counts, and only a justified checkpoint can become final.",
+        "vote arrives, but none counts, so no new block is justified or becomes final.",
         messages="*~v0.Block v1~v0.Vote", cells="a[34]/"),
     Caption(12,
         "Validators must follow the longest chain from their highest justified checkpoint, so "
