@@ -54,9 +54,9 @@ TWO_CHAIN = (
         "block.",
         messages="0~[12].Proposal *~1.Vote", cells=("1a/", "4a/")),
     Caption(10,
-        "A replica may execute a block only after a third certificate, which proves that three "
-        "replicas have locked the block. No rival can then get three votes. Replica 3 would not "
-        "have executed 1a.",
+        "Executing a block needs a third certificate, which proves that two honest replicas have "
+        "locked the block. No rival can then get three votes. Replica 3 would not have executed "
+        "1a.",
         messages="1~2.Proposal@0 0~3.Vote@3 3~2.Proposal@4 0~[12].Proposal@8 2~1.Vote@9"),
 )  # fmt: skip
 
@@ -72,14 +72,14 @@ IGNORES_GAPS = (
         "dropped too.",
         start=6, messages="3~0.Proposal [12]~0.Vote 0~*.Proposal", cells=("1a/", "3a/")),
     Caption(17,
-        "After more timeouts, Replica 2 reports the certificate of 1a to Replica 1 (NewView), "
-        "which extends 1a with 5b. This chain jumps from view 1 to view 5, and the rival 3a lies "
-        "in the gap.",
+        "After more timeouts, Replica 2 reports the certificate of 1a in a NewView. The new "
+        "leader, Replica 1, extends 1a with 5b. This chain jumps from view 1 to view 5, and the "
+        "rival 3a lies in the gap.",
         start=14, messages="2~1.NewView 1~[03].Proposal [03]~2.Vote", cells=("1a.5b/", "3a/")),
     Caption(19,
-        "Three certified blocks now form a chain: 1a, 5b and 6c. The bug: Replica 3 executes 1a, "
-        "although their views are not consecutive. A block on 3a could still win votes, because "
-        "3a's certificate is newer than 1a's.",
+        "The bug: Replica 3 executes 1a once 1a, 5b and 6c are certified, although their views "
+        "are not consecutive. A newer certificate lets replicas switch chains, and 3a's is newer "
+        "than 1a's, so 3a could still win.",
         start=17, messages="2~*.Proposal *~3.Vote", cells=("1a/", "1a.5b/", "1a.5b.6c/")),
     Caption(19,
         "Executing a block needs certified blocks from three consecutive views, which leave no "
@@ -97,8 +97,8 @@ WANTS_BOTH = (
         cells="3/locked"),
     Caption(10,
         "The next leader, the traitor Replica 0, starts a new chain with 4a. Replicas 1 and 2 "
-        "hold no lock, so 4a is certified. Replica 0 then crashes: every certificate now needs "
-        "Replica 3's vote.",
+        "hold no lock, so 4a is certified. Replica 0 crashes after voting: every later "
+        "certificate needs Replica 3's vote.",
         start=8, messages="0~[12].Proposal *~1.Vote", cells=("1a/", "4a/")),
     Caption(11,
         "Block 5b carries the certificate of 4a, which is newer than the locked 1a and should "
