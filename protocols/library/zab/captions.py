@@ -12,7 +12,8 @@ EMPTY_DISK = (
     _FIRST_COMMIT,
     Caption(7,
         "Z1 crashes, and Z2 restarts with an empty disk. Z2 no longer knows that it confirmed "
-        "1.1a, yet it votes like any other server. The only copy of 1.1a is on the crashed Z1.",
+        "1.1a, yet it may vote for a leader like any other server. The only copy of 1.1a is on "
+        "the crashed Z1.",
         start=5, view="histories", cells="z1/1"),
     Caption(12,
         "Z2 and Z3 elect a new leader. Voters prefer the higher current epoch, then the newer "
@@ -32,13 +33,13 @@ EMPTY_DISK = (
 ZOOKEEPER_4643 = (
     _FIRST_COMMIT,
     Caption(22,
-        "Z2 crashes, and Z1 steps down. The partition heals, and Z1 is elected for epoch 2 and "
-        "sends Z3 the missing 1.1a. Z3 must now store two things on disk: this history, and its "
-        "new current epoch.",
+        "Z2 crashes, and the partition heals. Z1 is elected again, for epoch 2, and sends Z3 the "
+        "missing 1.1a. Z3 must store this history and its new current epoch on disk. The bug: Z3 "
+        "writes the epoch first.",
         start=5, messages="z3~z1.Vote@16 *.NewLeader", view="candidates", cells="z3/*"),
     Caption(26,
-        "The bug: Z3 writes the epoch first, and crashes before writing 1.1a. Its current epoch 2 "
-        "now claims that it has the history of that epoch's leader, but its history is empty. Z1 "
+        "Z3 crashes after writing the epoch, but before writing 1.1a. Its current epoch 2 now "
+        "claims that it has the history of that epoch's leader, but its history is empty. Z1 "
         "crashes too.",
         start=21, messages="*.NewLeader", view="candidates", cells="z3/*"),
     Caption(29,
