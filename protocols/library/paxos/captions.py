@@ -9,9 +9,9 @@ ADOPTS_LOWEST = (
         "so x is not chosen.",
         messages="*.Accept *.Accepted", cells="1/a1"),
     Caption(10,
-        "P2 starts ballot 2. A2 and A3 promise to ignore lower ballots and report no accepted "
-        "value, so P2 may propose its own value, y. Both accept, so y is chosen and must never "
-        "change.",
+        "P2 starts ballot 2, and A2 and A3 promise to ignore lower ballots. Neither reports an "
+        "accepted value, so P2 may propose its own value, y. Both accept, so y is chosen and must "
+        "never change.",
         start=6, messages="*.Promise p2~*.Accept", cells="2/a[23]"),
     Caption(16,
         "P3 starts ballot 3 and must adopt a reported value: A1 reports x from ballot 1, and A2 "
@@ -22,8 +22,8 @@ ADOPTS_LOWEST = (
         "proposer to pick the right value. All three accept x in ballot 3, so x is chosen too.",
         start=15, messages="*~p3.Promise p3~*.Accept", cells=("2/a[23]", "3/a[123]")),
     Caption(17,
-        "A proposer must adopt the reported value of the highest ballot, here y. An older ballot "
-        "may hold a value that was never chosen, but every proposal after a choice carries the "
+        "A proposer must adopt the reported value of the highest ballot, here y. A lower ballot's "
+        "value may never have been chosen, but all ballots above a successful one carry the "
         "chosen value.",
         messages="*.Accept@2-16 *~p3.Promise@15"),
 )  # fmt: skip
