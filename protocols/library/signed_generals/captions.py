@@ -6,7 +6,7 @@ PASSED_ALONG = (
     Caption(6,
         "Lieutenants 1 and 2 are loyal and must make the same decision; the other three generals "
         "are traitors. Orders carry signatures that nobody can forge. The Commander (C) signs "
-        "“attack” for both, but “retreat” for Lieutenant 3.",
+        "“retreat” for Lieutenant 3, but “attack” for the others.",
         messages="0~*.Signed@0", cells=("[12]/attack", "3/retreat")),
     Caption(12,
         "In round 2, each lieutenant should sign his order and show it to all the others. "
