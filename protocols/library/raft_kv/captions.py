@@ -35,9 +35,9 @@ SLOW_CLOCK = (
         "to vote for 12 ticks.",
         start=10, messages="*.Written s1~*.AppendEntries@13 *~s1.AppendReply@14"),
     Caption(29,
-        "S1's clock slows to a quarter of real speed, and a partition isolates S1 and C1. The "
-        "lease should end at tick 23, but lasts until tick 47. The followers wait out their 12 "
-        "ticks and elect S3.",
+        "S1's clock slows to a quarter of real speed, and a partition isolates S1 and C1. S1 "
+        "measures the lease with that clock, so the lease lasts too long. The followers wait out "
+        "their 12 ticks and elect S3.",
         start=15, messages="*.RequestVote *.VoteReply"),
     Caption(40,
         "C2 writes b. S3 and S2 are a majority, so S3 commits and confirms the write (entry 2b: "
@@ -71,9 +71,9 @@ EMPTY_DISK = (
         "S3 wins.",
         start=17, messages="*.RequestVote *.VoteReply", view="log_entries", cells="s[13]/2"),
     Caption(19,
-        "Raft tolerates crashes, but not lost disks: two majorities may share only one server, "
-        "and that server must remember its entries. A server with an empty disk must join as a "
-        "new member.",
+        "Raft tolerates crashes, but not lost disks. S2 alone was in both majorities, for the "
+        "write and the election, and forgot 1a. A server with an empty disk must join "
+        "as a new member.",
         messages="s1~s2.AppendEntries@9 s2~s1.AppendReply@10 *.Written@11 s3~s2.RequestVote@17 "
         "s2~s3.VoteReply@18"),
 )  # fmt: skip
@@ -95,13 +95,13 @@ NEW_LEADER = (
         "and misses 1b.",
         start=24, messages="*.Read s2~s3.AppendEntries@25", view="log_entries", cells="s2/2"),
     Caption(28,
-        "Before answering, S2 checks that it still leads. S3's reply rejects the no-op but "
-        "accepts S2 as the leader, so S2 returns the outdated value a. One tick later, S2 commits "
-        "the no-op, and 1b with it.",
+        "Before answering, S2 checks that it still leads. S3 lacks 1b and rejects the no-op, but "
+        "accepts S2 as the leader, so S2 returns the outdated value a. One tick later, S2 "
+        "commits the no-op, and 1b with it.",
         start=25, messages="s2~s3.AppendEntries@25 s3~s2.AppendReply@26-27 *.Value",
         view="log_entries", cells="s2/[34]"),
     Caption(28,
-        "A new leader has all committed entries, but does not know which they are. It must delay "
+        "A new leader has all committed entries, but may not know which they are. It must delay "
         "reads until it has committed an entry of its own term. S2 would then have answered b."),
 )  # fmt: skip
 
@@ -131,8 +131,9 @@ LOST_FSYNC = (
 
 APPLIED_TWICE = (
     Caption(11,
-        "C1 writes a. S1, the leader, replicates the log entry (1a: term 1, value a) and applies "
-        "it, but the confirmation is dropped. C1 cannot tell whether its write has taken effect.",
+        "Clients number their requests. C1 writes a. S1, the leader, replicates the log entry "
+        "(1a: term 1, value a) and applies it, but the confirmation is dropped. C1 cannot tell "
+        "whether its write has taken effect.",
         start=7, view="log_entries", cells="s1/2"),
     Caption(24,
         "C2 reads a, so C1's write has visibly taken effect. C2 then writes b, and S1 confirms "
