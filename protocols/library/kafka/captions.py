@@ -36,7 +36,7 @@ ONLY_COPY = (
     Caption(11,
         "The followers B2 and B3 copy the log of the leader, B1, by fetching from it. Brokers "
         "that keep up are the in-sync replicas (ISR). A network partition now drops all fetches "
-        "(grey), so both followers fall out of sync.",
+        "(grey), so neither follower can keep up.",
         start=2, messages="*.Fetch@5-10"),
     Caption(17,
         "B1 asks the Controller to remove B2, then B3, from the ISR. With min.insync.replicas=1, "
@@ -59,30 +59,31 @@ ONLY_COPY = (
 
 KIP_279 = (
     Caption(10,
-        "B1 leads epoch 1 (each election starts a new epoch) and appends record b as “1b” at "
-        "offset 1 of its log. A network partition keeps 1b from B2, so 1b is not committed: that "
-        "needs both copies.",
+        "B1, the leader of epoch 1, appends record b as “1b” at offset (log position) 1. A "
+        "partition keeps 1b from B2, so 1b is not committed: that needs both copies. The "
+        "Controller then elects B2.",
         start=8, view="logs", messages="*.Produce *.Fetched"),
     Caption(13,
-        "The Controller moves the leadership to B2, which appends record 2c at the same offset 1. "
-        "The two logs now conflict, which is harmless as long as neither record is committed.",
+        "Each election starts a new epoch. B2 leads epoch 2 and appends record 2c at the same "
+        "offset 1. The two logs now conflict, which is harmless as long as neither record is "
+        "committed.",
         start=10, messages="c~b?.Metadata p~b2.Produce", cells="b?/1"),
     Caption(17,
         "The leadership returns to B1, which appends 3d after 1b. B2 is a follower again and must "
         "match B1's log, so B2 has to delete 2c before it copies anything.",
         messages="c~b?.Metadata p~b1.Produce", cells=("b1/[12]", "b2/1")),
     Caption(22,
-        "The partition heals. B2 fetches after 2c, but B1 has no record from epoch 2 and answers: "
-        "“epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only from offset "
-        "2 on, and keeps 2c.",
+        "The partition heals. B2 asks for the records after 2c. B1 has nothing from epoch 2 and "
+        "answers: “epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only "
+        "from offset 2 on, and keeps 2c.",
         start=17, messages="b2~b1.Fetch@20 *.Diverged", cells="b2/1"),
     Caption(24,
         "B2 fetches from offset 2, which B1 takes as proof that B2 stores 1b, so B1 commits "
         "offset 1. B2 appends 3d after 2c, and no later fetch will look at offset 1 again.",
         start=22, messages="b2~b1.Fetch@22 *.Fetched", cells="b?/1"),
     Caption(24,
-        "An offset alone does not identify a record. Since the fix KIP-279, a follower also "
-        "checks where the named epoch ends in its own log: B2 would delete 2c and fetch 1b.",
+        "An offset alone does not identify a record. With the fix KIP-279, B2 also checks where "
+        "epoch 1 ends in its own log: before 2c. B2 would delete 2c and fetch 1b.",
         messages="b1~b2.Fetched@9 p~b2.Produce@12 *.Diverged@21 b1~b2.Fetched@23"),
 )  # fmt: skip
 
@@ -104,15 +105,16 @@ KIP_966 = (
         start=21, messages="b3~b1.Fetch@21-26 *.AlterIsr c~b1.Metadata@30", cells="b3/0"),
     Caption(37,
         "B1 loses power, and with it record a, which was only in memory. B1 restarts and reports "
-        "the unclean shutdown, but as the last member of the ISR it is elected again, with an "
-        "empty log.",
+        "an “unclean shutdown”: it may have lost records. As the last ISR member, B1 is still "
+        "elected, with an empty log.",
         start=33, messages="*.Register c~b?.Metadata", cells="b[23]/0"),
     Caption(39,
         "Followers must match their leader's log. B2 and B3 fetch from B1, learn that no record "
         "matches, and delete record a. One power loss has destroyed all three copies.",
         start=37, messages="*.Fetch@37 *.Diverged", cells="p/0"),
     Caption(39,
-        "With the fix KIP-966, a broker whose removal leaves the ISR too small stays eligible to "
-        "lead, and a broker with an unclean shutdown does not. B3 would lead, with record a.",
+        "With the fix KIP-966, B3 stays a possible leader, because nothing can be confirmed "
+        "after it leaves the ISR. The Controller would distrust B1 after the unclean shutdown "
+        "and elect B3, with record a.",
         messages="b1~p.Produced@5 b1~c.AlterIsr@29 c~b1.Metadata@36 b1~b3.Diverged@38"),
 )  # fmt: skip
