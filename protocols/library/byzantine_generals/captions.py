@@ -19,9 +19,9 @@ SIX_GENERALS = (
         "said attack”, while both traitors claim “Lt 2 said retreat”.",
         start=12, messages="[345]~1.Order.2@12", view="majorities:1", cells="2/[123]"),
     Caption(18,
-        "Lieutenant 1 takes the majority of the four reports about each lieutenant as that "
-        "lieutenant's vote. For Lieutenants 2 and 3, the reports tie, and a tie means retreat. "
-        "Only the Commander's vote remains “attack”.",
+        "For each other lieutenant, Lieutenant 1 counts the majority of the four reports as one "
+        "vote. The reports about Lieutenants 2 and 3 tie, and a tie means retreat. Retreat "
+        "therefore outvotes the Commander's “attack” 4 to 1.",
         start=12, messages="2~1.Order.2@12 [45]~1.Order.3@12", view="majorities:1",
         cells=("0/", "[23]/")),
     Caption(18,
@@ -47,9 +47,9 @@ TOO_FEW_ROUNDS = (
         "retreat.",
         start=6, messages="6~*.Order@6", cells="6/*"),
     Caption(12,
-        "One round of relaying, OM(1), tolerates only one traitor. Two traitors require a second "
-        "one: the loyal lieutenants would compare what Lieutenant 6 told them, and all count the "
-        "same vote for him.",
+        "One round of relaying, OM(1), tolerates only one traitor. With a second round of "
+        "relaying, the loyal lieutenants would compare what Lieutenant 6 told them, and all "
+        "count the same vote for him.",
         messages="0~[12].Order@0 6~[12].Order@6"),
 )  # fmt: skip
 
