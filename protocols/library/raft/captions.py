@@ -4,8 +4,8 @@ from protocols.kernel import Caption
 
 FIGURE_8_BROKEN = (
     Caption(17,
-        "S1 leads term 2, copies entry 2b only to S2, and crashes. Two of five servers are no "
-        "majority, so 2b is not committed and may still be replaced.",
+        "S1 leads term 2, copies entry 2b (term 2, command b) only to S2, and crashes. Two of "
+        "five servers are no majority, so 2b is not committed and may still be replaced.",
         start=12, cells="s[12]/2"),
     Caption(27,
         "S3 and S4, which never saw 2b, elect S5, and S5 stores 3c before it crashes. Two entries "
@@ -24,9 +24,8 @@ FIGURE_8_BROKEN = (
         "vote for S5: voters compare the terms of the last entries, and term 3 beats term 2.",
         start=48, messages="*.RequestVote@55 *.VoteReply@56", cells="s[235]/2"),
     Caption(57,
-        "A leader may count copies only to commit an entry of its own term; older entries are "
-        "committed with that entry. With an entry of term 4 on three servers, S5 could not have "
-        "won."),
+        "A leader may count copies only for entries of its own term; older entries are committed "
+        "with those. S1 would then have left 2b uncommitted, and S5 could safely overwrite it."),
 )  # fmt: skip
 
 CUT_LOG = (
