@@ -5,7 +5,8 @@ from protocols.kernel import Caption
 FALSE_ALARM = (
     Caption(4,
         "Updates pass along a chain of servers, from the head S1 to the tail S3. Only the tail "
-        "replies, so client C1 knows that every server has applied update a.",
+        "replies, so client C1 knows that every server has applied update a. The tail also "
+        "answers all reads.",
         messages="*.Update *.Reply"),
     Caption(19,
         "The Master removes a server whose heartbeats stop. The heartbeat of S3 is only delayed, "
@@ -18,9 +19,9 @@ FALSE_ALARM = (
         "from S3.",
         start=26, messages="*.Update *.Reply", cells="s3/C1*2"),
     Caption(29,
-        "Chain replication assumes that the Master removes only crashed servers. A timeout "
-        "ensures that only if every heartbeat arrives in time. A longer timeout would have kept "
-        "S3, but delays every real repair.",
+        "Chain replication assumes that the Master removes only crashed servers, but a timeout "
+        "cannot tell a crash from a late heartbeat. A longer timeout would have kept S3, but "
+        "delays every real repair.",
         messages="s3~m.Alive@10 m~s2.Chain@14 s1~s2.Update@27 s2~c1.Reply@28"),
 )  # fmt: skip
 
