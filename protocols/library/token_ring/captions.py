@@ -12,9 +12,9 @@ PARTITION = (
         "skips both and passes the token to Node 0. The token keeps circling on this side.",
         start=7, messages="2~*.Token"),
     Caption(25,
-        "Nodes 1 and 3 want to enter. Node 1 gets the original token. Node 3 cannot tell an "
-        "unreachable token from a lost one, so it times out and creates token 2.3 (generation 2, "
-        "made by Node 3).",
+        "Node 1 enters with the original token. Node 3 is waiting too, and cannot tell an "
+        "unreachable token from a lost one. After a timeout, it creates token 2.3 (generation 2, "
+        "made by Node 3) and also enters.",
         start=22, messages="*.Token", cells=("1/1.0.16*", "3/2.3.0*")),
     Caption(44,
         "After the partition heals, Node 1 receives token 2.3 and then the original token, which "
