@@ -90,8 +90,7 @@ def _story_of(run: Run, step: CaptionStep, harm: ShortVersion | None) -> Story:
 def _labels(run: Run, step: CaptionStep, harm: ShortVersion | None) -> Iterator[tuple[int, Note]]:
     """Lists those of quorums and of the bug, by their events."""
     is_last = step.number == step.total
-    quorums = [one for one in harm.quorums if one in step.events] if harm and is_last else []
-    for number in quorums or step.quorums:
+    for number in step.quorums:
         yield number, Note(run.beside(number)["quorum"]["text"], "quorum")
     bug = harm.bug if harm else None
     if bug is not None and bug < step.count and (is_last or run.events[bug].at >= step.start):

@@ -6,87 +6,87 @@
 from typing import Final
 
 LIBRARY_DIGESTS: Final[dict[str, str]] = {
-    "38e1caddcae1": "a27be4f2ac7c",  # byzantine-generals six-generals
-    "eefc75b80559": "311694ee0451",  # byzantine-generals too-few-rounds
+    "9fd24d179c49": "a27be4f2ac7c",  # byzantine-generals six-generals
+    "0b482828950a": "311694ee0451",  # byzantine-generals too-few-rounds
     "9c35ba1fbec1": "160e622d50e6",  # byzantine-generals scripted-split
-    "094c081693f1": "13e5fa671b07",  # casper-ffg late-votes
-    "b2990a896250": "79b021d158e9",  # casper-ffg surround-votes
-    "0bb840db434c": "a674c95260c5",  # casper-ffg leak-partition
+    "091a353f2a6e": "13e5fa671b07",  # casper-ffg late-votes
+    "b046ff440b4d": "79b021d158e9",  # casper-ffg surround-votes
+    "a48bb3bf862a": "a674c95260c5",  # casper-ffg leak-partition
     "a8eed0fdd462": "22a8c3a10d1e",  # casper-ffg finalises-across-gap
-    "149e88ffdb41": "62313080e472",  # casper-ffg only-double-votes
-    "f5695b05dcc8": "d97089818fa4",  # casper-ffg longest-chain
-    "0d284432f7e6": "d6c882c3088d",  # chain-replication false-alarm
+    "85bc03ccd59f": "62313080e472",  # casper-ffg only-double-votes
+    "efa42d71ea97": "d97089818fa4",  # casper-ffg longest-chain
+    "2c817527fa52": "d6c882c3088d",  # chain-replication false-alarm
     "99e836bdee5a": "8709f56c166a",  # chain-replication carries-out-twice
     "2be6cdf708be": "379a17297b4c",  # coffee-shop cancel-late
     "f9fe156d4564": "8888bfca359a",  # coffee-shop nobody-comes
     "d666c7d03203": "8dff323c479c",  # crdt forgets-tombstones
-    "5270584bfbb1": "805df84ddb40",  # dynamo stale-read
+    "ac84d0329bec": "805df84ddb40",  # dynamo stale-read
     "66c658bcaa98": "3ea8bc406fce",  # dynamo item-returns
     "7a0dace36e2c": "572dc1f2ec74",  # event-driven orphan
-    "938ae915c435": "1e4883641545",  # event-driven competing
+    "caca7372b873": "1e4883641545",  # event-driven competing
     "c8b3940d7c7d": "8f4889f491b9",  # event-driven poison
     "f56fd696efe8": "54e72186bdae",  # event-driven thrown-away
     "0a278858a933": "0b4c214638b2",  # hotstuff dead-leader
-    "1b9ad9410669": "dbfeabb66a13",  # hotstuff two-chain
-    "91bdfb8e7c7a": "44a59bdb8ebf",  # hotstuff ignores-gaps
-    "5e5ac495dfd0": "d0cb10ab1630",  # hotstuff wants-both
+    "3cfa9ceb83f4": "dbfeabb66a13",  # hotstuff two-chain
+    "c7a8a9277601": "44a59bdb8ebf",  # hotstuff ignores-gaps
+    "222e97a96fd7": "d0cb10ab1630",  # hotstuff wants-both
     "1eb84f548f41": "41cf66e5983c",  # kafka unclean-election
-    "3f8a7db301c4": "d979be65d974",  # kafka only-copy
-    "6a9101851546": "7ee4ba4fa2f2",  # kafka kip-279
-    "ffeef7459f19": "0e161b98d79a",  # kafka kip-966
+    "8dc798ef1651": "d979be65d974",  # kafka only-copy
+    "202fdc055427": "7ee4ba4fa2f2",  # kafka kip-279
+    "f91804c164c8": "0e161b98d79a",  # kafka kip-966
     "34e780f2f555": "6e62ef7daed1",  # multi-paxos forgets-promise
-    "bcf5b6bb6b2a": "99e4a4a2dcc3",  # mysticeti one-certificate
-    "631a8dd0e592": "57d70dad18da",  # mysticeti votes-suffice
+    "f97884b2abe8": "99e4a4a2dcc3",  # mysticeti one-certificate
+    "094cfbe2e527": "57d70dad18da",  # mysticeti votes-suffice
     "07b46fc09b9a": "6665f67d5c5f",  # mysticeti passes-undecided
     "c2aa3fc10e83": "e4bee51878c1",  # orders four-gone
-    "9cb9b8ea9e10": "b437ef22de7b",  # paxos adopts-lowest
+    "04f78fab4b3a": "b437ef22de7b",  # paxos adopts-lowest
     "d8d4d7b594db": "620d4cd3e89b",  # payments late-request
     "75a2af51377a": "873f87c0a528",  # pbft no-proof
     "6a55d4a6caea": "67e3755d5de4",  # pbft no-order
-    "ab3b9015034b": "ab3241c05f4b",  # raft figure-8-broken
+    "8d713adf3aa4": "ab3241c05f4b",  # raft figure-8-broken
     "8e8ccf12032b": "d87a263e97a5",  # raft cut-log
     "e0e2f7a0e1d6": "78a6c254db07",  # raft longest-log
     "2acddf84c83c": "277b6315ca46",  # raft-kv stale-read
-    "322325658a21": "081576a5b933",  # raft-kv slow-clock
-    "074a97cd6aa4": "31e31202eac7",  # raft-kv empty-disk
-    "829782a69040": "236ab375f290",  # raft-kv new-leader
+    "ef5d228ce15b": "081576a5b933",  # raft-kv slow-clock
+    "225ba12854bb": "31e31202eac7",  # raft-kv empty-disk
+    "616fb86ef985": "236ab375f290",  # raft-kv new-leader
     "0c922e471a97": "c7f02ef541aa",  # raft-kv lost-fsync
-    "086cd978a85a": "86a0a5dc777c",  # raft-kv applied-twice
+    "45dec0f9979d": "86a0a5dc777c",  # raft-kv applied-twice
     "d16afd5b1bdc": "cf7ea927f4db",  # raft-membership membership-bug
     "0e325b7b6b05": "0b003f2d4c4d",  # raft-membership two-majorities
     "0e99000efca0": "98473ffe6ceb",  # raft-membership snapshot-loop
     "2f81c44ce193": "7b24be86da2e",  # raft-membership retry-after-snapshot
     "7cd214e3d623": "ae1ddd32735b",  # reliable-broadcast small-quorum
-    "5595695b4a18": "a26a683669c8",  # ricart-agrawala deaf-clock
-    "fcf5ffe9f4e5": "52f5b85e9148",  # sentinel lost-write
+    "a2953496647e": "a26a683669c8",  # ricart-agrawala deaf-clock
+    "1d8070d148a3": "52f5b85e9148",  # sentinel lost-write
     "b73ae39f2191": "e475b3b68ab5",  # sentinel split-brain
     "32c8b13066a8": "52acb7083fe5",  # sentinel min-replicas
     "6db162beea61": "664c849e2cf6",  # sentinel two-histories
-    "a6d6ae4c3c7e": "ac03f93244dd",  # sentinel ignores-offset
-    "cdc2c3f36193": "24122036ee05",  # sentinel ignores-epoch
-    "7440fd3e3482": "ccebddaaf8c0",  # signed-generals passed-along
-    "d76ad487ae8a": "15ec48178028",  # streamlet ignores-gaps
-    "2d33d584f288": "267c72403d6c",  # streamlet finalises-third
-    "e78b97680bda": "040ea3e6aac2",  # streamlet any-chain
+    "f65d89eb96ae": "ac03f93244dd",  # sentinel ignores-offset
+    "14fab68652b5": "24122036ee05",  # sentinel ignores-epoch
+    "237eeaea3f6a": "ccebddaaf8c0",  # signed-generals passed-along
+    "e224620ae239": "15ec48178028",  # streamlet ignores-gaps
+    "8765efce59a3": "267c72403d6c",  # streamlet finalises-third
+    "5bf0fa03c7e6": "040ea3e6aac2",  # streamlet any-chain
     "dd18c324b01e": "df9128038121",  # swim partition
-    "5adc362f336d": "65a369bc186e",  # swim pause
+    "91894615da42": "65a369bc186e",  # swim pause
     "1419479a2b67": "1e1a4cebac43",  # swim resurrects
     "5d93df807791": "ba52f273b614",  # tendermint ignores-lock
     "c810697b2400": "b553ade21238",  # tendermint unlocks-on-nil
     "1049b112cc55": "cfe1105f8a44",  # tendermint forgets-valid
-    "d4ba6e3efdf4": "7b0da2d480ea",  # tendermint this-round-only
-    "f45d0caa9b53": "79be1dbb1fda",  # tendermint counts-copies
+    "c6927ccd4a41": "7b0da2d480ea",  # tendermint this-round-only
+    "1faf178f70fa": "79be1dbb1fda",  # tendermint counts-copies
     "30488f60ae34": "4bd385e8e6fa",  # three-phase-commit cut
     "c31c5b5c1ab2": "afc52fcfb750",  # three-phase-commit no-ack-aborts
     "4701e8b04c53": "ed35428f1e86",  # three-phase-commit returns-and-decides
-    "62fb97aec4b5": "865d85fabf3f",  # token-ring partition
+    "9109318d2636": "865d85fabf3f",  # token-ring partition
     "2db52469268f": "77b3770192cd",  # two-phase-commit tells-first
     "f09336a2f861": "ae05e691206f",  # viewstamped-replication forgotten-view-change
-    "259aae06c9ed": "0d6f3132fc98",  # viewstamped-replication state-transfer-loses-data
+    "48a0da6418ac": "0d6f3132fc98",  # viewstamped-replication state-transfer-loses-data
     "c7d4527050b8": "3460c5f137bd",  # viewstamped-replication longest-log
     "d0d013548115": "d9619e26b6b8",  # viewstamped-replication joins-too-early
-    "d4336630fc51": "0b5a1d565a9e",  # zab empty-disk
-    "0eb6c66e3649": "428ce41bd2a8",  # zab zookeeper-4643
+    "c2e9c0cfc35b": "0b5a1d565a9e",  # zab empty-disk
+    "4b6bf159242a": "428ce41bd2a8",  # zab zookeeper-4643
     "1bfadcdea4f0": "602e85582fa4",  # zab zookeeper-4646
     "28848e04c24b": "9c3f7847d9fd",  # zab missed-proposal
 }

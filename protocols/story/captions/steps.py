@@ -147,13 +147,13 @@ def _start_of(captions: Sequence[Caption], place: int) -> int:
 def _is_usual(graph: Dependencies, send: int, first: int, caption: Caption) -> bool:
     """Tells whether a step draws the message if its author names none.
 
-    A message in flight belongs to a later step, unless it is slow or a traitor has kept it back.
+    A message in flight belongs to a later step, unless it has left before the step's last tick.
     """
     event, end = graph.events[send], graph.end.get(send)
     if end is not None:
         is_here = end >= first
     else:
-        is_here = send >= first and (event.at < caption.tick or event.kind == "message-withheld")
+        is_here = send >= first and event.at < caption.tick
     return is_here and (not graph.is_quiet(send) or _has_effect(graph, send))
 
 
@@ -206,13 +206,27 @@ def _labelled(
 
 
 def _quorums(graph: Dependencies, events: set[int]) -> tuple[int, ...]:
-    """Takes the latest steps with different quorums of which the step draws a counted message."""
+    """Takes the latest steps with different quorums of which the step draws a counted message.
+
+    A label names only the first quorum, so it would seem to contradict the arrows of further votes.
+    """
     found: dict[str, int] = {}
     for seq in sorted(events.intersection(graph.steps)):
         quorum = graph.window.beside(seq).get("quorum")
-        if quorum and events.intersection(graph.inbox[seq]):
+        if quorum and events.intersection(graph.inbox[seq]) and not _has_more(graph, seq, events):
             found.setdefault(quorum["text"], seq)
     return tuple(found.values())[-QUORUMS_MAX:]
+
+
+def _has_more(graph: Dependencies, step: int, events: set[int]) -> bool:
+    """Tells whether a later drawn message with the same label reaches the step's node."""
+    labels = {graph.look(send)["label"] for send in graph.inbox[step]}
+    for send in events.intersection(graph.receiving_step):
+        is_later = graph.receiving_step[send] > step
+        is_to_node = graph.events[send].receiver == graph.events[step].node
+        if is_later and is_to_node and graph.look(send)["label"] in labels:
+            return True
+    return False
 
 
 def _view_and_cells(

@@ -44,7 +44,7 @@ export function closeUpFor({ trace, story, watchEnd }, steps, index) {
       ...fewer.map((events) => withFaint([], events)),
     ],
     others: [...step.others, ...spare.filter((seq) => trace.events[seq].arrow)],
-    remarks: isWhole && harm ? harm : remarks,
+    remarks: isWhole && harm ? { ...harm, quorums: [] } : remarks,
     steps: (isWhole ? steps : [...before, step]).filter((one) => !one.isWhole),
     isWhole,
   };

@@ -37,13 +37,14 @@ const textLines = (lines, top) =>
 /** @param {Remark} remark @param {Marks["settings"]["measure"]} measure */
 function bugTag({ box, lines: [tag, ...name], number }, measure) {
   const [width, radius] = [measure(tag) * SMALLER + BUG_PX.ends, BUG_PX.height / 2];
-  const left = -(BUG_PX.number + width) / 2;
+  const indent = number ? BUG_PX.number : 0;
+  const left = -(indent + width) / 2;
+  const disc = [svg("circle", { cx: radius, r: radius }), svg("text", { x: radius, dy: "0.35em" }, [String(number)])];
   return [
     svg("g", { class: "dg-bug-tag", transform: `translate(${left} ${radius - box.h / 2})` }, [
-      svg("circle", { cx: radius, r: radius }),
-      svg("text", { x: radius, dy: "0.35em" }, [String(number ?? "")]),
-      svg("rect", { x: BUG_PX.number, y: -radius, width, height: BUG_PX.height, rx: radius }),
-      svg("text", { x: BUG_PX.number + width / 2, dy: "0.35em" }, [tag]),
+      ...(number ? disc : []),
+      svg("rect", { x: indent, y: -radius, width, height: BUG_PX.height, rx: radius }),
+      svg("text", { x: indent + width / 2, dy: "0.35em" }, [tag]),
     ]),
     ...textLines(name, BUG_PX.height - box.h / 2),
   ];
@@ -96,7 +97,8 @@ function sideRings(marks, short) {
   for (const seq of short.sides) {
     const cell = byKey.get(`cell ${seq}`);
     const x = xAt(lanes, events[seq].node, seq);
-    if (x === undefined || !isPlaced(marks, seq)) continue;
+    // In a close-up, a reader would look in the caption for the meaning of a ring around nothing.
+    if (x === undefined || !isPlaced(marks, seq) || (scale.only?.faint && !cell)) continue;
     const [y, w, h] = cell?.type === "mark" ? [cell.y, cell.w, cell.y1 - cell.y0] : [scale.y[seq], DOT_PX, DOT_PX];
     rings.push({ x: x - w / 2 - RING_PX, y: y - h / 2 - RING_PX, width: w + 2 * RING_PX, height: h + 2 * RING_PX });
   }

@@ -63,7 +63,8 @@ function ofSteps(marks, view) {
     const number = short.causes.find(([, seq]) => seq === short.bug)?.[0];
     const bugs = marks.settings.description?.mutations ?? [];
     const name = bugs.find((bug) => bug.name === view.trace.header?.parameters.mutation)?.label;
-    wanted.push({ kind: "bug", text: BUG_ACTS, number, name, ...at(short.bug) });
+    // In a close-up, the caption names the bug, and the numbers are those of the steps.
+    wanted.push({ kind: "bug", text: BUG_ACTS, ...(!view.closeUp && { number, name }), ...at(short.bug) });
   }
   for (const seq of new Set([...(short?.quorums ?? []), selectedStep(view)])) {
     const quorum = events[seq]?.quorum;
@@ -126,10 +127,11 @@ function formsOf({ text, name }) {
   return forms;
 }
 
-/** @param {Marks} marks @param {Remark["kind"]} kind @param {string[]} lines */
-function sizeOf({ settings }, kind, lines) {
+/** @param {Marks} marks @param {Wanted} wanted @param {string[]} lines */
+function sizeOf({ settings }, { kind, number }, lines) {
   const [first, ...others] = lines.map((line) => settings.measure(line) * SMALLER + PAD);
-  const [w, h] = kind === "bug" ? [first + BUG_PX.number + BUG_PX.ends, BUG_PX.height] : [first, TEXT_LINE_PX];
+  const [w, h] =
+    kind === "bug" ? [first + (number ? BUG_PX.number : 0) + BUG_PX.ends, BUG_PX.height] : [first, TEXT_LINE_PX];
   return [Math.max(w, ...others), h + others.length * TEXT_LINE_PX];
 }
 
@@ -140,7 +142,7 @@ function placedAtStep(marks, wanted, ground) {
   let found = [];
   let lowest = Infinity;
   for (const { lines, cost } of formsOf(wanted)) {
-    const [w, h] = sizeOf(marks, kind, lines);
+    const [w, h] = sizeOf(marks, wanted, lines);
     const best = cheapest(ground, placesAt(marks, wanted, w, h), null, Infinity);
     if (best.cost + cost >= lowest) continue;
     [found, lowest] = [[{ kind, seq, lines, box: best.box, number, step: { x, y } }], best.cost + cost];
