@@ -13,7 +13,7 @@ guilty, and they can be slashed: they lose stake.
 Time is divided into epochs. A chain has one checkpoint for each epoch. Here, g0 is genesis, a3 is
 the block of epoch 3, and b3 is a traitor's second block of that epoch. If a chain has no new block,
 its last block serves again: a3 (epoch 4), in links a3.4, is block a3 as the checkpoint of epoch 4.
-Two checkpoints conflict if no chain has both, as with a4 and a3 (epoch 4).
+Pictures call it “empty 4”. Two checkpoints conflict if no chain has both, as with it and a4.
 
 - Head: a validator follows the longest chain from its highest justified checkpoint.
 - Vote: once in each epoch, it votes source→target. The source is that justified checkpoint, and
@@ -142,7 +142,7 @@ from .._shared.finality import (
     nothing_final,
 )
 from . import display, situation
-from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height
+from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height, short_name
 from .narration import SOURCE, offence, who_can_be_slashed
 from .presets import PRESETS
 from .rules import Block, Chain, Fetch, Validator, Vote
@@ -179,7 +179,11 @@ def _conflict(view: View) -> Violation | None:
     for (a, one), (b, two) in combinations(sorted(finalised, key=lambda pair: height(pair[0])), 2):
         if are_conflicting(two.parents, a, b):
             other = "also" if one is two else two.title
-            said = f"{one.title} has finalised {a}, and {other} the conflicting {b}."
+            first, second = (
+                it if it == block_of(it) else f"“{short_name(it)}” after {block_of(it)}"
+                for it in (a, b)
+            )
+            said = f"{one.title} has finalised {first}, and {other} the conflicting {second}."
             cells = {a: f"finalised by {one.title}", b: f"finalised by {two.title}"}
             # The page marks the last change of a field, which may be about a later checkpoint.
             fields = [
@@ -341,7 +345,7 @@ class CasperFfg(Protocol, parts=(display, situation)):
     )
     def progress(self, view: View) -> str | None:
         """With a last epoch, one checkpoint after genesis is enough."""
-        if (missing := nothing_final(view, "checkpoint")) or not self.endless:
+        if (missing := nothing_final(view, "new checkpoint")) or not self.endless:
             return missing
         recent = RECENT_TURNS * self.n
         stalled = [one for one in view.correct(Validator) if one.epoch - one.final_count > recent]

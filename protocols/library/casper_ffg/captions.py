@@ -4,14 +4,14 @@ from protocols.kernel import Caption
 
 LATE_VOTES = (
     Caption(1,
-        "Validators want to make blocks final. Each epoch of three ticks adds one block, its "
-        "checkpoint. A vote such as g0→a1 links a source, here the first block g0, to a target, "
-        "the new block a1.",
+        "Validators want to make blocks final. Each epoch (three ticks) adds one block, its "
+        "checkpoint. The vote g0→a1 links a source, the first block g0, to a target, the new a1. "
+        "Each vote weighs 32: the voter's stake (deposit).",
         messages="*.Block v1~*.Vote@1", cells="a1/"),
     Caption(5,
-        "Three votes for a target justify it: it can be the source of later votes. But votes take "
-        "four ticks here. So a1 is justified only at tick 5, after the validators have voted "
-        "g0→a2.",
+        "Two thirds of the stake, here three votes, justify a target: it can be the source of "
+        "later votes. But votes take four ticks. So a1 is justified only at tick 5, after the "
+        "validators have voted g0→a2.",
         start=1, messages="v[12]~v0.Vote@1 v1~v0.Block v0~v1.Vote@4", cells="a1/"),
     Caption(11,
         "At tick 7, a2 is not justified yet, so the validators vote a1→a3, which justifies a3. "
@@ -30,23 +30,23 @@ LATE_VOTES = (
 
 _A1_BECOMES_FINAL = (
     Caption(2,
-        "To make blocks (checkpoints) final, validators vote source→target in each epoch. Three "
-        "votes g0→a1, from the first block to the new one, justify a1: it can now be a source. A "
-        "partition isolates V2.",
+        "To finalise blocks (checkpoints), validators vote source→target every epoch, each with a "
+        "stake (deposit) of 32. Three votes g0→a1, from the first block to the new one, justify "
+        "a1: it can be a source. A partition isolates V2.",
         messages="*.Block v[01]~v3.Vote", cells="a1/"),
     Caption(5,
         "V0, V1 and V3 vote a1→a2. Three votes from one epoch to the very next finalise their "
-        "source: a1 must never be undone. But V0 and V1 are traitors, with half of the stake "
-        "(deposited money).",
+        "source: a1 must never be undone. But V0 and V1 are traitors, with half of the stake.",
         messages="*.Block v[01]~v3.Vote", cells="a1/"),
 )  # fmt: skip
 
 SURROUND_VOTES = (
     *_A1_BECOMES_FINAL,
     Caption(8,
-        "The partition heals. V2 has missed a1, so it builds the rival a3 on the first block, g0. "
-        "Both traitors join V2 in voting g0→a3, which justifies a branch without a1.",
-        view="votes_by_epoch", messages="v2~v3.Block v[012]~v3.Vote", cells="V[012]/3"),
+        "The partition heals. V2 has missed a1, so it builds the rival a3 on g0. Honest V3 votes "
+        "a2→empty 3: no block on its branch. But both traitors join V2 in voting g0→a3, which "
+        "justifies a branch without a1.",
+        view="votes_by_epoch", messages="v2~v3.Block v[01]~v3.Vote", cells="V?/3"),
     Caption(11,
         "All vote a3→a4, so a3 is final too. But each traitor has signed a forbidden surround "
         "vote: g0→a3 starts earlier and ends later than its own a1→a2. Both traitors can be "
@@ -61,9 +61,9 @@ SURROUND_VOTES = (
 
 LEAK_PARTITION = (
     Caption(2,
-        "Validators vote on each epoch's block, weighted by stake (deposited money): 32 each. Two "
-        "thirds of all stake justify a block, the first step to making it final. A partition "
-        "leaves each side only 64 of 128.",
+        "Validators vote on each epoch's checkpoint: its block, or “empty” if none arrives. Votes "
+        "with two thirds of all stake (deposited money) justify it, the first step to finality. A "
+        "partition leaves each side only 64 of 128.",
         messages="v0~*.Block v1~v[02].Vote", cells="a1/"),
     Caption(7,
         "Silent validators may have crashed, so the inactivity leak takes a quarter of their "
@@ -71,14 +71,13 @@ LEAK_PARTITION = (
         "the first block, g0.",
         messages="v1~v0.Block v2~v3.Block v1~v2.Vote@4", cells=("a2/", "a3/")),
     Caption(9,
-        "Each side now counts a total stake of 92, so its own 64 exceed two thirds. V2 and V3 "
-        "justify a3. V0 and V1 got no block in epoch 3, so they justify “empty 3”, which repeats "
-        "block a2.",
+        "At tick 9, each side counts a total stake of 92, so its own 64 exceed two thirds, and "
+        "its earlier votes suffice. V2 and V3 justify a3. V0 and V1 justify “empty 3”.",
         start=7, messages="v1~v0.Vote v2~v3.Vote", cells=("a2.3/", "a3/")),
     Caption(11,
-        "A justified block becomes final when two thirds vote from it to the very next epoch, as "
-        "in a3→a4. V2 and V3 finalise a3; V0 and V1 finalise its rival “empty 3” (a2.3: block a2, "
-        "epoch 3).",
+        "A justified checkpoint becomes final when two thirds vote from it to the very next "
+        "epoch. V2 and V3 finalise a3; V0 and V1 finalise its rival “empty 3”. Nobody has "
+        "cheated, so nobody is accountable or slashed (fined).",
         messages="v1~v0.Vote v3~v2.Vote", cells=("a2.3/", "a3/")),
     Caption(11,
         "The leak restores finality after mass crashes, but a partition looks just like a crash. "
@@ -89,23 +88,24 @@ LEAK_PARTITION = (
 
 FINALISES_ACROSS_GAP = (
     Caption(2,
-        "To make blocks final, validators vote for a link source→target in each epoch. Three "
-        "votes justify the target, which can then be a source. V0's block a1 extends the first "
-        "block, g0, but never reaches V1.",
+        "Each epoch, validators vote for a link source→target between blocks (checkpoints). Three "
+        "votes, each with stake (weight) 32, justify the target. Block a1 is not justified yet: "
+        "V1 has three votes but lacks the block, and the others await votes.",
         messages="*.Block v[23]~v0.Vote@1", cells="a1/"),
     Caption(5,
-        "V1 builds the rival a2 on g0, and crashes. Delayed votes justify a1 only at tick 5. By "
-        "then, V0, V2 and V3 have voted for the newer block, a2, so both branches have support.",
+        "V1 builds the rival a2 on the first block, g0, and crashes. Delayed votes justify a1 "
+        "only at tick 5. By then, V0, V2 and V3 have voted for the newer a2, but one vote to each "
+        "is delayed again.",
         start=1, messages="v1~v0.Block v3~v0.Vote@1 v2~v0.Vote@4", cells="a[12]/"),
     Caption(10,
-        "Validators vote from the newest justified block. That is a1 at tick 7, so they vote "
+        "A vote's source is the newest justified block. That is a1 at tick 7, so validators vote "
         "a1→a3. Then a delayed vote justifies a2, so they switch branches and vote a2→a4. Each "
         "link skips an epoch.",
         start=4, messages="v3~v0.Vote@4 v2~v0.Vote@7 v2~v0.Vote@10", cells="a[34]/"),
     Caption(11,
         "Both links get their third vote. The bug: a link finalises its source even if it skips "
-        "an epoch. So a1→a3 finalises a1, and a2→a4 finalises its rival a2, although every "
-        "vote was honest.",
+        "an epoch. So a1 and its rival a2 become final. Every vote was honest, so nobody is "
+        "accountable or slashed (fined).",
         start=7, messages="v3~v0.Vote@7-10", cells="a[12]/"),
     Caption(11,
         "Only a link to the very next epoch may finalise its source, which leaves no epoch free "
@@ -116,35 +116,37 @@ FINALISES_ACROSS_GAP = (
 ONLY_DOUBLE_VOTES = (
     *_A1_BECOMES_FINAL,
     Caption(8,
-        "The partition heals. V2 has missed a1, and builds the rival a3 on g0. The traitors help "
-        "justify a3 with a surround vote: g0→a3 starts earlier and ends later than their own "
-        "a1→a2.",
-        view="votes_by_epoch", messages="v2~v3.Block v[012]~v3.Vote", cells="V[01]/[23]"),
+        "The partition heals. V2 has missed a1, and builds the rival a3 on g0. The traitors "
+        "should stay on a1's branch, but justify a3 with a surround vote: g0→a3 starts earlier "
+        "and ends later than their own a1→a2.",
+        view="votes_by_epoch", messages="v2~v3.Block v[01]~v3.Vote", cells="V[01]/[23]"),
     Caption(11,
         "All vote a3→a4, so a3 is final too. The bug: validators are slashed (lose stake) only "
         "for two votes in one epoch. The traitors voted for the rival branches in different "
         "epochs, and go unpunished.",
         view="votes_by_epoch", messages="v3~v2.Block v[01]~v2.Vote", cells="V[01]/[23]"),
     Caption(11,
-        "Surround votes must be punished too, because they let a rival branch jump over a final "
-        "checkpoint. The conflict would still happen, but V0 and V1 would lose stake for it.",
+        "Surround votes must be punished too: they let a rival branch jump over a final "
+        "checkpoint. The conflict would still happen, but V0 and V1 would lose stake for it: "
+        "accountable safety.",
         messages="v[01]~v3.Vote@4 v[01]~v2.Vote@7-10"),
 )  # fmt: skip
 
 LONGEST_CHAIN = (
     Caption(2,
-        "To make blocks final, validators vote on one checkpoint per epoch, normally its block. "
-        "Block a1 is late, so three validators vote for “empty 1”: the first block, g0, again. "
-        "Three votes justify (accept) that checkpoint.",
-        messages="v0~v1.Block v[23]~v0.Vote", cells="g0.1/"),
+        "Each epoch, validators vote for a checkpoint, normally a new block. Block a1 is late, so "
+        "three vote g0→empty 1: no block follows the first block, g0, in epoch 1. Their stake "
+        "(weight), 96 of 128, justifies (accepts) “empty 1”.",
+        messages="v0~v1.Block v[123]~v0.Vote", cells="g0.1/"),
     Caption(4,
         "The late a1 is now a rival of “empty 1”. The bug: validators follow the longest chain, "
-        "even if it lacks the justified checkpoint. So V1 builds block a2 on a1.",
+        "even if it lacks the justified checkpoint. So V1 builds block a2 on a1, where no vote "
+        "can be valid.",
         start=2, messages="v1~*.Block", cells=("a[12]/", "g0.1/")),
     Caption(5,
         "A vote must lead from a justified checkpoint to one of its descendants. All four "
-        "validators vote “empty 1→a2”, but a2 does not descend from “empty 1”, so their votes "
-        "justify nothing.",
+        "validators vote “empty 1→a2”, but a2 does not descend from “empty 1”, so their votes are "
+        "invalid and justify nothing.",
         start=3, messages="v1~v0.Block v[123]~v0.Vote", cells=("a2/", "g0.1/")),
     Caption(11,
         "Blocks a3 and a4 make the wrong chain still longer, so no validator leaves it. Every "

@@ -40,6 +40,11 @@ def named(checkpoint: str) -> str:
     return f"{block} (epoch {epoch})" if epoch else block
 
 
+def short_name(checkpoint: str) -> str:
+    """For pictures. With the name of its block, a link into an empty epoch looks like a loop."""
+    return checkpoint if checkpoint == block_of(checkpoint) else f"empty {height(checkpoint)}"
+
+
 def link(source: str, target: str) -> str:
     return f"{named(source)}→{named(target)}"
 

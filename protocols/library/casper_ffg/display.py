@@ -44,6 +44,7 @@ from .checkpoints import (
     height,
     leads_to,
     named,
+    short_name,
 )
 from .narration import who_can_be_slashed
 from .rules import Block, Chain, Link, Validator, Vote, two_thirds_of
@@ -67,11 +68,6 @@ def _colour(checkpoint: str, parent: str = "") -> str:
     return f"{named(before)} ← {named(checkpoint)}"
 
 
-def _in_diagram(checkpoint: str, empty: str = "empty epoch") -> str:
-    """With the name of its block, a link into an empty epoch would look like a loop."""
-    return checkpoint if checkpoint == block_of(checkpoint) else f"{empty} {height(checkpoint)}"
-
-
 @display_of(Block).drawn_as
 def block_drawn_as(message: Block, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(
@@ -81,7 +77,7 @@ def block_drawn_as(message: Block, sending: Sending) -> Arrow:
 
 @display_of(Vote).drawn_as
 def vote_drawn_as(message: Vote, sending: Sending) -> Arrow:
-    label = f"Vote {_in_diagram(message.source, 'empty')}→{_in_diagram(message.target, 'empty')}"
+    label = f"Vote {short_name(message.source)}→{short_name(message.target)}"
     if (block := block_of(message.target)) not in (message.target, block_of(message.source)):
         label += f" after {block}"
     return Arrow(label, _colour(message.target), reply=True)
@@ -94,10 +90,11 @@ def vote_in_words(message: Vote, name_of: Callable[[str], str]) -> str:
 
 @message_phase
 def phases(protocol: CasperFfg, message: Message, sending: Sending) -> Phase | None:
-    if not isinstance(message, Block | Vote):
+    """Votes have none, because a late vote would stretch its band over the next epoch."""
+    if not isinstance(message, Block):
         return None
-    epoch = height(message.block if isinstance(message, Block) else message.target)
-    return Phase(f"Epoch {epoch}", f"turn of {sending.name_of(protocol.proposer(epoch))}")
+    epoch = height(message.block)
+    return Phase(f"Epoch {epoch}", f"{sending.name_of(protocol.proposer(epoch))} proposes")
 
 
 @step_label
@@ -105,11 +102,11 @@ def labels(protocol: CasperFfg, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     new = max(me.justified.keys() - was.justified.keys(), key=by_height, default="")
     if me.final and (final := me.final[-1]) != last_final(was):
-        said = f"justifies {_in_diagram(new)} and " * bool(new) + f"finalises {_in_diagram(final)}"
-        said = f"catches up to {_in_diagram(final)}" if isinstance(step.message, Chain) else said
-        return Cell(block_of(final), _colour(final), FINAL, said)
+        said = f"justifies {short_name(new)} and " * bool(new) + f"finalises {short_name(final)}"
+        said = f"catches up to {short_name(final)}" if isinstance(step.message, Chain) else said
+        return Cell(short_name(final), _colour(final), FINAL, said)
     if new:
-        return Cell(block_of(new), _colour(new), HELD, f"justifies {_in_diagram(new)}")
+        return Cell(short_name(new), _colour(new), HELD, f"justifies {short_name(new)}")
     if protocol.leak and me.total_stake < was.total_stake:
         return Cell(note=f"lowers the total stake to {me.total_stake}")
     return "" if step.timer else None
@@ -137,7 +134,7 @@ def deciding_quorum(protocol: CasperFfg, step: Step) -> Quorum | None:
 def validator_shown_as(me: Validator) -> Status:
     proposes = me.protocol.proposer(me.epoch) == me.id and not me.protocol.is_over(me.epoch)
     stake = f"stake {me.protocol.deposits[me.id]}"
-    return Status(stake, f"final: {block_of(last_final(me))}", filled=proposes and me.epoch > 0)
+    return Status(stake, f"final: {short_name(last_final(me))}", filled=proposes and me.epoch > 0)
 
 
 def result_of(protocol: CasperFfg, view: View) -> str:
@@ -198,6 +195,10 @@ def _voters(
     return max(counts, key=lambda count: count[0].stake_of(count[1]) / count[0].total_stake)
 
 
+def _has_invalid_votes(pairs: Collection[Pair], parents: Parents, target: str) -> bool:
+    return any(to == target and are_conflicting(parents, source, to) for source, to in pairs)
+
+
 def _recent_checkpoints(protocol: CasperFfg, known: _Known, parents: Parents) -> set[str]:
     top = max(map(height, known.justified))
     settled = max(top, known.epoch - UNJUSTIFIED_EPOCHS)
@@ -240,7 +241,10 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         me, voters = _voters(validators, parents, one)
         link, stake = me.justified.get(one), me.stake_of(voters)
         support = _Support(tuple(voters), link, stake, me.total_stake, bool(me.leaked))
-        rows[one] = (parent, *_with_votes(protocol, one, cell, support))
+        is_bare = not (voters or link or cell.note)
+        is_invalid = is_bare and _has_invalid_votes(known.cast, parents, one)
+        noted = cell._replace(note="invalid votes") if is_invalid else cell
+        rows[one] = (parent, *_with_votes(protocol, one, noted, support))
     return Tree(rows, headings, caption=caption)
 
 
@@ -261,9 +265,8 @@ def _outline(protocol: CasperFfg, known: _Known, total_stake: int) -> tuple[Rows
         elif all(are_conflicting(parents, one, end) for end in ends):
             state = GONE
         parent = next((lower for lower in reversed(rows) if leads_to(parents, lower, one)), None)
-        name = one if one == block_of(one) else f"{block_of(one)} again"
         colour = _colour(one, parents.get(one, ""))
-        rows[one] = (parent, Cell(name, colour, state, note, derived=True))
+        rows[one] = (parent, Cell(short_name(one), colour, state, note, derived=True))
     # After a conflict, the panel needs the room for the guilty validators.
     caption = "" if len(ends) > 1 else _tree_caption(total_stake, rows)
     rows = _with_gaps(rows, parents)
@@ -332,7 +335,7 @@ def _tree_caption(total_stake: int, rows: Rows) -> str:
     needed = two_thirds_of(total_stake)
     said = f"Dots are votes. A stake of {needed} justifies."
     if any(one != block_of(one) for one in rows):
-        said += " If an epoch is empty on a chain, the block before is the checkpoint again."
+        said += " “Empty”: the chain has no block in that epoch."
     if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
         said += " Some epochs are not shown."
     return said
@@ -343,8 +346,9 @@ def _vote_cell(votes: list[Pair], proof: Proof | None) -> Cell:
     if proof and (guilty := [one for one in votes if one in (proof.one, proof.other)]):
         text = ", ".join("→".join(map(block_of, one)) for one in guilty)
         return Cell(text, state=FINAL, derived=True)
-    source, target = votes[0]
-    text = f"{height(source)}→{height(target)}" if len(votes) == 1 else f"{len(votes)} votes"
+    # The names of empty checkpoints are too wide for a column.
+    ends = [one if one == block_of(one) else f"∅{height(one)}" for one in votes[0]]
+    text = "→".join(ends) if len(votes) == 1 else f"{len(votes)} votes"
     return Cell(text, derived=True)
 
 
@@ -354,7 +358,7 @@ def _vote_row(votes: tuple[Pair, ...], proof: Proof | None) -> dict[int, Cell]:
     return {epoch: _vote_cell(list(some), proof) for epoch, some in by_epoch}
 
 
-@state_view("Who can be slashed?", columns="epoch", held="vote: source→target", final="evidence")
+@state_view("Who can be slashed?", columns="epoch", held="vote (∅: empty)", final="evidence")
 def votes_by_epoch(protocol: CasperFfg, view: Scene) -> Grid:
     """The votes that honest validators have."""
     validators = view.honest(Validator) or list(view.each(Validator))

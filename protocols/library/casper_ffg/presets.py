@@ -90,7 +90,7 @@ PRESETS = (
         "Fix the bug: both links then only justify, and a1 never becomes final.",
         action=Action("Fix the bug", TWO_BRANCHES, ("finality=holds",)),
         captions=captions.FINALISES_ACROSS_GAP),
-    Preset("only-double-votes", "Without the second condition, traitors keep their stake",
+    Preset("only-double-votes", "Without a surround rule, traitors keep their stake",
         f"mutation=only-double-votes&{TWO_SURROUND}",
         "V0 and V1 help to finalise a1, and later the conflicting a3. They vote only once in "
         "each epoch, so the first slashing condition convicts nobody.",
@@ -99,7 +99,7 @@ PRESETS = (
         captions=captions.ONLY_DOUBLE_VOTES),
     Preset("longest-chain", "The longest chain misses the justified checkpoint",
         f"mutation=longest-chain&{LATE_BLOCK}",
-        "Block a1 is late, so the validators justify g0 again, for epoch 1. They then "
+        "Block a1 is late, so the validators justify epoch 1 as empty. They then "
         "extend the longer chain with a1. No valid vote leads from that checkpoint to that chain.",
         "Fix the bug: block a2 then leaves out a1, and becomes final.",
         action=Action("Fix the bug", LATE_BLOCK, ("progress=holds", "v0.final~a2")),

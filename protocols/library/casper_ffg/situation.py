@@ -23,7 +23,7 @@ def how_things_stand(protocol: CasperFfg, view: NetworkView) -> str | Problem:
         return Problem("Broken", way_out=WayOut("Turn off the leak", parameters="leak=0"))
     running = view.up(Validator)
     if running and all(protocol.is_over(one.epoch) for one in running):
-        if view.idle and (missing := nothing_final(view, "checkpoint")):
+        if view.idle and (missing := nothing_final(view, "new checkpoint")):
             return Problem("Stuck", f"Epoch {protocol.epochs} was the last one. {missing}")
         return _progress(protocol, view)
     behind = cut_off(view) if protocol.endless else None
