@@ -73,7 +73,9 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
         block = me.final[-1]
         child = me.tip if me.tip not in was.notarised else "a block"
         first = "catches up" if isinstance(message, Chain) else f"notarises {child}"
-        return Cell(block, _colour(block), FINAL, f"{first} and finalises {block}")
+        is_alone = set(me.final[-2:-1]) <= set(was.final)
+        blocks = block if is_alone else f"the chain to {block}"
+        return Cell(block, _colour(block), FINAL, f"{first} and finalises {blocks}")
     if new := me.notarised.keys() - was.notarised.keys():
         block = max(sorted(new), key=epoch_of)
         return Cell(block, _colour(block, me.notarised[block][0]), HELD, f"notarises {block}")
@@ -81,7 +83,8 @@ def labels(protocol: Streamlet, step: Step) -> str | Cell | None:
         return f"gets {message.block} too late"
     if me.answered > was.answered and isinstance(message, Propose):
         lacks = f"lacks votes for {message.parent}" if was.has_missed(message.parent) else ""
-        return None if was.ends_longest_chain(message.parent) else lacks or "knows a longer chain"
+        refuses = lacks or f"refuses {message.block}"
+        return None if was.ends_longest_chain(message.parent) else refuses
     if step.timer and _had_no_proposal(was) and me.epoch == was.epoch + 1:
         leader = me.name_of(protocol.leader(was.epoch))
         return Cell(note=f"ends epoch {was.epoch} without {leader}'s block")
