@@ -12,27 +12,28 @@ ONE_CERTIFICATE = (
     _LATE_LEADER_BLOCK,
     Caption(6,
         "Blocks refer to blocks of the round before. A2, B2 and C2 refer to A1, which counts as "
-        "voting for it; D2 does not. The network now delays A's messages, so only A sees all "
-        "three votes.",
+        "voting for it; D2 does not. A one-way partition now holds back A's outgoing messages, so "
+        "only A sees all three votes.",
         start=4, messages="[bc]~a.Block a~b.Block@4", view="ordered_blocks", cells="[abc]/?2"),
     Caption(9,
         "A3 refers to three votes for A1, which makes A3 a certificate for A1. The bug: validator "
         "A commits A1 on this single certificate, which reaches no other validator.",
         start=4, messages="[bc]~a.Block@4 a~b.Block@8", view="ordered_blocks", cells="a/A[13]"),
     Caption(13,
-        "B, C and D leave the decision on A1 to its anchor: D4, the leader block three rounds "
-        "later. D4 refers to B3, C3 and D3. These three lack the vote A2, so none is a "
-        "certificate.",
+        "Round 2's leader block, B2, commits normally. B, C and D leave A1 to its anchor: D4, the "
+        "leader block three rounds later. D4 refers to B3, C3 and D3, which lack A2, so none is a "
+        "certificate for A1.",
         start=12, messages="d~*.Block@12", view="ordered_blocks", cells=("[bcd]/?3", "d/D4")),
     Caption(21,
-        "B, C and D commit the anchor D4, and search its ancestors for a certificate for A1. The "
-        "only certificate, A3, is not among them, so all three must skip A1.",
+        "The leader blocks C3 and D4 commit too. B, C and D search the anchor D4's ancestors for "
+        "a certificate for A1. The only one, A3, is not among them, so they skip A1 in slot 1 "
+        "(round 1's decision).",
         start=16, messages="[cd]~b.Block@16", view="decisions", cells="[bcd]/1"),
     Caption(21,
         "Committing without an anchor takes three certificates: every anchor descends from three "
         "round-3 blocks, so it finds one. With just one certificate, A must wait for the anchor, "
         "and skip A1 too.",
-        messages="[bc]~a.Block@4 a~b.Block@8 d~b.Block@12", view="decisions", cells="[ab]/1"),
+        messages="[bc]~a.Block@4 a~b.Block@8 d~b.Block@12", view="decisions"),
 )  # fmt: skip
 
 VOTES_SUFFICE = (
@@ -43,20 +44,21 @@ VOTES_SUFFICE = (
         "whether any other validator sees them.",
         start=4, messages="[bc]~a.Block", view="ordered_blocks", cells="[abc]/?2"),
     Caption(9,
-        "The network delays A's messages, so the vote A2 reaches no other validator. A block that "
-        "refers to three votes would be a certificate for A1, but B3, C3 and D3 refer to only "
-        "two.",
+        "A one-way partition holds back A's vote A2. A block that refers to three votes would be "
+        "a certificate for A1, but B3, C3 and D3 refer to only two. They also vote for the next "
+        "leader block, B2.",
         start=4, messages="a~b.Block@4 [cd]~b.Block@8 b~c.Block@8", view="ordered_blocks",
         cells="[bcd]/?3"),
     Caption(17,
-        "B, C and D decide A1 through its anchor: D4, the leader block three rounds later. They "
-        "commit D4, but find no certificate for A1 among its ancestors, so they must skip A1.",
+        "Each leader block has a slot. B, C and D decide slot 1 through its anchor: D4, the "
+        "leader block three rounds later. They commit D4, but find no certificate for A1 among "
+        "its ancestors, so they skip A1.",
         start=12, messages="d~[bc].Block@12 [cd]~b.Block@16", view="decisions", cells="[bcd]/1"),
     Caption(17,
         "Committing without an anchor takes three certificates, because every anchor then "
         "descends from one. Three votes do not guarantee that: A should have waited for the "
         "anchor, and skipped A1 too.",
-        messages="[bc]~a.Block@4 a~b.Block@4 d~b.Block@12", view="decisions", cells="[ab]/1"),
+        messages="[bc]~a.Block@4 a~b.Block@4 d~b.Block@12", view="decisions"),
 )  # fmt: skip
 
 PASSES_UNDECIDED = (
@@ -75,12 +77,14 @@ PASSES_UNDECIDED = (
         "lacks A2. Three certificates commit a leader block, so A commits A1 and orders it first.",
         start=8, messages="[bc]~a.Block@8", view="ordered_blocks", cells="[abc]/?3"),
     Caption(11,
-        "The network delays A's messages, so B, C and D lack A3 and have only two certificates. "
-        "They can neither commit A1 nor skip it: for them, slot 1 is still undecided.",
+        "A one-way partition holds back A's outgoing messages, so B, C and D lack A3 and have "
+        "only two certificates. They can neither commit A1 nor skip it: for them, slot 1 is still "
+        "undecided.",
         start=8, messages="a~*.Block@8", view="decisions", cells="a/1"),
     Caption(13,
         "B4, C4 and D4 are three certificates for the next leader block, B2, so all commit B2. "
-        "The bug: B, C and D order B2 immediately, although slot 1 before it is undecided.",
+        "The bug: B, C and D order B2 immediately, although slot 1 is undecided. Only A's order "
+        "has A1 first.",
         start=12, messages="[cd]~b.Block@12", view="decisions", cells=("a/1", "[bcd]/2")),
     Caption(13,
         "Ordering must stop at the first undecided slot, because another validator may have "

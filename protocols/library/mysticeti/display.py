@@ -217,7 +217,7 @@ def ordered_blocks(protocol: Mysticeti, view: Scene) -> Dag:
         is_decided |= ahead.next_slot in one.decided
     decided = tuple(map(ahead.decided.get, numbers))
     undecided = 0 if is_decided else ahead.next_slot
-    order = (ahead.output_start, tuple(ahead.output))
+    order = (ahead.title, ahead.output_start, tuple(ahead.output))
     return _dag(protocol, frozenset(blocks.items()), numbers, decided, undecided, order)
 
 
@@ -228,10 +228,10 @@ def _dag(
     numbers: range,
     decided: tuple[tuple[str, str] | None, ...],
     undecided: int,
-    order: tuple[int, tuple[str, ...]],
+    order: tuple[str, int, tuple[str, ...]],
 ) -> Dag:
-    """`decided` has one item for each of the rounds, and `order` begins with its first position."""
-    blocks, (start, output) = dict(with_parents), order
+    """`decided` has one item for each of the rounds, and `order` is (owner, start, blocks)."""
+    blocks, (owner, start, output) = dict(with_parents), order
     dag = Rounds(blocks, protocol.quorum)
     positions = {block: at for at, block in enumerate(output, start)}
     rows: dict[str, dict[str, tuple[int, Sequence[str], Cell]]]
@@ -254,7 +254,7 @@ def _dag(
         if decision and not dag.blocks_by(leader, number):
             name = protocol.slot_name(number)
             rows[leader][name] = (number, (), Cell(name, SKIPPED, GONE, derived=True))
-    caption = _caption(protocol, dag, undecided)
+    caption = _caption(protocol, dag, undecided, owner)
     if passed_over:
         caption += (
             f" {shown(passed_over)} is no committed leader, but is ordered as an ancestor of one."
@@ -269,12 +269,12 @@ def _block_cell(block: str, colour: str, position: int | None) -> Cell:
     return Cell(shown(block), colour, HELD, "?" if colour == LEADER else "", derived=True)
 
 
-def _caption(protocol: Mysticeti, dag: Rounds, slot: int) -> str:
+def _caption(protocol: Mysticeti, dag: Rounds, slot: int, owner: str) -> str:
     """The view has the certificates of all validators, also if none has received enough of them."""
     blocks = dag.blocks_by(protocol.leader(slot), slot)
     if any(dag.is_quorum(dag.certificates(one)) for one in blocks):
         return f"{protocol.slot_name(slot)} waits for its certificates to arrive."
-    return "Numbers give the order; ? means undecided."
+    return f"Numbers give {owner}'s order; ? means undecided."
 
 
 def _leader_colour(block: str, decision: tuple[str, str] | None) -> str:
@@ -296,7 +296,7 @@ def _decisions(me: Validator) -> dict[int, Cell]:
 
 @state_view(
     "What has each validator decided?", columns="slot", final="ordered",
-    held="not ordered yet", gone="orders nothing",
+    held="not ordered yet", gone="skipped",
 )  # fmt: skip
 def decisions(protocol: Mysticeti, view: Scene) -> Grid:
     slots = _shown_rounds(protocol, view)
