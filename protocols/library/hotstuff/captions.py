@@ -9,8 +9,9 @@ DEAD_LEADER = (
         "crashed.",
         messages="1~*.Proposal@0 *~2.Vote", cells="1a/"),
     Caption(6,
-        "Executing 1a needs certified blocks from three views in a row: 1a, 2b and 3c. Block 2b "
-        "is certified, but the votes for 3c go to the next leader, the crashed Replica 0.",
+        "Committing (executing) 1a takes three certificates from views in a row: for 1a, 2b and "
+        "3c. Block 2b is certified, but the votes for 3c go to the next leader, the crashed "
+        "Replica 0.",
         start=3, messages="1~3.Vote 3~[12].Proposal *~0.Vote", cells="1a.2b.3c/"),
     Caption(12,
         "The replicas time out, and send the next leader their newest certified block (NewView). "
@@ -38,9 +39,9 @@ _1A_IS_CERTIFIED = Caption(2,
 TWO_CHAIN = (
     _1A_IS_CERTIFIED,
     Caption(4,
-        "Replica 3 certifies 2b, which extends 1a. This should only lock 1a, so that Replica 3 "
-        "refuses rivals without a newer certificate. The bug: Replica 3 already executes 1a, "
-        "before any other replica has locked it.",
+        "Replica 3 certifies 2b: a second certificate for its parent, 1a. This should only lock "
+        "1a, so that Replica 3 refuses rivals without a newer certificate. The bug: Replica 3 "
+        "already executes 1a, which no other replica has locked.",
         start=2, view="newest_blocks", messages="2~*.Proposal *~3.Vote",
         cells=("3/executed", "[12]/locked")),
     Caption(7,
@@ -52,12 +53,12 @@ TWO_CHAIN = (
         "Replica 0 ignores 1a, and starts a new chain with block 4a. No lock stops Replicas 1 "
         "and 2 from voting for 4a, so 4a is certified. The chain goes on without the executed "
         "block.",
-        messages="0~[12].Proposal *~1.Vote", cells=("1a/", "4a/")),
+        messages="0~2.Proposal 2~1.Vote", cells=("1a/", "4a/")),
     Caption(10,
         "Executing a block needs a third certificate, which proves that two honest replicas have "
         "locked the block. No rival can then get three votes. Replica 3 would not have executed "
         "1a.",
-        messages="1~2.Proposal@0 0~3.Vote@3 3~2.Proposal@4 0~[12].Proposal@8 2~1.Vote@9"),
+        messages="1~2.Proposal@0 0~3.Vote@3 3~2.Proposal@4 0~2.Proposal@8 2~1.Vote@9"),
 )  # fmt: skip
 
 IGNORES_GAPS = (
@@ -77,13 +78,13 @@ IGNORES_GAPS = (
         "rival 3a lies in the gap.",
         start=14, messages="2~1.NewView 1~[03].Proposal [03]~2.Vote", cells=("1a.5b/", "3a/")),
     Caption(19,
-        "The bug: Replica 3 executes 1a once 1a, 5b and 6c are certified, although their views "
-        "are not consecutive. A newer certificate lets replicas switch chains, and 3a's is newer "
-        "than 1a's, so 3a could still win.",
+        "The bug: Replica 3 executes 1a once 1a, 5b and 6c are certified, despite the gap in "
+        "their views. The rival 3a has a newer certificate than 1a, so replicas that miss this "
+        "news could still switch to 3a.",
         start=17, messages="2~*.Proposal *~3.Vote", cells=("1a/", "1a.5b/", "1a.5b.6c/")),
     Caption(19,
-        "Executing a block needs certified blocks from three consecutive views, which leave no "
-        "gap for a rival. Replica 3 would have waited: only 5b, 6c and 7d make 1a safe to execute.",
+        "Executing needs certified blocks from three consecutive views, which leave no gap for a "
+        "rival. Replica 3 would have waited until 7d is certified too: 5b, 6c and 7d.",
         messages="1~2.Proposal@0-15 3~0.Proposal@6 2~3.Proposal@17 0~3.Vote@18"),
 )  # fmt: skip
 
@@ -96,18 +97,19 @@ WANTS_BOTH = (
         start=2, view="newest_blocks", messages="2~3.Proposal [01]~3.Vote 3~*.Proposal",
         cells="3/locked"),
     Caption(10,
-        "The next leader, the traitor Replica 0, starts a new chain with 4a. Replicas 1 and 2 "
-        "hold no lock, so 4a is certified. Replica 0 crashes after voting: every later "
+        "The next leader, the traitor Replica 0, starts a rival chain with 4a. Replica 3 rightly "
+        "refuses, but the other three votes certify 4a. Replica 0 then crashes, so every later "
         "certificate needs Replica 3's vote.",
-        start=8, messages="0~[12].Proposal *~1.Vote", cells=("1a/", "4a/")),
+        start=8, messages="0~[23].Proposal 2~1.Vote", cells=("1a/", "4a/")),
     Caption(11,
         "Block 5b carries the certificate of 4a, which is newer than the locked 1a and should "
-        "override the lock. The bug: Replica 3 never gives up its lock. So no block on this chain "
-        "can get three votes again.",
-        start=10, view="newest_blocks", messages="1~[23].Proposal 1~2.Vote",
+        "override the lock. The bug: Replica 3 keeps its lock and refuses 5b. Only two replicas "
+        "vote, and three are needed.",
+        start=10, view="newest_blocks", messages="1~[23].Proposal",
         cells=("3/locked", "3/certified")),
     Caption(128,
         "A lock must yield to a newer certificate, which proves that three replicas have moved "
         "on. Replica 3 would then vote for 5b, and the replicas would execute 4a.",
-        messages="0~3.Vote@3 3~2.Proposal@4 0~2.Proposal@8 1~3.Proposal@10"),
+        view="newest_blocks", cells="3/locked",
+        messages="1~2.Proposal@0 0~3.Vote@3 3~2.Proposal@4 0~2.Proposal@8 1~3.Proposal@10"),
 )  # fmt: skip

@@ -45,6 +45,12 @@ if TYPE_CHECKING:
     from . import HotStuff
 
 PHASES = ("Prepare", "Pre-commit", "Commit", "Decide")
+AIMS = (  # of these phases
+    "seeks a first certificate for",
+    "seeks a second certificate for",
+    "seeks a third certificate for",
+    "announces the third certificate for",
+)
 TREE_TURNS = 2  # of each leader, whose proposals the tree shows
 TREE_BLOCKS = 8  # of each chain, in the tree of a run without a last view
 KEY_BLOCKS = 12  # the last ones of its chain are a block's key in that tree
@@ -103,14 +109,15 @@ def phases(protocol: HotStuff, message: Message, sending: Sending) -> Phase | No
     if isinstance(message, Blocks):
         return Phase("Catching up", "blocks with certificates")
     if isinstance(message, Proposal | Vote):
-        return _furthest_phase(message)
+        return _furthest_phase(protocol, message)
     return None
 
 
-def _furthest_phase(message: Proposal | Vote) -> Phase:
+def _furthest_phase(protocol: HotStuff, message: Proposal | Vote) -> Phase:
     """A view is a phase of its own block and of the three before it (Yin et al. 2019, Figure 1).
 
     Names the oldest of them, preferably one with a command. A skipped view interrupts the phases.
+    A run with a last view may end without a commit, so its bands name only the aim of the phase.
     """
     under, view = below(message), f"View {message.view}"
     if under is None or message.command not in COMMANDS + EMPTY:
@@ -118,6 +125,8 @@ def _furthest_phase(message: Proposal | Vote) -> Phase:
     newest_first = (f"{message.view}{message.command}", *under[: -len(PHASES) : -1])
     blocks = [one for age, one in enumerate(newest_first) if view_of((one,)) == message.view - age]
     block = ([one for one in blocks if one[-1] != EMPTY] or blocks)[-1]
+    if not protocol.endless:
+        return Phase(view, f"{AIMS[blocks.index(block)]} {block}")
     waiting = _waiting_block(under) if block[-1] == EMPTY else ""
     detail = f"of {block}, and with it {waiting}" if waiting else f"of block {block}"
     return Phase(f"{view}: {PHASES[blocks.index(block)]}", detail)
@@ -128,6 +137,8 @@ def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
     was, me = step.before, step.after
     if step.request:
         return f"gets command {step.args['command']}"
+    if not protocol.endless and (label := _block_label(protocol, step)):
+        return label
     if commands := commands_in(me.executed[len(was.executed) :]):
         what = f"{len(commands)} commands" if commands[1:] else commands
         note = "catches up and " * isinstance(step.message, Blocks) + f"executes {what}"
@@ -140,6 +151,23 @@ def labels(protocol: HotStuff, step: Step) -> str | Cell | None:
     if me.led > was.led:
         return Cell(state=FINAL, note=f"leads view {me.led}")
     return "" if step.timer == "status" else None
+
+
+def _block_label(protocol: HotStuff, step: Step) -> str | Cell | None:
+    """Names blocks rather than commands, because a run with a last view has no client."""
+    was, me, message = step.before, step.after, step.message
+    certifies = me.high != was.high and len(me.votes.get(me.high, ())) >= protocol.quorum
+    first = f"certifies {me.high[-1]}, " if certifies else ""
+    if blocks := me.executed[len(was.executed) :]:
+        what = f"{len(blocks)} blocks" if blocks[1:] else blocks[0]
+        return Cell(blocks[-1], _colour(me.executed), FINAL, f"{first}executes {what}")
+    if certifies and me.lock != was.lock and protocol.mutated("wants-both"):
+        return Cell(state=FINAL, note=f"{first}locks {me.lock[-1]}")
+    if isinstance(message, Proposal) and (under := below(message)) is not None:
+        block = f"{message.view}{message.command}"
+        if not was.has_voted_in(message.view) and not was.safe_node((*under, block)):
+            return f"refuses {block}: locked on {was.lock[-1]}"
+    return None
 
 
 @step_quorum
@@ -272,7 +300,10 @@ def block_tree(protocol: HotStuff, view: Scene) -> Tree:
         if state == HELD and any(blocks.issuperset(chain) for blocks in executed):
             state = FINAL
         rows[chain] = (chain[:-1], _block_cell(chain, state), ())
-    caption = "1a means view 1, command a. A block is committed once an honest replica executes it."
+    caption = (
+        "Chains start at genesis. 1a means view 1, command a. A block is committed once an honest "
+        "replica executes it."
+    )
     return Tree(rows, caption=caption)
 
 

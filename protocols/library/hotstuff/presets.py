@@ -70,7 +70,7 @@ PRESETS = (
         "no quorum certificate.",
         action=Action("Add the fourth replica", TWINS,
             ("same_order=holds", "kept=holds", "2.executed~1a"))),
-    Preset("two-chain", "A two-chain rule commits conflicting blocks",
+    Preset("two-chain", "Two certificates commit a block too early",
         "views=7&mutation=two-chain&" + HIDDEN,
         "Replica 3 executes block 1a after two quorum certificates instead of three. The other "
         "replicas may still vote for a conflicting block, and a lying leader makes them "

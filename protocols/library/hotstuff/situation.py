@@ -114,11 +114,24 @@ def _after_last_view(
         return result_of(protocol, view)
     if not view.idle:
         return blocked or result_of(protocol, view)
-    if blocked:
+    if blocked := _kept_lock(protocol, view) or blocked:
         return Problem("Stuck", blocked.sentence)
     over = f"View {protocol.views} was the last view, and {nodes_with_verb(waiting)} executed"
     way_out = None if protocol.mutation in protocol.mutations else KEEP_RUNNING
     return Problem("Stuck", f"{over} no block.", way_out)
+
+
+def _kept_lock(protocol: HotStuff, view: NetworkView) -> Problem | None:
+    """The newest chain lacks a quorum only because a replica never gives up its lock."""
+    running = view.up(Replica)
+    if not protocol.mutated("wants-both") or len(running) < protocol.quorum:
+        return None
+    newest = max((one.high for one in running), key=view_of)
+    locked = [one for one in running if not one.extends_lock(newest)]
+    if len(running) - len(locked) >= protocol.quorum:
+        return None
+    stays = f"{locked[0].title} stays locked on block {locked[0].lock[-1]}"
+    return Problem("Stuck", f"{stays}, so no block after {newest[-1]} gets enough votes.")
 
 
 def _leaders_needed(protocol: HotStuff) -> int:
