@@ -4,19 +4,20 @@ from protocols.kernel import Caption
 
 NO_PROOF = (
     Caption(3,
-        "Replica 0, the primary, orders the client's operations: it assigns sequence number 1 to "
-        "operation a. The others confirm with Prepare messages. A replica with two Prepares is "
-        "“prepared”: it can prove that operation a has number 1.",
+        "Replica 0 is the primary (leader) of view 0, and assigns sequence number 1 to the "
+        "client's operation a. The others, its backups, confirm with Prepare messages. Two "
+        "Prepares make a replica “prepared”: they prove that a has number 1.",
         messages="*.Request *.PrePrepare *~0.Prepare", view="quorum_votes", cells="0/Prepare*"),
     Caption(6,
         "Each prepared replica sends a Commit, and needs three Commits to execute. Replicas 0 and "
         "1 execute a, but their Commits to Replicas 2 and 3 are dropped. The client accepts the "
         "result, and Replica 0 crashes.",
-        start=3, messages="[01]~[23].Commit *.Reply", view="executions", cells="1/[01]"),
+        start=3, messages="[01]~[23].Commit [23]~1.Commit *.Reply", view="executions",
+        cells="1/[01]"),
     Caption(12,
-        "Replicas 2 and 3 time out and ask for a new primary (ViewChange), and Replica 1 takes "
-        "over. The bug: no ViewChange includes the proof for operation a, so the replicas treat "
-        "number 1 as free.",
+        "Replicas 2 and 3 time out and ask for view 1, with a new primary (ViewChange). Replica "
+        "1 joins them and takes over. The bug: all three omit their proof for operation a, so "
+        "number 1 counts as free.",
         start=10, messages="[23]~1.ViewChange 1~[23].NewView", view="executions", cells="1/1"),
     Caption(25,
         "Replica 1 assigns number 1 to the client's next operation, b. Replicas 2 and 3 vote for "
@@ -34,21 +35,22 @@ NO_PROOF = (
 NO_ORDER = (
     Caption(2,
         "All replicas must execute the client's operations in the same order. Replica 0, the "
-        "primary, assigns sequence number 1 to operation a and announces the number in a "
-        "PrePrepare. The PrePrepare to Replica 3 is dropped."),
+        "primary (leader), assigns sequence number 1 to operation a and tells the others, its "
+        "backups, in a PrePrepare. The PrePrepare to Replica 3 is dropped."),
     Caption(5,
-        "After two rounds of votes, Prepare and Commit, Replicas 0, 1 and 2 execute a. Replica 3 "
-        "gets their votes too, but cannot commit without the PrePrepare. Its sequence has a gap "
-        "at number 1.",
+        "Replicas 0, 1 and 2 vote twice: Prepares make them “prepared”, and three Commits let "
+        "them execute a. Replica 3 gets their votes too, but cannot execute a without the "
+        "PrePrepare. It has a gap at number 1.",
         start=3, messages="*~3.Commit *.Reply", view="executions", cells="1/[012]"),
     Caption(9,
-        "Operation b gets number 2, and this time all four replicas commit. The bug: Replica 3 "
-        "executes b immediately, despite the gap. Operation b is its first operation, but the "
-        "second at all other replicas.",
-        start=5, messages="*.Request 0~3.PrePrepare *~3.Commit", view="executions", cells="1/[03]"),
+        "Operation b gets number 2, and this time all four replicas vote. The bug: Replica 3 "
+        "executes b immediately, despite the gap. So b takes position 1 at Replica 3, but "
+        "position 2 at all other replicas.",
+        start=5, messages="*.Request 0~3.PrePrepare *~3.Commit", view="executions",
+        cells=("1/3", "2/[012]")),
     Caption(9,
         "Agreeing on sequence numbers is not enough: a replica must also execute them in order, "
         "without gaps. Replica 3 would have waited for number 1. It would be behind, but not "
         "wrong.",
-        messages="0~*.PrePrepare@1-6 *~3.Commit@8"),
+        messages="0~3.PrePrepare@1-6 0~2.PrePrepare@1 1~3.Commit@8"),
 )  # fmt: skip

@@ -163,6 +163,8 @@ def labels(protocol: PBFT, step: Step) -> str | Cell | None:
         return Cell(ops[-1], _colour(ops[-1]), FINAL, f"executes {_in_short(ops)}{how}")
     if me.entered != was.entered and me.primary(me.entered) == me.id:
         return Cell(state=FINAL, note="becomes primary")
+    if me.view > was.view and me.certificates and protocol.mutated("no-proof"):
+        return f"omits the proof for {_in_short([op for _, op in me.certificates.values()])}"
     return "" if step.timer == "status" else _prepared_mark(was, me)
 
 
@@ -371,7 +373,7 @@ def quorum_votes(protocol: PBFT, view: Scene) -> Tally:
 )  # fmt: skip
 def executions(protocol: PBFT, view: Scene) -> Grid | None:
     """A row for each sequence number."""
-    return None if protocol.endless else _executions_after(0, view)
+    return None if protocol.endless else _executions_after(protocol, 0, view)
 
 
 @state_view("What has each replica executed?", final="executed", held="committed")
@@ -380,17 +382,21 @@ def newest_executions(protocol: PBFT, view: Scene) -> Grid | None:
     if not protocol.endless:
         return None
     last = max(max([len(one.executed), *one.committed]) for one in view.each(Replica))
-    return _executions_after(max(0, last - EXECUTION_ROWS), view)
+    return _executions_after(protocol, max(0, last - EXECUTION_ROWS), view)
 
 
-def _executions_after(hidden: int, view: Scene) -> Grid:
+def _executions_after(protocol: PBFT, hidden: int, view: Scene) -> Grid:
+    """If replicas may execute out of order, a row is a position and not a sequence number."""
+    by_position = protocol.mutated("no-order")
     rows: dict[int, dict[str, Cell]] = {hidden + 1: {}}
     for one in view.each(Replica):
         executed = dict(enumerate(one.executed[hidden:], hidden + 1))
-        for number, op in (one.committed | executed).items():
+        numbers = {op: f"no. {number}" for number, op in one.committed.items() if by_position}
+        for number, op in (executed if by_position else one.committed | executed).items():
             if number > hidden:
                 state = FINAL if number <= len(one.executed) else HELD
-                rows.setdefault(number, {})[one.id] = Cell(op, _colour(op), state, derived=True)
+                cell = Cell(op, _colour(op), state, numbers.get(op, ""), derived=True)
+                rows.setdefault(number, {})[one.id] = cell
     columns = {one.id: one.title for one in view.each(Replica)}
-    titles = {number: f"No. {number}" for number in rows}
+    titles = {number: f"Position {number}" if by_position else f"No. {number}" for number in rows}
     return Grid(dict(sorted(rows.items())), columns, titles=titles)
