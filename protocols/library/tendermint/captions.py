@@ -5,8 +5,8 @@ from protocols.kernel import Caption
 IGNORES_LOCK = (
     Caption(1,
         "Four validators must decide one value. In each round, one proposes and all vote twice: "
-        "prevote, then precommit. Validator 0 proposes value a, but a partition drops its "
-        "messages to Validator 1.",
+        "prevote, then precommit. Validator 0 proposes value a, but a partition cuts its "
+        "link to Validator 1.",
         messages="*.Proposal"),
     Caption(2,
         "Validators 0, 2 and 3 each count three prevotes for a, their own included, so they "
@@ -14,15 +14,15 @@ IGNORES_LOCK = (
         "rounds.",
         start=0, messages="[023]~[023].Prevote"),
     Caption(3,
-        "Three precommits decide a value, so Validator 0 decides a. The partition now drops all "
-        "messages from Validator 0, so the others count only two precommits. Only the locks of "
-        "Validators 2 and 3 protect the decision.",
-        start=2, messages="*~0.Precommit 0~*.Precommit", view="locks",
+        "Three precommits decide a value, so Validator 0 decides a. Its other links are now cut "
+        "too, so the others count only two precommits. Only the locks of Validators 2 and 3 "
+        "protect the decision.",
+        start=2, messages="[23]~0.Precommit 0~2.Precommit", view="locks",
         cells=("Decided/0", "Locked*/[23]")),
     Caption(10,
         "Round 0 times out. Validator 1, which has no lock, proposes the new value b in round 1. "
         "The bug: Validators 2 and 3 prevote b, although both are locked on a.",
-        start=9, messages="1~[23].Proposal [23]~1.Prevote@10", view="locks", cells="Locked*/[23]"),
+        start=9, messages="1~[23].Proposal", view="locks", cells="Locked*/[23]"),
     Caption(12,
         "Value b now has three prevotes, so Validators 1, 2 and 3 precommit b. Their three "
         "precommits are enough for a second decision, because none of the three has heard of the "
@@ -33,20 +33,20 @@ IGNORES_LOCK = (
         "A locked validator must refuse a new value, because its locked value may already be "
         "decided. With Validators 2 and 3 refusing, value b could never have collected three "
         "prevotes.",
-        messages="0~[23].Proposal@0 [23]~0.Precommit@2 1~[23].Proposal@9 [23]~1.Precommit@11"),
+        messages="0~2.Proposal@0 2~0.Precommit@2 1~2.Proposal@9 2~1.Precommit@11"),
 )  # fmt: skip
 
 UNLOCKS_ON_NIL = (
     Caption(2,
-        "Four validators must decide one value, voting twice per round: prevote, then precommit. "
-        "Validators 0, 1 and 3 count three prevotes for the proposed value a. They precommit a "
-        "and lock on it: they must now refuse new values.",
+        "Validators decide a value by voting twice per round: prevote, then precommit. Validator "
+        "0's proposal, a, reaches all but Validator 2. With three prevotes, Validators 0, 1 and "
+        "3 precommit a and lock on it: they must refuse new values.",
         messages="*.Proposal [03]~1.Prevote"),
     Caption(3,
-        "Three precommits decide a value, so Validator 0 decides a. A partition now drops all "
-        "messages from Validator 0, so the others count only two precommits. Only the locks of "
+        "Three precommits decide a value, so Validator 0 decides a. A partition now cuts all "
+        "links from Validator 0, so the others count only two precommits. Only the locks of "
         "Validators 1 and 3 protect the decision.",
-        start=2, messages="*~0.Precommit 0~*.Precommit", view="locks",
+        start=2, messages="[13]~0.Precommit 0~3.Precommit", view="locks",
         cells=("Decided/0", "Locked*/[13]")),
     Caption(16,
         "In round 1, Validator 1 proposes a again, but its proposals to Validators 2 and 3 are "
@@ -62,21 +62,20 @@ UNLOCKS_ON_NIL = (
     Caption(30,
         "In round 2, Validator 2 proposes the new value c. Without their locks, Validators 1 and "
         "3 prevote c, so c collects three prevotes and then three precommits.",
-        start=22, messages="2~[13].Proposal [13]~2.Prevote [23]~1.Precommit@29"),
+        start=27, messages="2~[13].Proposal [13]~2.Prevote [23]~1.Precommit@29"),
     Caption(30,
         "A lock must outlast a failed round, because another validator may have decided the "
         "locked value. Only three prevotes for another value in a later round may release the "
         "lock.",
-        messages=("[13]~0.Precommit@2 [13]~2.Precommit@20-21 2~[13].Proposal@27",
-            "[23]~1.Precommit@29")),
+        messages="1~0.Precommit@2 [13]~2.Precommit@20-21 2~1.Proposal@27 3~1.Precommit@29"),
 )  # fmt: skip
 
 FORGETS_VALID = (
     Caption(1,
-        "Four validators must decide one value. In each round, one proposes a value, which first "
-        "needs three votes, called prevotes. Validator 0 proposes a, but Validator 2 misses the "
-        "proposal, and Validator 3 crashes while sending its prevote.",
-        messages="*.Proposal 3~*.Prevote@1"),
+        "In each round, one validator proposes a value. Deciding it takes three first votes "
+        "(prevotes), then three second votes (precommits). Validator 0 proposes a, but Validator "
+        "2 misses the proposal, and Validator 3 crashes while sending its prevote.",
+        messages="*.Proposal"),
     Caption(2,
         "Only Validator 1 counts three prevotes for a, its own included. It locks on a: it must "
         "now refuse new values. The others see too few prevotes, so round 0 will decide nothing.",
@@ -109,9 +108,9 @@ THIS_ROUND_ONLY = (
         "to Validator 2.",
         messages="*.Proposal"),
     Caption(6,
-        "Validators 1 and 3 count three prevotes for b and precommit b. Three precommits decide a "
-        "value: the traitor adds the third, and both decide b. Validator 2 cannot decide, because "
-        "the traitor sends it a precommit for a.",
+        "With three prevotes for b, Validators 1 and 3 lock on b (refuse new values) and "
+        "precommit it. The traitor's precommit is the third, so both decide b. Validator 2 "
+        "cannot: the traitor sends it a precommit for a.",
         start=2, messages="1~3.Precommit 3~1.Precommit 0~*.Precommit", view="quorum_votes",
         cells=("1/Precommit*", "2/Precommit*")),
     Caption(14,
@@ -128,19 +127,19 @@ THIS_ROUND_ONLY = (
         "Three precommits for a value in one round decide it, however old that round is. A "
         "validator that has moved on needs this rule to catch up, because validators that have "
         "decided stop voting.",
-        messages="0~*.Precommit@5 2~1.Prevote@13 [13]~2.Commit@14"),
+        messages="0~[12].Precommit@5 2~1.Prevote@13 1~2.Commit@14"),
 )  # fmt: skip
 
 COUNTS_COPIES = (
     Caption(1,
-        "Four validators decide a value by three first votes (prevotes), then three second votes "
-        "(precommits). Validator 0, a traitor, proposes a to Validator 2, but b to the others. "
-        "The bug: Validator 2 counts a duplicated vote twice.",
-        messages="*.Proposal 0~2.Prevote*"),
+        "Validators decide a value by three first votes (prevotes), then three second votes "
+        "(precommits). Three prevotes also lock a validator: it refuses new values. Validator 0, "
+        "a traitor, proposes a to Validator 2, but b to the others.",
+        messages="*.Proposal", view="quorum_votes"),
     Caption(2,
-        "The network has duplicated the traitor's prevote for a. With both copies and its own "
-        "prevote, Validator 2 counts three and precommits a, although only two validators have "
-        "prevoted a.",
+        "The network duplicates the traitor's prevote for a. The bug: Validator 2 counts both "
+        "copies. With its own prevote that makes three, so it locks on a and precommits a, "
+        "although only two validators have prevoted a.",
         start=0, messages="0~2.Prevote* 2~1.Precommit", view="quorum_votes", cells="2/Prevote*"),
     Caption(3,
         "Validators 1 and 3 count three real prevotes for b: their own two and the traitor's. "
@@ -149,13 +148,14 @@ COUNTS_COPIES = (
         start=0, messages="0~[13].Prevote@0 1~3.Pre*@1-2 3~1.Pre*@1-2", view="quorum_votes",
         cells="1/Prevote*"),
     Caption(6,
-        "The traitor's precommit for b is the third for Validators 1 and 3, which decide b. Its "
-        "precommit for a is duplicated, so Validator 2 again counts three votes from only two "
-        "validators, and decides a.",
-        start=5, messages="0~*.Precommit*", view="quorum_votes", cells="2/Precommit*"),
+        "Instead of nil (“no value”), the traitor precommits b to Validators 1 and 3, which "
+        "decide b. Its precommit for a is duplicated, so Validator 2 again counts three votes "
+        "from only two validators, and decides a.",
+        start=5, messages="0~[12].Precommit*", view="quorum_votes", cells="2/Precommit*"),
     Caption(6,
         "Count voters, not messages. Any two groups of three validators share an honest one, "
         "which votes for only one value. Value a had just two voters, so it could not have been "
         "decided.",
-        messages="0~2.Prevote*@0 0~[12].Precommit*@5 3~1.Precommit@2"),
+        view="quorum_votes", cells="2/Precommit*",
+        messages="0~2.Prevote*@0 0~2.Precommit*@5 3~1.Precommit@2"),
 )  # fmt: skip

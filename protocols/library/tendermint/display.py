@@ -64,8 +64,14 @@ def _drawn_as(message: Message, sending: Sending) -> Arrow:
     return Message.drawn_as(message, sending)._replace(colour=_colour(message.body()["value"]))
 
 
-for _kind in (Proposal, Prevote, Precommit, Commit):
+for _kind in (Proposal, Prevote, Precommit):
     display_of(_kind).drawn_as(_drawn_as)
+
+
+@display_of(Commit).drawn_as
+def commit_drawn_as(message: Commit, sending: Sending) -> Arrow:
+    label = f"Commit {message.value} (round {message.round})"
+    return _drawn_as(message, sending)._replace(label=label)
 
 
 def _colour(value: str) -> str:
@@ -98,11 +104,35 @@ def labels(protocol: Tendermint, step: Step) -> str | Cell | None:
         return Cell(decided[-1], _colour(decided[-1]), FINAL, f"{how}decides {what}")
     if me.lock not in (None, was.lock):
         return Cell("", _colour(me.lock), FINAL, f"locks on {me.lock}")
+    if me.height == was.height and (words := _bug_in_words(protocol, step)):
+        return Cell(note=words)
     if me.height == was.height and me.round > was.round:
         return Cell(note=f"moves to round {me.round}")
     if step.request:
         return "gets a transaction"
     return "" if step.timer == "status" else None
+
+
+def _bug_in_words(protocol: Tendermint, step: Step) -> str:
+    """What a deliberate bug does in this step, which no arrow would show."""
+    was, me, message = step.before, step.after, step.message
+    if protocol.mutated("unlocks-on-nil") and was.lock and not me.lock:
+        return f"releases the lock on {was.lock}"
+    if protocol.mutated("this-round-only") and isinstance(message, Commit):
+        is_news = was.precommits.get(message.round) != me.precommits.get(message.round)
+        known = was.precommits.get(message.round, {}).get(message.value, ())
+        return "ignores the proof" if is_news and len(known) < protocol.quorum else ""
+    has_prevoted = me.step == PREVOTE and (was.step == PROPOSE or was.round < me.round)
+    if not (has_prevoted and me.lock and me.round in me.proposals):
+        return ""
+    value = me.proposals[me.round][1]
+    if value == me.lock:
+        return ""
+    if protocol.mutated("forgets-valid") and me.proposer(me.round) == me.id:
+        return f"proposes {value}, not {me.lock}"
+    if protocol.mutated("ignores-lock") and me.id in me.prevotes[me.round].get(value, ()):
+        return f"prevotes {value} despite the lock"
+    return ""
 
 
 def _has_proposal(me: Validator, value: str) -> bool:
