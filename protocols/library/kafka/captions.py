@@ -4,9 +4,9 @@ from protocols.kernel import Caption
 
 UNCLEAN_ELECTION = (
     Caption(6,
-        "Three brokers store copies of one log. With acks=all, the leader B1 confirms record a "
-        "only when all in-sync replicas (the ISR), here all three, store it. “1a” is record a "
-        "from epoch 1, the first leader's term.",
+        "Three brokers copy one log. With acks=all, the leader B1 confirms record a only when all "
+        "in-sync replicas (ISR) store it. They show this by fetching the next offset (log "
+        "position). Each leader has its own epoch.",
         start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
     Caption(21,
         "A network partition drops the fetches (grey) with which B2 asks B1 for new records. B1 "
@@ -14,29 +14,30 @@ UNCLEAN_ELECTION = (
         start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr c~*.Metadata"),
     Caption(25,
         "B1 confirms record b, because the whole ISR, now B1 and B3, stores it. B2 lacks b, which "
-        "is safe as long as only in-sync replicas can become leader. Then B3 crashes.",
+        "is safe if only in-sync replicas can become leader. B3 crashes before it learns that b "
+        "is committed (final).",
         start=21,
         messages="*.Produce@21 *.Produced b1~*.Fetched@22 b3~b1.Fetch@23",
-        cells=("b[13]/1", "p/1")),
+        cells=("b1/1", "p/1")),
     Caption(39,
         "B1 crashes too, so no broker with record b is running. “Unclean election” is on: instead "
         "of waiting, the Controller elects B2, although B2 is out of sync.",
         start=28, messages="c~*.Metadata@38", cells=("b2/1", "p/1")),
     Caption(48,
-        "B3 restarts and still has record b. But a follower must match its leader's log, and B2's "
-        "log ends before b, so B3 deletes the confirmed record.",
-        start=44, messages="*.Register b3~b2.Fetch@46 *.Diverged", cells="p/1"),
+        "B3 restarts and still has record b, at offset 1. But a follower must match its leader's "
+        "log. B2 answers that its log ends before offset 1, so B3 deletes the confirmed record.",
+        start=44, messages="b3~b2.Fetch@46 *.Diverged", cells="p/1"),
     Caption(48,
         "An unclean election risks confirmed records to get a leader sooner. With the setting "
         "off, no broker would lead until B1 returns, but record b would survive.",
-        messages="b1~b2.Fetched@22 b1~p.Produced@24 c~b2.Metadata@38 *.Diverged@47"),
+        messages="b1~b3.Fetched@22 b1~p.Produced@24 c~b2.Metadata@38 *.Diverged@47"),
 )  # fmt: skip
 
 ONLY_COPY = (
     Caption(11,
-        "The followers B2 and B3 copy the log of the leader, B1, by fetching from it. Brokers "
-        "that keep up are the in-sync replicas (ISR). A network partition now drops all fetches "
-        "(grey), so neither follower can keep up.",
+        "The brokers B2 and B3 copy the log of B1, the leader of epoch (term) 1, by fetching from "
+        "it. Brokers that keep up are the in-sync replicas (ISR). A partition now drops all "
+        "fetches (grey).",
         start=2, messages="*.Fetch@5-10"),
     Caption(17,
         "B1 asks the Controller to remove B2, then B3, from the ISR. With min.insync.replicas=1, "
@@ -44,24 +45,24 @@ ONLY_COPY = (
         start=13, messages="*.AlterIsr c~b1.Metadata"),
     Caption(20,
         "The Producer sends record a with acks=all: “confirm when the whole ISR stores it”. The "
-        "ISR is only B1, so B1 confirms immediately, although it has the only copy (“1a”: record "
-        "a from the first leader).",
-        messages="*.Produce *.Produced *.Fetched", cells=("b1/0", "p/0")),
+        "ISR is only B1, so B1 confirms immediately. The partition drops both copies (grey), so "
+        "B1 has the only one.",
+        messages="*.Produce *.Produced", cells=("b1/0", "p/0")),
     Caption(22,
         "B1 loses power, and record a was only in its memory. Brokers do not wait for the disk "
         "before they confirm: they rely on the copies of other brokers, and here there are none.",
-        start=19, messages="*.Produced *.Fetched", cells="p/0"),
+        start=19, messages="*.Produced", cells="p/0"),
     Caption(22,
         "acks=all means all in-sync replicas, which may be just one. With min.insync.replicas=2, "
         "B1 would refuse record a instead of confirming a single copy.",
-        messages="c~b1.Metadata@16 *.Produce@18 *.Produced@19 *.Fetched@19"),
+        messages="c~b1.Metadata@16 *.Produce@18 *.Produced@19"),
 )  # fmt: skip
 
 KIP_279 = (
     Caption(10,
         "B1, the leader of epoch 1, appends record b as “1b” at offset (log position) 1. A "
-        "partition keeps 1b from B2, so 1b is not committed: that needs both copies. The "
-        "Controller then elects B2.",
+        "partition keeps 1b from B2, so 1b is not committed: that needs both copies. An operator "
+        "has the Controller elect B2.",
         start=8, view="logs", messages="*.Produce *.Fetched"),
     Caption(13,
         "Each election starts a new epoch. B2 leads epoch 2 and appends record 2c at the same "
@@ -73,9 +74,9 @@ KIP_279 = (
         "match B1's log, so B2 has to delete 2c before it copies anything.",
         messages="c~b?.Metadata p~b1.Produce", cells=("b1/[12]", "b2/1")),
     Caption(22,
-        "The partition heals. B2 asks for the records after 2c. B1 has nothing from epoch 2 and "
-        "answers: “epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only "
-        "from offset 2 on, and keeps 2c.",
+        "The partition heals, and B2 fetches after 2c. B1 has nothing from epoch 2 and answers: "
+        "“epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only from offset "
+        "2 on, and keeps 2c.",
         start=17, messages="b2~b1.Fetch@20 *.Diverged", cells="b2/1"),
     Caption(24,
         "B2 fetches from offset 2, which B1 takes as proof that B2 stores 1b, so B1 commits "
@@ -89,15 +90,15 @@ KIP_279 = (
 
 KIP_966 = (
     Caption(6,
-        "Three brokers store copies of one log. With acks=all, the leader B1 confirms record a "
-        "only when all in-sync replicas (the ISR), here all three, store it. “1a” is record a "
-        "from epoch 1, the first leader's term.",
+        "Three brokers copy one log. With acks=all, the leader B1 confirms record a only when all "
+        "in-sync replicas (ISR) store it. They show this by fetching the next offset (log "
+        "position). Each leader has its own epoch.",
         start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
-    Caption(21,
+    Caption(20,
         "A network partition drops the fetches (grey) with which B2 asks B1 for new records. The "
         "Controller removes B2 from the ISR. The two remaining members are the minimum for "
         "confirming records (min.insync.replicas=2).",
-        start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr c~b1.Metadata"),
+        start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr"),
     Caption(31,
         "B3 loses its link to B1 and leaves the ISR too. B1 alone can confirm nothing, so B3 "
         "still has every confirmed record. The bug: the Controller does not keep B3 as a possible "
@@ -113,8 +114,8 @@ KIP_966 = (
         "matches, and delete record a. One power loss has destroyed all three copies.",
         start=37, messages="*.Fetch@37 *.Diverged", cells="p/0"),
     Caption(39,
-        "With the fix KIP-966, B3 stays a possible leader, because nothing can be confirmed "
-        "after it leaves the ISR. The Controller would distrust B1 after the unclean shutdown "
-        "and elect B3, with record a.",
-        messages="b1~p.Produced@5 b1~c.AlterIsr@29 c~b1.Metadata@36 b1~b3.Diverged@38"),
+        "With the fix KIP-966, B3 stays a possible leader, because nothing can be confirmed after "
+        "it leaves the ISR. The Controller would distrust B1 after the unclean shutdown and elect "
+        "B3, with record a.",
+        messages="b1~p.Produced@5 c~b1.Metadata@30-36 *.Diverged@38"),
 )  # fmt: skip

@@ -43,6 +43,7 @@ from .messages import (
     Fetch,
     Fetched,
     Metadata,
+    Produce,
     Produced,
     Register,
 )
@@ -78,7 +79,7 @@ def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
     cause, epoch = sending.cause, f"epoch {message.leader_epoch}"
     is_idle = cause is None or (isinstance(cause, Fetched) and not cause.records)
     if is_idle and not sending.is_lie:
-        return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
+        return Arrow(f"Fetch at offset {message.offset}", epoch, quiet=True)
     # Where the label of a lie does not fit beside its tag, the page keeps what follows the colon.
     kind = "Fetch:" if sending.is_lie else "Fetch at"
     return Arrow(f"{kind} offset {message.offset}", epoch, reply=True)
@@ -100,7 +101,7 @@ def fetched_drawn_as(message: Fetched, sending: Sending) -> Arrow:
         isinstance(fetch, Fetch) and fetch.offset == fetch.high_watermark == message.high_watermark
     )
     if is_repeated and not sending.is_lie:
-        return Arrow("heartbeat or repeated fetch", epoch, quiet=True)
+        return Arrow("repeated Fetch reply", epoch, quiet=True)
     if message.records:
         return Arrow(f"Fetch reply: {records_in_words(message.records)}", epoch)
     return Arrow(f"high watermark {message.high_watermark}", epoch, reply=True)
@@ -159,11 +160,14 @@ def metadata_drawn_as(message: Metadata, sending: Sending) -> Arrow:
 
 @message_phase
 def phases(protocol: Kafka, message: Message, sending: Sending) -> Phase | None:
-    """A repeated fetch has none, because an isolated follower stays in its old epoch."""
-    if isinstance(message, Fetch | Fetched | Diverged | Produced | Metadata):
-        arrow = message.drawn_as(sending)
-        if arrow.colour and not arrow.quiet:
-            return Phase(arrow.colour.capitalize(), colour=arrow.colour)
+    """Only the controller's announcement names an epoch, which would else seem to begin anew."""
+    if isinstance(message, AlterIsr) or isinstance(sending.cause, AlterIsr):
+        return Phase("ISR change")
+    arrow = message.drawn_as(sending)
+    if isinstance(message, Metadata) and arrow.colour:
+        return Phase(arrow.colour.capitalize(), colour=arrow.colour)
+    if isinstance(message, Produce | Fetch | Fetched | Diverged | Produced) and not arrow.quiet:
+        return Phase("Replication")
     return None
 
 
@@ -180,6 +184,10 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
     if isinstance(step.message, Fetched) and (new := me.log[len(was.log) :]):
         what = records_in_words([record[-1] for record in new])
         return Cell("", f"epoch {epoch_of(new[-1])}", FINAL, f"appends {what}")
+    if isinstance(me, Broker) and isinstance(step.message, Produce) and me.log != was.log:
+        return Cell("", f"epoch {epoch_of(me.log[-1])}", FINAL, f"appends {me.log[-1]}")
+    if isinstance(step.message, Diverged):
+        return "deletes nothing"
     timer, _, broker = step.timer.partition("_")
     if broker:
         name = me.name_of(broker)
@@ -275,12 +283,12 @@ def _record_cell(record: str, is_final: bool) -> Cell:
     return Cell(record, epoch_of(record), FINAL if is_final else HELD)
 
 
-def _membership(controller: Controller, broker: str) -> str:
-    if broker == controller.leader:
-        return LEADER
-    if broker in controller.isr:
+def _membership(controller: Controller, broker: Broker) -> str:
+    if broker.id == controller.leader:
+        return LEADER if broker.role == LEADER else "elected"
+    if broker.id in controller.isr:
         return "in ISR"
-    return "in ELR" if broker in controller.elr else "not in ISR"
+    return "in ELR" if broker.id in controller.elr else "not in ISR"
 
 
 def most_repeated(records: Sequence[str]) -> tuple[str, int]:
@@ -319,7 +327,7 @@ def logs(protocol: Kafka, view: Scene) -> Grid:
     """The logs above what the producer was told."""
     controller, producer = view.get(CONTROLLER, Controller), view.get(PRODUCER, Producer)
     confirmed = {at: _record_cell(record, True) for at, record in producer.confirmed}
-    notes = {one: _membership(controller, one) for one in protocol.brokers if one not in view.down}
+    notes = {one.id: _membership(controller, one) for one in view.up(Broker)}
     logs = view.by_node(Broker, _log_cells)
     if not confirmed and not any(logs.values()):
         confirmed = {0: Cell(state=MISSING)}  # offsets count from 0

@@ -69,7 +69,7 @@ class AlterIsr(Message):
     isr: tuple[str, ...]
 
 
-class Heartbeat(Message, label="heartbeat or repeated fetch", says="I am running", quiet=True):
+class Heartbeat(Message, label="heartbeat", says="I am running", quiet=True):
     """A broker tells the controller that it is running, and which metadata it has."""
 
     broker_epoch: int
