@@ -13,9 +13,9 @@ _CUT_OFF_MASTER = Caption(14,
     "replica, so it confirms write b although both copies are dropped.",
     start=10, cells="r1/2")  # fmt: skip
 _SECOND_MASTER = Caption(25,
-    "Sentinels 2 and 3 cannot reach Redis 1. They are a majority, so they elect Sentinel 2 to "
-    "promote a replica: Redis 2, which lacks b. Redis 1 hears nothing, so there are two masters: "
-    "a split brain.",
+    "Sentinels 2 and 3, a majority, cannot reach Redis 1. In an election, numbered epoch 1, they "
+    "choose Sentinel 2 to promote Redis 2, which lacks b. Redis 1 hears nothing, so there are two "
+    "masters: a split brain.",
     start=20, messages="s2~s3.AskVote s3~s2.Vote *.Promote", cells="r1/2")  # fmt: skip
 
 LOST_WRITE = (
@@ -25,15 +25,15 @@ LOST_WRITE = (
         "copy.",
         start=3, cells="r1/1"),
     Caption(14,
-        "Three Sentinels watch the master with Pings. When their Pings go unanswered, they ask "
-        "each other. Two Sentinels that agree (the quorum) are enough for Redis 1 to count as "
-        "down.",
-        start=10, messages="s2~r1.Ping@10 s2~*.IsDown *~s2.DownReply"),
+        "Three Sentinels watch the master with Pings. When the Pings go unanswered, they suspect "
+        "Redis 1 and ask each other. Sentinel 3 agrees with Sentinel 2, and two suspicions (the "
+        "quorum) are enough to count Redis 1 as down.",
+        start=10, messages="s2~r1.Ping@10 s2~s3.IsDown s3~s2.DownReply"),
     Caption(17,
-        "Only one Sentinel may choose the new master, so the Sentinels hold an election, numbered "
-        "by an epoch. Sentinel 2 wins a majority. The vote only picks the Sentinel that acts, and "
-        "protects no data.",
-        messages="*.AskVote *.Vote"),
+        "Only one Sentinel may choose the new master, so they hold an election, numbered by an "
+        "epoch. Sentinel 2's own vote and Sentinel 3's are already a majority. The vote only "
+        "picks who acts, and protects no data.",
+        messages="*.AskVote s3~s2.Vote"),
     Caption(21,
         "Sentinel 2 looks for the replica with the most writes, but neither has write a. It "
         "promotes Redis 2 to master anyway: a failover. Write a is left only on the crashed Redis "
@@ -54,9 +54,9 @@ SPLIT_BRAIN = (
         "Client 2. The data diverges, and neither client can tell that there is a second master.",
         start=30, messages="*.Write *.Ok", cells=("r1/[23]", "r2/2")),
     Caption(77,
-        "The partition heals, and the Sentinels make the old master a replica of Redis 2. A "
-        "replica never merges: Redis 1 replaces its data with a full copy from Redis 2, and so "
-        "loses b and c.",
+        "The partition heals. The Sentinels see two masters, wait briefly, and make Redis 1 a "
+        "replica of Redis 2. A replica never merges: Redis 1 replaces its data with a full copy, "
+        "which deletes b and c.",
         start=60, messages="s2~r1.Follow *.FullCopy", cells="lost/*"),
     Caption(77,
         "A majority chooses the new master, but nothing stops the old one from confirming writes. "
@@ -77,9 +77,9 @@ MIN_REPLICAS = (
         "are too old.",
         start=10, cells="r1/2"),
     Caption(28,
-        "Sentinels watch the master and replace it if it fails. Sentinels 2 and 3, a majority, "
-        "cannot reach Redis 1, so they promote Redis 2, which lacks b. Redis 2 accepts writes "
-        "once Redis 3 reports to it.",
+        "Sentinels replace a failed master. Sentinels 2 and 3, a majority, cannot reach Redis 1. "
+        "After an election (epoch 1), Sentinel 2 promotes Redis 2, which lacks b. Redis 2 accepts "
+        "writes once Redis 3 reports to it.",
         start=20,
         messages="s2~s3.AskVote s3~s2.Vote *.Promote *.Follow r3~r2.Offset@27",
         cells="r1/2"),
@@ -88,8 +88,9 @@ MIN_REPLICAS = (
         "that c is not stored. Only the new master, Redis 2, still confirms writes, such as d.",
         start=30, messages="*.Write *.Ok *.Refused", cells="r2/2"),
     Caption(77,
-        "The partition heals, and the Sentinels make Redis 1 a replica of Redis 2. Redis 1 "
-        "replaces its data with a full copy from Redis 2, and so loses the confirmed write b.",
+        "The partition heals. The Sentinels see two masters, wait briefly, and make Redis 1 a "
+        "replica of Redis 2. Redis 1 replaces its data with a full copy, which deletes the "
+        "confirmed write b.",
         start=60, messages="s2~r1.Follow *.FullCopy", cells="lost/*"),
     Caption(77,
         "min-replicas-to-write checks that a replica has reported recently, not that it has the "
@@ -103,13 +104,12 @@ TWO_HISTORIES = (
     _SECOND_MASTER,
     Caption(49,
         "Redis 1 confirms write c, and Redis 2 confirms write d. Each master now has confirmed "
-        "writes that the other lacks, so neither can simply copy the other's data without losing "
-        "some.",
+        "writes that the other lacks, so neither can simply copy the other. GitHub's MySQL "
+        "clusters were in such a state in 2018.",
         start=30, messages="*.Write *.Ok", cells=("r1/[23]", "r2/2")),
     Caption(49,
-        "A correct election does not stop the old master, so promoting across a partition can "
-        "fork the data. Forbidding that promotion keeps one history, but Client 2 then cannot "
-        "write during the partition.",
+        "An election does not stop the old master. Forbidding promotion across a partition keeps "
+        "the data from diverging, but Client 2 then cannot write.",
         messages="r1~c1.Ok@13-31 *.Promote@24 r2~c2.Ok@48"),
 )  # fmt: skip
 
@@ -119,21 +119,22 @@ IGNORES_OFFSET = (
         "The copy for Redis 2 is dropped, so Redis 3 is the only running server with write a.",
         start=3, cells="r3/1"),
     Caption(17,
-        "The Sentinels, which watch the master, agree that Redis 1 is down. They elect Sentinel "
-        "2, which must now choose one replica as the new master.",
-        start=12, messages="s2~*.IsDown *~s2.DownReply *.AskVote *.Vote"),
+        "The Sentinels, which watch the master, have agreed that Redis 1 is down. They hold an "
+        "election, numbered epoch 1. With its own vote and Sentinel 3's, Sentinel 2 has a "
+        "majority and may choose the new master.",
+        start=15, messages="*.AskVote s3~s2.Vote"),
     Caption(20,
         "Sentinel 2 asks each replica for its offset, the number of writes it has: Redis 2 has "
         "none, Redis 3 has one. The bug: Sentinel 2 ignores the offsets and promotes Redis 2.",
         start=17, messages="*.Info *.InfoReply *.Promote", cells="r3/1"),
     Caption(24,
-        "Redis 3 is told to follow Redis 2. A replica replaces its data with its master's, so "
-        "Redis 3 deletes write a. No running server has the confirmed write any more.",
+        "The other Sentinels adopt Redis 2 as master, and Redis 3 is told to follow it. A replica "
+        "replaces its data with its master's, so Redis 3 deletes write a. No running server has "
+        "the confirmed write any more.",
         view="writes", messages="*.Follow *.FullCopy"),
     Caption(24,
-        "Replicas copy the new master, so the choice decides which writes survive. Unless "
-        "configured to prefer one replica, a Sentinel must promote the one with the highest "
-        "offset: Redis 3 would have kept write a.",
+        "Replicas copy the new master, so the choice decides which writes survive. By default, "
+        "the replica with the highest offset is promoted: Redis 3 would have kept write a.",
         messages="r1~*.Copy@4 *.InfoReply@18 *.Promote@19 *.FullCopy@23"),
 )  # fmt: skip
 
@@ -153,12 +154,15 @@ IGNORES_EPOCH = (
         "drops the Hello for Sentinel 1, which therefore still believes in Redis 1 and epoch 0.",
         start=20, view="support", messages="s2~s?.Hello@21", cells="s1/"),
     Caption(31,
-        "The partition heals, and Hellos cross. Sentinel 1 learns of Redis 2, but its own Hello "
-        "still names Redis 1 and epoch 0. The bug: Sentinel 2 believes that Hello without "
-        "comparing epochs, and returns to Redis 1.",
-        start=22, view="support", messages="s1~s2.Hello@30 s3~s1.Hello@30", cells="s[12]/"),
+        "The partition heals, and Hellos cross. Sentinel 1's still names Redis 1 and epoch 0. The "
+        "bug: Sentinels 2 and 3 adopt Redis 1 without comparing epochs. Another Hello switches "
+        "Sentinel 3 back, but not Sentinel 2.",
+        start=22,
+        view="support",
+        messages="s1~s[23].Hello@30 s3~s1.Hello@30 s2~s3.Hello@30",
+        cells="s2/"),
     Caption(31,
         "The latest Hello to arrive need not be the newest. A Sentinel must adopt only a higher "
         "epoch: Sentinel 2 would ignore the old Hello, and all Sentinels would settle on Redis 2.",
-        messages="*.Promote@19 s2~s1.Hello@21 s1~s2.Hello@30"),
+        view="support", messages="*.Promote@19 s1~s[23].Hello@30 s2~s3.Hello@30"),
 )  # fmt: skip

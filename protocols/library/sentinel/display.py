@@ -60,7 +60,6 @@ from .messages import (
     MasterIs,
     Offset,
     Ok,
-    Ping,
     Pong,
     Promote,
     Promoted,
@@ -115,7 +114,7 @@ def copy_in_words(message: Copy, name_of: Callable[[str], str]) -> str:
 def copy_drawn_as(message: Copy, sending: Sending) -> Arrow:
     """A replica's report often crosses the Copy of one write, which then travels twice."""
     if isinstance(sending.cause, Offset) and len(message.writes) == 1:
-        return _routine_drawn_as(message, sending)
+        return Arrow("repeated Copy", quiet=True)
     colour = master_label(master_of(message.writes[-1]))
     return Arrow(f"Copy of {writes_in_words(message.writes)}", colour)
 
@@ -142,19 +141,15 @@ def hello_in_words(message: Hello, name_of: Callable[[str], str]) -> str:
 
 @display_of(Hello).drawn_as
 def hello_drawn_as(message: Hello, sending: Sending) -> Arrow:
-    label = f"{sending.name_of(message.master)} is master, epoch {message.epoch}"
+    label = f"Hello: {sending.name_of(message.master)}, epoch {message.epoch}"
     if isinstance(sending.cause, Promoted):
         return Arrow(label, master_label(message.master))
-    return _routine_drawn_as(message, sending)
+    return Arrow(label, quiet=True)
 
 
-def _routine_drawn_as(message: Message, sending: Sending) -> Arrow:
-    """The legend has one entry for all quiet messages."""
-    return Arrow("Ping, Hello or report", quiet=True)
-
-
-for _kind in (Ping, Pong, Offset):
-    display_of(_kind).drawn_as(_routine_drawn_as)
+@display_of(Offset).drawn_as
+def offset_drawn_as(message: Offset, sending: Sending) -> Arrow:
+    return Arrow("report", quiet=True)
 
 
 @display_of(IsDown).in_words
@@ -242,7 +237,7 @@ def labels(protocol: RedisSentinel, step: Step) -> str | Cell | None:
 
 
 def _message_label(step: Step) -> str | Cell | None:
-    """Why a write is refused, a repeated or copied write, and why an old master stays."""
+    """What becomes of a write, which master a Hello brings, and why an old master stays."""
     was, me, message = step.before, step.after, step.message
     if isinstance(message, Write) and me.accepted == was.accepted:
         lack = "too few replicas" if me.replicas else "no replica"
@@ -252,6 +247,11 @@ def _message_label(step: Step) -> str | Cell | None:
     if isinstance(message, Copy) and len(me.data) > len(was.data):
         colour = master_label(master_of(message.writes[-1]))
         return Cell("", colour, FINAL, f"appends {writes_in_words(message.writes)}")
+    if isinstance(message, FullCopy) and (gone := [w for w in was.data if w not in me.data]):
+        colour = master_label(master_of(gone[-1]))
+        return Cell("", colour, FINAL, f"deletes {writes_in_words(gone)}")
+    if isinstance(message, Hello) and me.master != was.master:
+        return Cell("", master_label(me.master), FINAL, f"adopts {me.name_of(me.master)}")
     is_from_master = isinstance(message, Pong) and message.master == step.sender
     if is_from_master and step.sender in me.disagreeing - was.disagreeing:
         return "sees two masters and waits"
@@ -275,7 +275,7 @@ def server_shown_as(me: Server) -> Status:
     master = master_label(me.master)
     if not me.is_master:
         return Status(f"replica of {me.name_of(me.master)}", colour=master)
-    replicas = quantity_or_no(len(me.replicas), "replica")
+    replicas = quantity(len(me.replicas), "replica")
     if len(me.replicas) < me.protocol.min_replicas:
         return Status("read-only", replicas, Lasting.WAITING, "refuses writes", master)
     return Status("master", replicas, Lasting.HOLDING, "accepts writes", master)
@@ -399,7 +399,8 @@ def writes(protocol: RedisSentinel, view: Scene) -> Grid:
         result="lost",
         titles={"lost": "Lost"},
         caption=loss_in_words(view),
-        moments=marks,
+        # With persistence, only a full copy loses a write, and that step has its own label.
+        moments={} if protocol.persistence else marks,
     )
 
 
