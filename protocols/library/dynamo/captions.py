@@ -9,13 +9,14 @@ STALE_READ = (
         view="copies", cells="[abc]/x.a.1"),
     Caption(8,
         "Servers A and B crash. Client 1 adds eggs through Server C, which creates version [A:1 "
-        "C:1]. Only one home replica is running, but the put needs three copies.",
+        "C:1]: one put through A, one through C. Only one home replica is running, but the put "
+        "needs three copies.",
         view="copies", cells="c/x.c.1"),
     Caption(13,
-        "Server C times out and uses the substitutes D and E, which keep the copies to hand them "
-        "to A and B later. Substitutes count towards W (a sloppy quorum), so the put is "
+        "Server C times out and uses the substitutes D and E. They keep “hinted copies”, to hand "
+        "them to A and B later. Substitutes count towards W (a sloppy quorum), so the put is "
         "confirmed.",
-        start=10, view="copies", cells="[cde]/x.c.1"),
+        start=10, view="copies"),
     Caption(19,
         "Servers A and B restart without the eggs. A get (read) needs R = 2 answers, and theirs "
         "come first, so Client 1 reads only milk. C's answer, with the eggs, repairs A's copy one "
@@ -29,8 +30,9 @@ STALE_READ = (
 
 ITEM_RETURNS = (
     Caption(9,
-        "Servers A, B and C store a shopping cart. Client 1 puts milk in it, and Client 2 reads "
-        "it. Both clients now hold version [A:1], which means one write through Server A.",
+        "Servers A, B and C store shopping cart x. A put (write) or get (read) needs two servers. "
+        "Client 1 adds milk, and Client 2 reads the cart. Both now hold version [A:1]: one write "
+        "through Server A.",
         view="copies", messages="*.Put *.Store *.Confirm *.Get *.Result", cells="[abc]/x.a.1"),
     Caption(14,
         "During a partition, Client 1 removes the milk, giving version [A:2]. Client 2 adds eggs "
@@ -38,22 +40,24 @@ ITEM_RETURNS = (
         "lacks: they are concurrent.",
         view="copies", messages="*.Put a~b.Store c~b.Store", cells=("a/x.a.2", "c/x.c.1")),
     Caption(18,
-        "Server C cannot reach A or B, so it stores its version on the substitutes D and E. Both "
-        "clients are told “ok”: Dynamo accepts conflicting writes rather than refuse one.",
-        start=14,
-        view="copies",
-        messages="*.Confirm c~[de].Store [de]~c.Stored",
-        cells="[de]/x.c.1"),
+        "Neither side hears from the other, so Server C leaves “hinted copies” for A and B on the "
+        "substitutes D and E. Two copies are enough, so both clients are told “ok”: Dynamo "
+        "accepts conflicting writes.",
+        start=14, view="copies", messages="*.Confirm c~[de].Store d~c.Stored"),
     Caption(27,
         "The partition heals, and D and E hand their copies to A and B. Neither version may "
         "replace the other, so A and B keep both as siblings: an empty cart, and milk with eggs.",
         start=22, view="copies", messages="*.Handoff", cells="[ab]/x.*"),
     Caption(33,
-        "Client 1 reads the cart, gets both siblings and must merge them. The empty cart does not "
-        "say whether milk was removed or never added, so Client 1 keeps every item of both.",
-        start=29, view="copies", messages="*.Get *.Found *.Result", cells="a/x.*"),
+        "Client 1 reads the cart, and Server A sends both siblings, also to C. The empty cart "
+        "does not say whether milk was removed or never added, so Client 1 merges by keeping "
+        "every item of both.",
+        start=29,
+        view="copies",
+        messages="*.Get a~c.Read c~a.Found *.Result *.Repair",
+        cells="a/x.*"),
     Caption(33,
         "Dynamo accepts writes on both sides of a partition, and merging keeps every added item. "
         "The price: a cart does not record removals, so a concurrent version can undo them.",
-        messages="*.Put@11 d~a.Handoff@26 a~c1.Result@32"),
+        messages="*.Put@11 *.Handoff@26 a~c1.Result@32"),
 )  # fmt: skip

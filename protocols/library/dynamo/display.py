@@ -376,7 +376,7 @@ def copies(protocol: Dynamo, view: Scene) -> Grid:
                 elif one.id in protocol.homes(key) and version in current:
                     rows[one.id][column] = Cell(state=MISSING)
     homes = "; ".join(f"{letters(protocol.homes(key))} for {key}" for key in keys)
-    caption = f"Home replicas: {homes}." if keys[1:] else _preference_list(protocol, keys[0])
+    caption = f"Home replicas: {homes}." if keys[1:] else _homes_in_words(protocol, keys[0])
     return Grid(rows, columns, caption=caption)
 
 
@@ -391,10 +391,10 @@ def _copy(server: Server, key: str, version: Version) -> Cell:
     return Cell(cart_text(version.cart), _colour(version.cart), state, note)
 
 
-def _preference_list(protocol: Dynamo, key: str) -> str:
+def _homes_in_words(protocol: Dynamo, key: str) -> str:
     substitutes = protocol.preference_list(key)[protocol.n :]
-    rest = f", then substitutes {letters(substitutes)}" if substitutes else ""
-    return f"Preference list of {key}: {letters(protocol.homes(key))}{rest}."
+    rest = f" Substitutes: {letters(substitutes)}." if substitutes else ""
+    return f"Home replicas of {key}: {letters(protocol.homes(key))}.{rest}"
 
 
 @state_view("Where is each key on the ring?", final="home replica", held="substitute")
