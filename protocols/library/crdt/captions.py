@@ -5,8 +5,8 @@ from protocols.kernel import Caption
 FORGETS_TOMBSTONES = (
     Caption(3,
         "Three replicas of a shopping list hold milk, under the unique tag a1. While a partition "
-        "isolates C, Replica A removes milk. A keeps the tag, marked as removed: this record is a "
-        "tombstone.",
+        "isolates C, Replica A removes milk. A's list now shows nothing, but A keeps the tag, "
+        "marked as removed: a tombstone.",
         cells="a/milk*"),
     Caption(7,
         "Replica A sends its state, but only B receives it. In B's merge, the tombstone wins over "

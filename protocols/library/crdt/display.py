@@ -60,6 +60,8 @@ def _sum_label(entries: Entries) -> str:
 @step_label
 def labels(protocol: Crdt, step: Step) -> Cell | str | None:
     was, me = step.before, step.after
+    if deleted := len(was.entries.keys() - me.entries.keys()):
+        return Cell(state=FINAL, note=f"deletes its tombstone{'s' * (deleted > 1)}")
     if step.timer:
         return ""
     if step.request == "gossip":
