@@ -11,9 +11,9 @@ _FIRST_COMMIT = Caption(4,
 EMPTY_DISK = (
     _FIRST_COMMIT,
     Caption(7,
-        "Z1 crashes, and Z2 restarts with an empty disk. Z2 no longer knows that it confirmed "
-        "1.1a, yet it may vote for a leader like any other server. The only copy of 1.1a is on "
-        "the crashed Z1.",
+        "Z1 crashes, and Z2 restarts with an empty disk. Z2 has forgotten 1.1a, yet it looks for a "
+        "leader and votes like any other server, first for itself. The only copy of 1.1a is on the "
+        "crashed Z1.",
         start=5, view="histories", cells="z1/1"),
     Caption(12,
         "Z2 and Z3 elect a new leader. Voters prefer the higher current epoch, then the newer "
@@ -21,36 +21,39 @@ EMPTY_DISK = (
         "Z3.",
         start=10, messages="z[23]~z[23].Vote", view="candidates", cells="z[23]/current"),
     Caption(22,
-        "Z3 picks epoch 2 and synchronises Z2: it makes Z2's history equal to its own, which is "
-        "empty. Z2 confirms with ACK-LD, so a majority now agrees on a history without 1.1a.",
+        "Z3 picks epoch 2 and sends NEWLEADER to make Z2's history equal to its own. Both are "
+        "empty, so nothing changes. Z2 confirms with ACK-LD, and a majority now agrees on a "
+        "history without 1.1a.",
         start=14, messages="*.NewEpoch *.NewLeader *.AckLeader", view="histories", cells="z1/1"),
     Caption(22,
         "Zab tolerates crashes, but not lost disks. The majority that commits a write and the "
         "majority that elects a leader share a server, here Z2. That server must still have the "
-        "write."),
+        "write.",
+        messages="z1~z2.Propose@1 z2~z1.Ack@2 z2~z3.Vote@11 *.NewLeader@16 *.AckLeader@21"),
 )  # fmt: skip
 
 ZOOKEEPER_4643 = (
     _FIRST_COMMIT,
     Caption(22,
-        "Z2 crashes, and the partition heals. Z1 is elected again, for epoch 2, and sends Z3 the "
-        "missing 1.1a. Z3 must store this history and its new current epoch on disk. The bug: Z3 "
-        "writes the epoch first.",
+        "Z2 crashes, so Z1 steps down. The partition heals, and Z1 is elected again, for epoch 2. "
+        "Its NEWLEADER message brings Z3 the missing 1.1a. Z3 must now write two things to disk: "
+        "this history and the new epoch.",
         start=5, messages="z3~z1.Vote@16 *.NewLeader", view="candidates", cells="z3/*"),
     Caption(26,
-        "Z3 crashes after writing the epoch, but before writing 1.1a. Its current epoch 2 now "
-        "claims that it has the history of that epoch's leader, but its history is empty. Z1 "
+        "The bug: Z3 writes the epoch first. It crashes before writing 1.1a. Its current epoch 2 "
+        "now claims that it has the history of that epoch's leader, but its history is empty. Z1 "
         "crashes too.",
         start=21, messages="*.NewLeader", view="candidates", cells="z3/*"),
     Caption(29,
-        "Z2 and Z3 restart and elect a leader. Voters compare current epochs first, and the last "
-        "zxid only in a tie. Z3's epoch 2 beats Z2's epoch 1, although Z2 has 1.1a and Z3 does "
-        "not.",
+        "Z2 and Z3 restart, and each votes for itself. Votes compare current epochs first, and the "
+        "last zxid only in a tie. Epoch 2 beats epoch 1, so Z2 switches to Z3, although Z3 lacks "
+        "1.1a.",
         start=27, messages="z[23]~z[23].Vote", view="candidates", cells="z[23]/current"),
     Caption(39,
         "A new leader makes every follower's history equal to its own. Z3 therefore tells Z2 to "
-        "truncate its history, and Z2 deletes the committed write 1.1a.",
-        start=31, messages="*.AckEpoch *.NewLeader *.AckLeader", view="histories", cells="z1/1"),
+        "truncate its history. Z2 deletes the committed write 1.1a and confirms with ACK-LD. Only "
+        "the crashed Z1 still has the write.",
+        start=33, messages="*.NewLeader *.AckLeader", view="histories", cells="z1/1"),
     Caption(39,
         "A follower must store the history first, and only then the epoch that claims this "
         "history. Z3 would then have had 1.1a after its crash, so either election winner would "
@@ -62,13 +65,13 @@ ZOOKEEPER_4643 = (
 ZOOKEEPER_4646 = (
     Caption(2,
         "Three servers keep a history of writes. Only Z1 has the uncommitted write 1.1a (epoch 1, "
-        "write 1, value a); an epoch is a term of leadership. Z2 is down, and Z1 wins the "
-        "election with the newest history.",
+        "write 1, value a); an epoch is a term of leadership. Z2 is down. Z3 switches its vote to "
+        "Z1, whose history is newer.",
         messages="z[13]~z[13].Vote", view="histories", cells="z1/1"),
     Caption(7,
         "Z1 starts epoch 2. Before committing anything, it needs its history on a majority of the "
-        "disks, so it sends 1.1a to Z3. The bug: Z3 confirms with ACK-LD before it has written "
-        "1.1a to disk.",
+        "disks, so it sends 1.1a to Z3 in NEWLEADER. The bug: Z3 confirms with ACK-LD before it "
+        "has written 1.1a to disk.",
         start=4, messages="*.NewEpoch *.NewLeader *.AckLeader@7", view="histories", cells="z3/1"),
     Caption(11,
         "Z3 crashes and loses the unwritten 1.1a. Z1 trusts the confirmation, commits 1.1a, and "
@@ -76,7 +79,8 @@ ZOOKEEPER_4646 = (
         start=7, messages="*.AckLeader *.Read *.Value", view="histories", cells="z1/1"),
     Caption(15,
         "Z1 crashes, and Z2 and Z3 restart. They are a majority, so they can elect a leader "
-        "without Z1. Both histories are empty, and Z3 wins by its higher server id.",
+        "without Z1. Each first votes for itself. Both histories are empty, so the higher server "
+        "id wins, and Z2 switches to Z3.",
         start=12, messages="z[23]~z[23].Vote", view="histories"),
     Caption(21,
         "Z3 starts epoch 3 from its own empty history, and Z2 confirms that history. Neither "
@@ -91,22 +95,23 @@ ZOOKEEPER_4646 = (
 
 MISSED_PROPOSAL = (
     Caption(4,
-        "Three servers keep the same history of writes, and Z1 is their leader. Z3 crashes and "
-        "restarts. It finds the leader, but must synchronise its history with Z1's before it "
-        "counts as a follower again.",
+        "Three servers keep the same history of writes. Z1 leads epoch 1, a term of leadership. Z3 "
+        "restarts and votes for itself, but Z1 answers that it already leads. Z3 must now "
+        "synchronise its history with Z1's.",
         start=1),
     Caption(8,
-        "Z1 sends NEWLEADER, which lists the writes that Z3 lacks: none so far. Every later write "
-        "must reach Z3 as a proposal. Z3 may answer only after it has updated its disk, which "
-        "takes four ticks.",
-        start=5, messages="*.NewEpoch *.AckEpoch *.NewLeader"),
+        "Z1 announces its epoch, then sends NEWLEADER, which lists the writes that Z3 lacks: none "
+        "so far. Every later write must reach Z3 as a proposal. Z3 may answer only after updating "
+        "its disk, which takes four ticks.",
+        start=5, messages="*.NewEpoch *.NewLeader"),
     Caption(11,
         "Meanwhile, Z1 proposes write 1.1a: value a with the id (zxid) 1.1. The bug: Z1 leaves "
         "out Z3, because Z3 has not answered yet. Z1 and Z2 are a majority, so Z1 commits 1.1a.",
         start=9, messages="*.Propose *.Ack", view="histories", cells="z[12]/1"),
     Caption(14,
-        "Z3 answers with ACK-LD, and Z1 tells it to commit up to zxid 1.1. But Z3 never received "
-        "that write: 1.1a came too late for NEWLEADER, and too early to be proposed to Z3.",
+        "Z3 answers (ACK-LD), and Z1 tells it to commit up to 1.1 (COMMIT-LD). But 1.1a came too "
+        "late for NEWLEADER, and was never proposed to Z3. Z3 cannot commit an unknown write, so "
+        "it looks for a leader again.",
         start=12, messages="*.AckLeader *.CommitLeader", view="histories", cells="z[12]/1"),
     Caption(14,
         "A leader must send a follower every proposal from the moment it sends NEWLEADER, without "

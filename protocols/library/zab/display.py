@@ -168,6 +168,8 @@ def labels(protocol: Zab, step: Step) -> str | Cell | None:
         return Cell(deleted[0], epoch, GONE, f"deletes {_short(deleted)}")
     if isinstance(me, Server) and me.is_established() and not was.is_established() and step.message:
         return Cell("", f"epoch {me.current_epoch}", FINAL, f"leads epoch {me.current_epoch}")
+    if step.message and isinstance(me, Server) and me.unknown_commit != was.unknown_commit:
+        return f"cannot commit zxid {me.unknown_commit}"
     if step.timer == "ping" and me.role != was.role:
         return "lacks a majority and steps down"
     if step.timer in (HISTORY, EPOCH):

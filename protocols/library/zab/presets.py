@@ -115,7 +115,7 @@ PRESETS = (
         captions=captions.EMPTY_DISK,
     ),
     Preset(
-        "zookeeper-4643", "ZOOKEEPER-4643: a crash between two writes",
+        "zookeeper-4643", "ZOOKEEPER-4643: a crash between two disk writes",
         f"mutation=epoch-before-history&{ZOOKEEPER_4643}",
         "Z1 and Z2 commit 1.1a. Later, Z3 stores epoch 2 and crashes before it has written "
         "1.1a. With the higher epoch, Z3 wins the next election and makes Z2 delete 1.1a.",
