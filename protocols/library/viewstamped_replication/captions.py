@@ -3,21 +3,21 @@
 from protocols.kernel import Caption
 
 _FIRST_COMMIT = Caption(3,
-    "Three replicas keep a log of operations, and take turns as the primary in numbered "
-    "views. R0, the primary of view 0, commits operation a once a majority has it: R0 and R1. "
-    "R2 misses the operation.",
+    "Three replicas keep a log of operations, and take turns as the primary in numbered views. R0, "
+    "the primary of view 0, commits and executes operation a once a majority has it: R0 and R1. R2 "
+    "misses the operation.",
     view="logs", cells=("r[01]/1", "Executed/1"))  # fmt: skip
 
 FORGOTTEN_VIEW_CHANGE = (
     Caption(5,
-        "Three replicas keep a log of operations, and take turns as the primary in numbered "
-        "views. R1 requests view 1 and crashes. Replicas save nothing to disk here, so R1 forgets "
-        "its request and recovers into R0's view 0.",
-        start=1, messages="*.StartViewChange@1 r1~r0.Recovery *.RecoveryResponse"),
+        "Three replicas keep a log of operations, and take turns as the primary in numbered views. "
+        "R1 requests view 1 (StartViewChange) and crashes. Replicas save nothing to disk here, so "
+        "R1 forgets its request and recovers into view 0.",
+        start=1, messages="r1~r2.StartViewChange@1 r1~r0.Recovery *.RecoveryResponse"),
     Caption(23,
-        "R1's delayed request reaches R2. R2 sends its empty log to R1, the next primary, in "
-        "DoViewChange: a promise to take no further part in view 0. That message is delayed too, "
-        "and R2 crashes.",
+        "R1's delayed request reaches R2, which joins. R2 sends its empty log to R1, the next "
+        "primary, in DoViewChange: a promise to take no further part in view 0. R2's messages are "
+        "delayed or dropped, and R2 crashes.",
         start=21, messages="r1~r2.StartViewChange@1 r2~r1.DoViewChange@22 r2~r0.StartViewChange"),
     Caption(26,
         "R2 restarts and asks the others for the current view. Both answer “view 0”, so R2 "
@@ -25,12 +25,14 @@ FORGOTTEN_VIEW_CHANGE = (
         "its way.",
         start=24, messages="*.Recovery *.RecoveryResponse"),
     Caption(31,
-        "R2 breaks its forgotten promise and confirms operation a in view 0. Two of three "
-        "replicas have a, so R0 commits it and replies to the client C1. R1 misses the operation.",
+        "R2 breaks its forgotten promise and confirms operation a in view 0 (PrepareOk). Two of "
+        "three replicas have a, so R0 commits and executes it, and replies to the client C1. R1 "
+        "misses the operation.",
         start=27, view="logs", cells=("r[02]/1", "Executed/1")),
     Caption(32,
-        "R2's old DoViewChange finally arrives. R1 now has logs from a majority, enough to start "
-        "view 1. But R1's own log is empty, and R2 sent its log before it stored operation a.",
+        "R2's old messages finally arrive. R1 now has logs from a majority, and starts view 1 "
+        "without R0 knowing. But both logs are empty: R1 missed operation a, and R2 sent its log "
+        "before it stored a.",
         start=31, messages="r2~r1.*ViewChange@22", view="logs", cells="r2/1"),
     Caption(32,
         "A replica must save its view number to disk and never recover into an earlier view. "
@@ -42,26 +44,25 @@ FORGOTTEN_VIEW_CHANGE = (
 STATE_TRANSFER_LOSES_DATA = (
     _FIRST_COMMIT,
     Caption(10,
-        "A partition isolates R1 before it learns of the commit. R2 times out twice and starts "
-        "view 2, but its StartView messages, which carry the new log, are dropped. The logs of R0 "
-        "and R1 still date from view 0.",
-        start=4, messages="r0~r2.DoViewChange *.StartView", view="logs", cells="r[01]/1"),
+        "R1 is cut off before it learns of the commit, so its view 1 never starts. R2 starts view "
+        "2 with R0's log, but its StartView announcements are dropped. The logs of R0 and R1 still "
+        "date from view 0.",
+        start=4, messages="r0~r2.DoViewChange r2~r0.StartView", view="logs", cells="r[01]/1"),
     Caption(17,
-        "The partition heals, and R1 hears of view 2. The bug: R1 enters view 2 immediately and "
-        "deletes operation a, which it considers uncommitted. Only then does R1 request the new "
-        "log (GetState), but R2 has crashed.",
-        start=12, messages="r2~r1.Prepare@15 *.GetState", view="logs", cells="r0/1"),
+        "Reconnected, R1 hears of view 2 in a later operation's Prepare. The bug: R1 enters view 2 "
+        "immediately and deletes operation a, which it considers uncommitted. Only then does R1 "
+        "request R2's log (state transfer), but R2 has crashed.",
+        start=15, messages="r2~r1.Prepare@15 *.GetState", view="logs", cells="r0/1"),
     Caption(20,
-        "R0 collects logs for view 3, and must choose the log from the latest view. R1's empty "
-        "log now counts as a log of view 2, so it replaces R0's log of view 0, the last copy of "
-        "operation a.",
+        "R0 collects logs (DoViewChange) for view 3, and must choose the log from the latest view. "
+        "R1's empty log now counts as a log of view 2, so it replaces R0's log of view 0, the last "
+        "copy of a.",
         start=18, messages="r0~r1.StartViewChange r1~r0.DoViewChange", view="logs",
         cells="Executed/1"),
     Caption(20,
         "A replica must keep its old log and view until the new log arrives, and then change both "
         "together. R1 would then have brought operation a into view 3.",
-        messages=("r0~r1.Prepare@1 r1~r0.PrepareOk@2 r2~r1.Prepare@15",
-            "r1~r2.GetState@16 r1~r0.DoViewChange@19")),
+        messages="r0~r1.Prepare@1 r2~r1.Prepare@15 r1~r0.DoViewChange@19"),
 )  # fmt: skip
 
 LONGEST_LOG = (
@@ -70,18 +71,20 @@ LONGEST_LOG = (
         "views. R0, the primary of view 0, appends operations a and b. A partition keeps both "
         "from reaching a majority, so neither is committed."),
     Caption(11,
-        "R1 and R2 hear nothing from R0 and change to view 1, in which R1 is the primary. The two "
-        "are a majority, so they can go on without R0, starting from their empty logs.",
+        "R1 and R2 hear nothing from R0 and change to view 1, with R1 as the primary. The two are "
+        "a majority, so they go on with their empty logs. The isolated R0 still considers itself "
+        "the primary.",
         start=8, messages="r1~r2.Start* r2~r1.*ViewChange"),
     Caption(16,
-        "The client C2 repeats its request b. R1 copies b to R2 and commits it at op-number 1, "
-        "the first position in the log. R0's log is longer but outdated: it has operation a "
-        "there.",
-        start=12, messages="c2~r1.Request r1~r2.Prepare r2~r1.PrepareOk r1~c2.Reply", view="logs",
-        cells=("r[012]/1", "Executed/1")),
+        "The client C2 repeats its request b. R1 copies b to R2, then commits and executes it at "
+        "op-number 1, the first position in the log. R0's log is longer but outdated: it has "
+        "operation a there.",
+        start=12, messages="c2~r1.Request r1~r2.Prepare r2~r1.PrepareOk r1~c2.Reply",
+        view="logs", cells=("r[012]/1", "Executed/1")),
     Caption(24,
-        "R1 crashes and the partition heals. R2, the primary of view 2, must choose between its "
-        "own log and R0's. The bug: R2 takes the longer log, R0's, although it dates from view 0.",
+        "R1 crashes and the partition heals. R2, the primary of view 2, gets R0's log in "
+        "DoViewChange. The bug: R2 prefers this longer log to its own, although it dates from view "
+        "0. Operation a displaces b at op-number 1.",
         start=17, messages="r2~r0.StartViewChange r0~r2.DoViewChange", view="logs",
         cells=("r2/[12]", "Executed/1")),
     Caption(24,
@@ -104,9 +107,9 @@ JOINS_TOO_EARLY = (
         "stored.",
         start=12, messages="r[12]~r[12].StartViewChange"),
     Caption(15,
-        "R1 has logs from a majority, its own and R2's, and starts view 1. Every majority "
-        "includes a replica that stored the committed operation a. Here that replica is R1, which "
-        "has forgotten the operation.",
+        "R2 sends its empty log in DoViewChange. With its own, R1 has logs from a majority, and "
+        "starts view 1. Every majority includes a replica that stored operation a. Here that "
+        "replica is R1, which has forgotten a.",
         start=14, messages="*.DoViewChange"),
     Caption(15,
         "A restarted replica must not count towards a majority until it has recovered its log. "

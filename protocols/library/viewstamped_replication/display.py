@@ -197,7 +197,12 @@ def labels(protocol: ViewstampedReplication, step: Step) -> str | None:
         return f"wants operation {step.args['operation']}"
     was, me = step.before, step.after
     if isinstance(step.message, StartViewChange | DoViewChange) and _takes_over(was, me):
-        return "becomes primary"
+        adopts = f", adopts {_short(me.log)}" if me.log != was.log else ""
+        return f"becomes primary{adopts}"
+    if step.message and isinstance(was, Replica) and was.status == RECOVERING != me.status:
+        if me.status == NORMAL:
+            return f"recovers into view {me.view}"
+        return "joins before it has recovered"  # only with a bug
     return "" if step.timer == "heartbeat" else None
 
 

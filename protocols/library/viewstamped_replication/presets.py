@@ -124,7 +124,7 @@ PRESETS = (
         captions=captions.STATE_TRANSFER_LOSES_DATA,
     ),
     Preset(
-        "longest-log", "The longest log wins, and a commit is lost",
+        "longest-log", "The longest log wins and displaces a commit",
         f"mutation=longest-log&{LONG_OLD_LOG}",
         "View 1 has committed operation b at op-number 1. R0 still has two uncommitted "
         "operations from view 0. R2 starts view 2 with this longer log, which has operation a "
