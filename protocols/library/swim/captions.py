@@ -4,21 +4,23 @@ from protocols.kernel import Caption
 
 PARTITION = (
     Caption(8,
-        "To detect crashes, each member pings one random member per period of 12 ticks and "
-        "expects an Ack. A partition separates A and B from C and D, and drops all four Pings."),
+        "To detect crashes, each member pings one random member per period of 12 ticks and expects "
+        "an Ack. A partition separates A and B from C and D. All four Pings happen to cross it, "
+        "and are blocked."),
     Caption(20,
         "No Ack arrives within the period, so each member suspects the member it pinged. A live "
         "member can refute a suspicion, but must hear of it first, and the Pings that carry the "
-        "suspicions are dropped too.",
+        "suspicions are blocked too.",
         start=13, cells=("a/d", "b/c", "c/b", "d/a")),
     Caption(28,
-        "One period later, no refutation has come, so A declares D dead, and B declares C dead. "
-        "Such updates travel on Pings and Acks, so A and B soon agree on both.",
-        start=25, cells="[ab]/[cd]"),
+        "No refutation comes, so A declares D dead, and B declares C dead. Suspicions and deaths "
+        "travel on Pings and Acks, so A and B soon agree. This breaks accuracy: no live member may "
+        "be declared dead.",
+        start=25, cells="[ab]/[cd]", messages="*.Ping"),
     Caption(33,
         "C and D reason in the same way and declare A and B dead. Each side now believes that it "
         "is the whole surviving group, although no member has crashed.",
-        start=29, cells="[cd]/[ab]"),
+        start=29, cells="[cd]/[ab]", messages="[cd]~*.Ping"),
     Caption(45,
         "The partition heals, but the group stays split. No member pings a member that it has "
         "declared dead, so no message ever crosses to the other side.",
@@ -27,32 +29,33 @@ PARTITION = (
         "A timeout cannot tell a crash from a partition, and in SWIM “dead” is final. To reunite, "
         "members must keep contacting dead members and let them return, as with the setting "
         "“Members can rejoin”.",
-        messages="a~d.Ping@1 c~b.Ping@5 a~b.Ping@25 c~d.Ping@29"),
+        messages="a~d.Ping@1 c~d.Ping@29 a~b.Ping@37 c~d.Ping@41"),
 )  # fmt: skip
 
 PAUSE = (
     Caption(13,
-        "Members detect crashes by pinging each other. Member C is paused, as in a long garbage "
-        "collection, so A's Ping gets no Ack. A asks B to ping C too (PingReq), without success, "
-        "and then suspects C.",
+        "Members detect crashes by pinging each other. C is paused, as in a long garbage "
+        "collection, so Pings to C stay in transit and get no Ack. A asks B to ping C too "
+        "(PingReq), and then suspects C.",
         messages="a~c.Ping@1 *.PingReq b~c.Ping@5"),
     Caption(19,
-        "Member A tells B of its suspicion. C now has one period, 12 ticks, to refute "
-        "the suspicion. But the Pings that would warn C wait unread, because C is still paused.",
+        "Member A tells B of its suspicion. C now has one period, 12 ticks, to refute the "
+        "suspicion. But B's Ping, which would warn C, is not delivered until C resumes.",
         start=13, messages="a~b.Ping b~c.Ping@15", cells="[ab]/c"),
     Caption(27,
-        "The suspicion times out without a refutation, so A declares C dead and tells B. From the "
-        "outside, the paused member looks exactly like a crashed one.",
+        "The suspicion times out without a refutation, so A declares C dead and tells B. This "
+        "breaks accuracy: no live member may be declared dead. From the outside, the paused member "
+        "looks exactly like a crashed one.",
         start=25, messages="a~b.Ping b~a.Ack", cells="[ab]/c"),
     Caption(32,
-        "C resumes and refutes the suspicion: “C alive (1)”. The 1 is its new incarnation number, "
-        "the version of its status. A higher number overrides a suspicion, but nothing overrides "
-        "“dead”, so A and B ignore the refutation.",
+        "C resumes, receives the old Pings and refutes the suspicion: “C alive (1)”. The 1 is its "
+        "new incarnation number, the version of its status. A higher number overrides a suspicion, "
+        "but not “dead”, so A and B ignore it.",
         start=30, messages="c~a.Ack c~b.Ping b~c.Ack", cells="[ab]/c"),
     Caption(32,
         "No timeout can tell a slow member from a crashed one. A suspicion timeout of two periods "
         "would have saved C, but every real crash would then take longer to declare.",
-        messages="a~c.Ping@1 a~b.Ping@13 a~b.Ping@25 c~b.Ping@30"),
+        messages="a~c.Ping@1 a~b.Ping@13 c~b.Ping@30"),
 )  # fmt: skip
 
 RESURRECTS = (
@@ -67,8 +70,8 @@ RESURRECTS = (
         start=25, cells="[ab]/c"),
     Caption(30,
         "C restarts, increments its incarnation number (the version of its status), and announces "
-        "“C alive (1)”. The bug: B lets the higher number override “dead”. Members A and B now "
-        "disagree.",
+        "“C alive (1)”. The bug: B lets the higher number override “dead”. This breaks stability, "
+        "the rule that “dead” is final.",
         start=28, messages="c~b.Ping", cells="[ab]/c"),
     Caption(42,
         "Member A still spreads the old “C dead”, which overrides “alive” at B. Then C's next "

@@ -103,9 +103,25 @@ def labels(protocol: Swim, step: Step) -> Cell | str | None:
         and ack.member != step.sender
     ):
         return Cell("", ALIVE, FINAL, f"reaches {ack.member.upper()} through {step.sender.upper()}")
+    if ignored := _ignored_refutations(step):
+        return f"ignores “{_letters(ignored)} alive”"
     if step.timer == "wait" and me.target:
         return f"gets no Ack from {me.target.upper()}"
     return "" if step.timer or step.choice else None
+
+
+def _ignored_refutations(step: Step) -> list[str]:
+    """The members that stay dead for the receiver, although a newer update calls them alive."""
+    if not isinstance(step.message, Ping | PingReq | Ack):
+        return []
+    me = step.after
+    return [
+        one
+        for one, update in dict(step.message.news).items()
+        if update.status == ALIVE
+        and one in me.dead()
+        and update.incarnation > me.status_of(one).incarnation
+    ]
 
 
 def _letters(members: list[str]) -> str:
@@ -217,7 +233,7 @@ def membership(protocol: Swim, view: Scene) -> Grid:
             cell = cell._replace(text=f"{member.id.upper()} {cell.text}")
         rows[judge.id] = rows[judge.id] | {member.id: cell}
     caption = "Each row is what one member believes."
-    if any(one.incarnation for one in view.each(Member)):
+    if any(one.status_of(other).incarnation for one in view.up(Member) for other in one.others):
         caption += " A number is an incarnation."
     if protocol.rejoin and any(one.dead() for one in view.up(Member)):
         caption += " Faint arrows ask a dead member to rejoin; the paper has none."
