@@ -339,8 +339,8 @@ class ChainReplication(Protocol, parts=(display, lies, situation)):
             if missing := set(one.history).difference(other.history, one.sent):
                 lost = [entry for entry in one.history if entry in missing]
                 named = update_in_words(lost[0], one.name_of)
-                said = f"{other.title} has not applied {named}, and {one.title} no longer "
-                said += "remembers this update as sent."
+                said = f"{other.title} has not applied {named}, and {one.title} does not "
+                said += "keep this update for forwarding."
                 cells = {(other.id, column_for(lost[0])): f"lacks update {value_of(lost[0])}"}
                 return Violation(said, f"{other.id}.history", f"{one.id}.sent", cells=cells)
         return None
@@ -392,7 +392,11 @@ def _first_difference(one: Server, successor: Server) -> dict[tuple[str, str], s
     """The cells of the updates at the first position at which the two histories differ."""
     at = next(i for i, entry in enumerate(successor.history) if one.history[i : i + 1] != [entry])
     return {
-        (server.id, column_for(entry)): f"has {value_of(entry)} at position {at + 1}"
+        (server.id, column_for(entry)): (
+            f"applied {value_of(entry)} twice"
+            if entry in server.history[:at]
+            else f"has {value_of(entry)} at position {at + 1}"
+        )
         for server in (one, successor)
         for entry in server.history[at : at + 1]
     }
@@ -400,5 +404,7 @@ def _first_difference(one: Server, successor: Server) -> dict[tuple[str, str], s
 
 def _told(server: Server) -> str:
     """The updates of a server's history, in words."""
+    if len(server.history) == 2 and server.history[0] == server.history[1]:
+        return f"update {value_of(server.history[0])} twice"
     updates = ", then ".join(map(value_of, server.history))
     return f"update {updates}" if updates else "nothing"

@@ -10,26 +10,26 @@ FALSE_ALARM = (
         messages="*.Update *.Reply"),
     Caption(19,
         "The Master removes a server whose heartbeats stop. The heartbeat of S3 is only delayed, "
-        "but the Master times out, removes S3 and makes S2 the tail. The late heartbeat does not "
-        "undo the removal.",
-        start=10, messages="s3~m.Alive@10 m~s[23].Chain"),
+        "but the Master times out, removes S3 and makes S2 the tail. S3 keeps running and still "
+        "acts as a tail too.",
+        start=10, messages="s3~m.Alive@10 m~s2.Chain"),
     Caption(29,
-        "Update b stops at the new tail S2, which confirms it to C1. S3 lacks b, but is running "
-        "and still acts as a tail: a client that had missed the new chain would read old data "
-        "from S3.",
-        start=26, messages="*.Update *.Reply", cells="s3/C1*2"),
+        "C2 reads a from S2, just before update b arrives. A server must keep each in-process "
+        "update until the next server has it, but S2 now acts as the tail: it confirms b and never "
+        "forwards b to S3.",
+        start=26, messages="*.Update *.Query *.Answer *.Reply", cells="s3/C1*2"),
     Caption(29,
-        "Chain replication assumes that the Master removes only crashed servers, but a timeout "
-        "cannot tell a crash from a late heartbeat. A longer timeout would have kept S3, but "
-        "delays every real repair.",
-        messages="s3~m.Alive@10 m~s2.Chain@14 s1~s2.Update@27 s2~c1.Reply@28"),
+        "A client that still asked S3 would miss the confirmed update b. Chain replication assumes "
+        "that the Master removes only crashed servers, but a timeout cannot tell a crash from a "
+        "late heartbeat.",
+        messages="s3~m.Alive@10 c1~s1.Update@26 s1~s2.Update@27 s2~c1.Reply@28"),
 )  # fmt: skip
 
 CARRIES_OUT_TWICE = (
     Caption(7,
-        "Updates pass along a chain from the head S1 to the tail S4. Each server applies update "
-        "a, forwards it, and keeps it for resending until an Ack comes back. S2 crashes right "
-        "after forwarding.",
+        "Updates pass along a chain from the head S1 to the tail S4. Each server applies update a, "
+        "forwards it, and keeps it for resending until an Ack comes back. S2 crashes right after "
+        "forwarding, and loses its copy.",
         start=4),
     Caption(10,
         "The tail applies update a and replies to client C1. Its Ack travels back up the chain, "
@@ -37,8 +37,9 @@ CARRIES_OUT_TWICE = (
         "S2.",
         messages="*.Update *.Reply *.Ack"),
     Caption(15,
-        "The Master gets no heartbeat from S2 and removes it from the chain. S3 now follows S1. "
-        "S1 has no Ack for update a, so it must resend the update, in case S2 never forwarded it.",
+        "The Master, which monitors the servers, gets no heartbeat from S2 and removes it from the "
+        "chain. S3 now follows S1. S1 has no Ack for update a, so it must resend the update, in "
+        "case S2 never forwarded it.",
         start=10, messages="m~s[13].Chain s[134]~m.Alive@10"),
     Caption(16,
         "S3 receives update a for the second time. The bug: S3 does not check whether it already "

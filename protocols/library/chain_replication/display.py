@@ -110,7 +110,8 @@ def labels(protocol: ChainReplication, step: Step) -> str | Cell | None:
     if step.message and bool(was.chain) != bool(me.chain):
         return "joins the chain" if me.chain else "discards its history"
     if applied := me.history[len(was.history) :]:
-        return Cell("", colour_of(applied[-1]), FINAL, f"applies {value_of(applied[-1])}")
+        again = " again" if applied[-1] in was.history else ""
+        return Cell("", colour_of(applied[-1]), FINAL, f"applies {value_of(applied[-1])}{again}")
     return None
 
 
