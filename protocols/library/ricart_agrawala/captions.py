@@ -5,22 +5,23 @@ from protocols.kernel import Caption
 DEAF_CLOCK = (
     Caption(2,
         "Only one node may be in the critical section, so entering needs everyone's permission (a "
-        "Reply). Each request carries a timestamp from its sender's clock. The bug: Nodes 1 and 2 "
-        "do not raise their clocks to that timestamp.",
+        "Reply). Each request carries a timestamp from its sender's clock, a counter. The bug: "
+        "Nodes 1 and 2 do not raise their clocks to it.",
         cells="0/*"),
     Caption(12,
-        "A clock is a counter that grows with each request, so Node 0 enters again with timestamp "
-        "2. The other clocks fall further behind, which is dangerous: when two requests compete, "
-        "the lower timestamp goes first.",
+        "Node 0 has left, and requests again. Each own request adds 1 to its clock, so the "
+        "timestamp is 2. The other clocks stay at 0, which is dangerous: when two requests "
+        "compete, the lower timestamp goes first.",
         start=10),
     Caption(22,
-        "Node 0 requests a third time, with timestamp 3. Node 1 gives its permission and cannot "
-        "take it back. Node 2's Reply is delayed, so Node 0 is still waiting.",
+        "Node 0 has left again, and requests with timestamp 3. Node 1 gives its permission and "
+        "cannot take it back. Node 2's Reply is delayed, so Node 0 is still waiting when Node 1 "
+        "wants to enter too.",
         start=20, messages="0~*.Request *~0.Reply*@21", cells="0/*"),
     Caption(24,
-        "Node 1 now requests with timestamp 1, although it has already answered timestamp 3. This "
-        "request looks older than Node 0's own, so Node 0 replies, and Node 1 enters. Each has "
-        "the other's permission.",
+        "Node 1's clock was still 0, so its request gets timestamp 1. This request looks older "
+        "than Node 0's timestamp 3, so Node 0 replies, and Node 1 enters. Each has the other's "
+        "permission.",
         start=22, messages="1~*.Request *~1.Reply", cells=("0/1", "1/0")),
     Caption(26,
         "Node 2's delayed Reply arrives. Node 0 now has both permissions and enters, while Node 1 "

@@ -32,7 +32,7 @@ from protocols.services.critical_section import (
 )
 from protocols.services.entry_labels import entry_label
 
-from .rules import Peer
+from .rules import Peer, Request
 
 if TYPE_CHECKING:
     from . import RicartAgrawala
@@ -45,6 +45,8 @@ def labels(protocol: RicartAgrawala, step: Step) -> Cell | str | None:
         colour = request_colour(me.name_of(step.sender))
         # A traitor may have replied in advance, so the label says nothing about the reply.
         return Cell("", colour, HELD, f"queues the request{_priority(me, step.sender)}")
+    if isinstance(step.message, Request) and me.clock < step.message.stamp:  # only with a bug
+        return f"leaves its clock at {me.clock}"
     return entry_label(step)
 
 
