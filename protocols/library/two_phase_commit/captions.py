@@ -5,8 +5,8 @@ from protocols.kernel import Caption
 TELLS_FIRST = (
     Caption(1,
         "Three sites must all commit a transaction, or all abort it. The Coordinator asks for "
-        "votes with Prepare. Each site votes yes, which is a promise to follow the Coordinator's "
-        "decision.",
+        "votes with Prepare. Each site sends yes, a promise to follow the Coordinator's decision, "
+        "and is “in doubt” until it learns that decision.",
         messages="*.Prepare *.Vote@1", cells="p?/vote"),
     Caption(4,
         "The Coordinator decides to commit. The bug: it sends the decision before writing it to "
@@ -18,10 +18,10 @@ TELLS_FIRST = (
         "“commit”, so both commit too. A commit is permanent: no site can undo it.",
         start=16, messages="*~p1.DecisionReq p1~*.Decision", cells="p[23]/outcome"),
     Caption(25,
-        "The Coordinator restarts and finds no decision in its log. It concludes that it never "
-        "sent “commit”, and aborts. That conclusion is safe only if decisions are logged before "
-        "they are sent.",
-        start=17, messages="p1~*.Decision", cells="*/outcome"),
+        "The Coordinator restarts and finds no decision in its log. Although all sites voted yes, "
+        "it concludes that it never sent “commit”, and aborts. That conclusion is safe only if "
+        "decisions are logged before they are sent.",
+        start=17, messages="p1~*.Decision", cells="c/outcome"),
     Caption(25,
         "The Coordinator must log its decision before it tells any site. After the restart, it "
         "would then find “commit” in its log and repeat that decision.",
