@@ -174,7 +174,8 @@ def _decision_cell(me: Lieutenant) -> Cell:
 
 @lru_cache(64)  # a tree has dozens of equal cells, and is made again after each message
 def _initial(cell: Cell) -> Cell:
-    return cell._replace(text="–" if cell == NOTHING else str(cell.text)[:1].upper())
+    text = "–" if cell == NOTHING else str(cell.text)[:1].upper()
+    return cell._replace(text=text, note=cell.note.replace(" to ", ":"))
 
 
 def _rule_for_missing(cells: Iterable[Cell]) -> str:
