@@ -26,7 +26,7 @@ from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.side_effect_texts import payment_in_words
 from protocols.services.workflow_diagram import activity_phase, workflow_label
 from protocols.services.workflow_messages import Signal, TaskCompleted
-from protocols.services.workflow_orders import Client
+from protocols.services.workflow_orders import Client, Service
 from protocols.services.workflow_situation import current_order, order_ledger
 
 from .rules import (
@@ -37,9 +37,11 @@ from .rules import (
     REFUND,
     RESERVE,
     RETURN,
+    SERVE,
     Barista,
     Counter,
     Customer,
+    Inventory,
     Payment,
 )
 
@@ -61,7 +63,10 @@ def phases(protocol: CoffeeShop, message: Message, sending: Sending) -> Phase | 
     starts_timer = isinstance(message, TaskCompleted) and message.wants == "pickup"
     if starts_timer or (isinstance(message, Signal) and message.name == PICKED_UP):
         return Phase("Pickup", "a timer limits the wait")
-    return activity_phase(protocol, message)
+    phase = activity_phase(protocol, message)
+    return (
+        Phase(SERVE, "calls the customer", colour=SERVE) if phase and phase[0] == SERVE else phase
+    )
 
 
 @step_label
@@ -84,6 +89,15 @@ def customer_shown_as(me: Customer) -> NodeStatus:
     return NodeStatus("waiting", lasts=Lasting.WAITING, reason="waits for the coffee")
 
 
+@display_of(Inventory).shown_as
+def inventory_shown_as(me: Inventory) -> NodeStatus:
+    """The stock, because the service does not know whether reserved ingredients are used up."""
+    status = Service.shown_as(me)
+    if status.name in ("reserved", "not reserved") and me.stock >= 0:
+        return status._replace(name=f"stock for {me.stock}", detail="")
+    return status
+
+
 def result_of(protocol: CoffeeShop, view: View) -> str:
     """The result of the current workflow, and what the customer has paid for that order."""
     view = current_order(view)
@@ -97,6 +111,13 @@ def result_of(protocol: CoffeeShop, view: View) -> str:
 @state_view("Was one coffee paid and served?")
 def history(protocol: CoffeeShop, view: Scene) -> Ledger:
     """The server's history, above what the services have really done."""
-    order = current_order(view).get("server", Counter).instance
-    heading = f"Temporal's history of order {order}"
-    return replace(order_ledger(view, EFFECTS), headings=(heading, ""))
+    current, ledger = current_order(view), order_ledger(view, EFFECTS)
+    heading = f"Temporal's history of order {current.get('server', Counter).instance}"
+    rows = {
+        number: ("Serve (call customer)" if text == SERVE else text, cell)
+        for number, (text, cell) in ledger.rows.items()
+    }
+    totals = dict(ledger.totals)
+    if current.get("barista", Barista).brewed and totals["Ingredients"].text == "reserved":
+        totals["Ingredients"] = totals["Ingredients"]._replace(text="used")
+    return replace(ledger, rows=rows, totals=totals, headings=(heading, ""))
