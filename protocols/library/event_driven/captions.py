@@ -4,9 +4,9 @@ from protocols.kernel import Caption
 
 ORPHAN = (
     Caption(5,
-        "Services learn of each other's changes from events, which the Broker delivers. User "
-        "Service creates the user ann and publishes an event, so Notes Service and Notifier both "
-        "know her.",
+        "Each service stores a change together with an event in its outbox, a list of events to "
+        "publish. The Broker delivers these events to subscribers. Here Notes Service and "
+        "Notifier, which sends an email per event, learn of user ann.",
         messages="*.Command *.Publish *.Deliver", cells="not*/User created*"),
     Caption(14,
         "Notes Service stores ann's first note, ann/1, and publishes an event about it. The "
@@ -20,7 +20,7 @@ ORPHAN = (
         start=24, messages="*.Command *.Publish *.Deliver", cells="notifier/*"),
     Caption(36,
         "The event about the note finally arrives. Notifier does not remember the deletion, so it "
-        "takes the note for a new one and stores it. No later event will remove the note.",
+        "stores a note whose author no longer exists. No later event will remove the note.",
         start=35, messages="notes~broker.Publish@14 *.Deliver", cells="notifier/Note*"),
     Caption(36,
         "Events from different services can arrive in any order. A service should keep a "
@@ -31,14 +31,15 @@ ORPHAN = (
 
 COMPETING = (
     Caption(5,
-        "User Service announces each change as an event. Two workers share the job of passing "
-        "events from the Broker to Notes Service. Worker 1 gets “User created: ann”, but its "
-        "message to Notes Service is delayed.",
+        "User Service publishes each change as an event, from its outbox of unsent events. Two "
+        "workers, the competing consumers, pass events from the Broker to Notes Service. Worker 1 "
+        "gets “User created: ann”, but its message is delayed.",
         messages="*.Command *.Publish broker~worker1.Deliver worker1~notes.Deliver@4",
         cells="notes/*created*"),
     Caption(15,
-        "The Client deletes ann. Worker 1 is still busy with her creation, so the Broker gives "
-        "the deletion to Worker 2. Two events about the same user now travel on separate paths.",
+        "The Client deletes ann. Her creation is not acknowledged yet, so Worker 1 counts as "
+        "busy, and the Broker gives the deletion to Worker 2. Two events about the same user now "
+        "travel on separate paths.",
         start=11, messages="*.Command *.Publish broker~worker2.Deliver@14", cells="broker/*"),
     Caption(17,
         "The deletion reaches Notes Service first. Notes Service has never heard of ann, so it "
@@ -48,18 +49,18 @@ COMPETING = (
         "The delayed creation finally arrives, and Notes Service adds ann as a new user. Each "
         "event was applied exactly once, but in the wrong order, and no later event will remove "
         "her.",
-        start=35, messages="worker1~notes.Deliver@4 worker2~notes.Deliver@15", cells="notes/*"),
+        start=35, messages="worker1~notes.Deliver@4", cells="notes/*"),
     Caption(35,
-        "Workers that share a queue gain speed but give up the order of events. With “Partition "
-        "by user”, the Broker would hold back ann's deletion until her creation is acknowledged.",
+        "Workers that share a queue gain speed but give up the order of events. The Broker should "
+        "hold back ann's deletion until her creation is acknowledged.",
         messages="broker~worker?.Deliver@3-14 worker?~notes.Deliver@4-15"),
 )  # fmt: skip
 
 _BLOCKED_QUEUE = (
     Caption(3,
-        "User Service creates a user called “null” and publishes an event, which the Broker must "
-        "deliver to the other services. The Client already has its “ok”, so it will not hear of a "
-        "later failure.",
+        "User Service stores a user called “null”, and an event in its outbox, a list of events "
+        "to publish. The Broker must deliver the event to two subscribers: Notes Service, and "
+        "Notifier, which sends an email per event.",
         cells=("Database/*null", "broker/*null")),
     Caption(5,
         "Notifier applies the event and acknowledges it (Ack), but Notes Service fails on the "
@@ -84,7 +85,7 @@ POISON = (
         "A dead-letter queue stops one bad event from blocking the others, without losing it. But "
         "Notes Service stays out of date until a person fixes the cause and sends the event "
         "again.",
-        messages="broker~notes.Deliver*@3-27 notes~broker.Nack*@4-20"),
+        messages="broker~notes.Deliver*@19-27 notes~broker.Nack*@20"),
 )  # fmt: skip
 
 THROWN_AWAY = (
@@ -93,9 +94,9 @@ THROWN_AWAY = (
         "After the third failure, the Broker discards the event for “null”. Discarding unblocks "
         "the queue, and the event for ann gets through, but nothing will ever deliver “null” to "
         "Notes Service again.",
-        start=19, cells="notes/*"),
+        start=19, cells=("broker/*null", "notes/*")),
     Caption(29,
         "A retry limit stops one bad event from blocking a queue, but discarding the event loses "
         "it. A dead-letter queue would set the event aside, for a person to examine and resend.",
-        messages="broker~notes.Deliver*@3-27 notes~broker.Nack*@4-20"),
+        messages="broker~notes.Deliver*@19-27 notes~broker.Nack*@20"),
 )  # fmt: skip

@@ -46,6 +46,7 @@ from .rules import (
     Subscriber,
     Users,
     event_for,
+    owner_of,
 )
 
 if TYPE_CHECKING:
@@ -99,13 +100,22 @@ def labels(protocol: EventDriven, step: Step) -> Cell | str | None:
         return Cell("", plain_name(event), FINAL, note)
     if isinstance(me, Subscriber) and len(me.applied) > len(was.applied):
         event = me.applied[-1]
-        note = "applies the event" + " again" * (event in was.applied)
+        note = "applies the event again" if event in was.applied else _effect_of(event, was)
         return Cell("", plain_name(event), FINAL, note)
     if isinstance(me, Subscriber) and (me.hits > was.hits or me.handled != was.handled):
         return Cell(
             note="ignores the duplicate" if me.hits > was.hits else "ignores the late event"
         )
     return "" if step.timer in ("relay", "work", "commit") else None
+
+
+def _effect_of(event: str, subscriber: Subscriber) -> str:
+    """What the event will change in the subscriber's copy of the users and notes."""
+    what, about = event.split()
+    name = f"{'user' if what.startswith('User') else 'note'} {about}"
+    if what.endswith("Created"):
+        return f"adds {name}"
+    return f"removes {name}" if about in subscriber.known else f"finds no {name} to remove"
 
 
 def _client_label(step: Step) -> str | None:
@@ -125,9 +135,13 @@ def _broker_label(step: Step) -> str | None:
     if not step.timer:
         return None
     if len(me.dead) > len(was.dead):
-        return "keeps it as a dead letter"
-    before, after = (sum(map(len, one.queue.values())) for one in (was, me))
-    return "discards the event" if after < before else f"no Ack from {me.name_of(step.timer)}"
+        return f"keeps “{me.dead[-1][1].split()[1]}” as a dead letter"
+    for name, line in was.queue.items():
+        left = {offset for offset, _, _ in me.queue.get(name, ())}
+        for offset, event, _ in line:
+            if offset not in left:
+                return f"discards the event for {event.split()[1]}"
+    return f"no Ack from {me.name_of(step.timer)}"
 
 
 @display_of(Client).shown_as
@@ -166,7 +180,9 @@ def notes_shown_as(me: Notes) -> Status:
 
 @display_of(Notifier).shown_as
 def notifier_shown_as(me: Notifier) -> Status:
-    return _coloured(me, Status(quantity_or_no(len(me.mails), "email")))
+    notes = sum("/" in about for about in me.known)
+    kept = f"keeps {quantity(notes, 'note')}" if notes else ""
+    return _coloured(me, Status(quantity_or_no(len(me.mails), "email"), kept))
 
 
 @display_of(Reader).shown_as
@@ -188,19 +204,45 @@ def _outbox_cell(view: Scene, owner: Owner, event: str) -> Cell:
     )
 
 
-def _broker_cell(broker: Broker, event: str) -> Cell:
+def _is_discarded(view: Scene, protocol: EventDriven, event: str) -> bool:
+    """Whether an event that has left the queues cannot have had an Ack from every subscriber."""
+    if protocol.mode != QUEUE or protocol.dead_letters or protocol.ack_first or view.traitors:
+        return False
+    subscribers = (view.get(name, Subscriber) for name in protocol.subscribers_of(event))
+    return any(event not in one.applied and event not in one.handled for one in subscribers)
+
+
+def _broker_cell(view: Scene, broker: Broker, event: str) -> Cell:
     if any(event == dead for _, dead in broker.dead):
         return Cell("dead letter", plain_name(event))
     if any(event == queued for line in broker.queue.values() for _, queued, _ in line):
         return Cell("queued", plain_name(event))
+    if event in broker.log and _is_discarded(view, broker.protocol, event):
+        return Cell("discarded", plain_name(event))
     if event in broker.log:
         return Cell("dequeued" if broker.protocol.mode == QUEUE else "sent", plain_name(event))
     return Cell("not received", state=MISSING)
 
 
-def _subscriber_cell(subscriber: Subscriber, event: str) -> Cell:
+def _place_if_reordered(view: Scene, subscriber: Subscriber, event: str) -> str:
+    """“first” for a user's deletion that has overtaken an event, and “late” for that event."""
+    applied, user = subscriber.applied, owner_of(event.split()[1])
+    deletion = f"UserDeleted {user}"
+    if deletion not in applied:
+        return ""
+    so_far = applied[: applied.index(deletion) + 1]
+    if event != deletion:
+        return "" if event in so_far else "late"
+    stored = (one for owner in view.each(Owner) for one in owner.committed)
+    missing = (one for one in stored if owner_of(one.split()[1]) == user and one not in so_far)
+    subscribers_of = subscriber.protocol.subscribers_of
+    return "first" if any(subscriber.id in subscribers_of(one) for one in missing) else ""
+
+
+def _subscriber_cell(view: Scene, subscriber: Subscriber, event: str) -> Cell:
     if times := subscriber.applied.count(event):
-        return Cell(f"applied {how_often(times)}", plain_name(event), FINAL)
+        place = _place_if_reordered(view, subscriber, event) if times == 1 else ""
+        return Cell(f"applied {place or how_often(times)}", plain_name(event), FINAL)
     if event in subscriber.handled:
         return Cell("ignored", plain_name(event), note="tombstone")
     return Cell("not applied", state=MISSING)
@@ -242,7 +284,7 @@ def _invented_events(view: Scene) -> list[str]:
     return sorted(event for event in handled if INVENTED_USER in event)
 
 
-@state_view("Was each event applied once?")
+@state_view("What became of each event?")
 def events(protocol: EventDriven, view: Scene) -> Grid:
     """A column for each recent command follows its event down to the subscribers."""
     place = "Outbox" if protocol.write == "outbox" else "Memory"
@@ -258,9 +300,9 @@ def events(protocol: EventDriven, view: Scene) -> Grid:
         rows["Database"][column] = stored if event in owner.committed else missing
         if protocol.mode != SYNC:
             rows[place][column] = _outbox_cell(view, owner, event)
-            rows["broker"][column] = _broker_cell(view.get("broker", Broker), event)
+            rows["broker"][column] = _broker_cell(view, view.get("broker", Broker), event)
         for name in protocol.subscribers_of(event):
-            rows[name][column] = _subscriber_cell(view.get(name, Subscriber), event)
+            rows[name][column] = _subscriber_cell(view, view.get(name, Subscriber), event)
     caption = "Each subscriber must apply each stored event once."
     if any(event.startswith("Note") for event in rows["Database"]):
         caption += " Notes does not subscribe to its own events."
