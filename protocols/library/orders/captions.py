@@ -12,14 +12,14 @@ FOUR_GONE = (
         "Order Service cannot tell whether the request or only the answer went missing.",
         start=5, cells=("Order c1/A", "In stock/A")),
     Caption(12,
-        "Order Service times out and reports “failed”. Asking Product Service again is unsafe, "
-        "because requests carry no idempotency key, an ID by which a service recognises a repeat. "
-        "Nothing returns the two items to stock.",
+        "Order Service times out and reports “failed”, but the two items stay taken. Asking "
+        "Product Service again is unsafe: requests carry no idempotency key, an ID by which a "
+        "service recognises a repeat.",
         start=10, cells=("Order c1/A", "Order c1/status")),
     Caption(51,
-        "Client 1 tries again. Without a key, the repeat counts as a new order, so Product "
-        "Service takes two more of item A. Four have left the stock for a customer who wanted "
-        "two.",
+        "Client 1 still wants a confirmation, and retries. Without a key, the repeat counts as a "
+        "new order, “copy 2”, so Product Service takes two more of item A: four in all, for a "
+        "customer who wanted two.",
         start=41, messages="*.CreateOrder *.Reserve *.Reply", cells="*/A"),
     Caption(51,
         "A timeout does not mean that nothing happened. With an idempotency key, Order Service "
