@@ -13,8 +13,8 @@ LATE_REQUEST = (
         "“no record”. That answer only means “not yet”: the request is still on its way.",
         start=9, messages="gateway~p1.Charge@3 *.Query *.Result"),
     Caption(18,
-        "The Gateway takes “no record” as final and turns to P2, which charges the card. The "
-        "Client is told “succeeded”, but nothing has cancelled the request to P1.",
+        "The Gateway takes “no record” as final and switches to P2: a failover. P2 charges the "
+        "card, and the Client is told “succeeded”. But nothing has cancelled the request to P1.",
         cells=("p2.order-1.0/", "order-1.succeeded/")),
     Caption(25,
         "The delayed request reaches P1, which charges the card too. A provider ignores repeats "
@@ -22,7 +22,7 @@ LATE_REQUEST = (
         "charged.",
         start=24, messages="gateway~p1.Charge@3", cells="p?.order-1.0/"),
     Caption(25,
-        "“No record” is not a promise. The Gateway must first void the payment, which makes P1 "
-        "promise never to charge it. P1 would then refuse the delayed request.",
-        messages="*.Charge@3-13 *.Query@10 p1~gateway.Result@11"),
+        "“No record” is not a promise. Before a failover, the Gateway must void (cancel) the "
+        "payment at P1. P1 would then refuse the delayed request.",
+        messages="*.Charge@3-13 p1~gateway.Result@11"),
 )  # fmt: skip
