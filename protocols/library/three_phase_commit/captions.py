@@ -3,9 +3,9 @@
 from protocols.kernel import Caption
 
 _ALL_VOTE_YES = Caption(1,
-    "Three sites must all commit a transaction, or all abort it. Each votes yes. Before "
-    "committing, the Coordinator must send PreCommit, meaning “all voted yes”, so that the sites "
-    "can finish alone if the Coordinator crashes.",
+    "Three sites must all commit a transaction, or all abort it. Each votes yes, and is “in "
+    "doubt” until the Coordinator's PreCommit says “all voted yes”. This extra phase lets the "
+    "sites finish alone if the Coordinator crashes.",
     messages="*.CanCommit *.Vote@1", cells="p?/vote")  # fmt: skip
 
 CUT = (
@@ -15,9 +15,9 @@ CUT = (
         "separates Site 1 from Sites 2 and 3, so only one side knows that all have voted yes.",
         start=2, cells="p?/pre"),
     Caption(28,
-        "Site 1 times out, takes over and asks for the others' states. No message gets through, "
-        "so it treats both as crashed. The rule is to commit if any live site has PreCommit, so "
-        "Site 1 commits.",
+        "Site 1 times out, takes over as coordinator and asks for the others' states. No answer "
+        "comes, so it treats both as crashed. The rule is to commit if any live site has "
+        "PreCommit, so Site 1 commits.",
         start=18, messages="p1~*.StateReq", cells=("p1/pre", "p1/outcome")),
     Caption(36,
         "Site 2 has taken over on the other side, and treats Site 1 as crashed. Neither Site 2 "
@@ -27,7 +27,8 @@ CUT = (
     Caption(36,
         "Three-phase commit is safe only without partitions, because a timeout cannot tell a "
         "crashed site from an unreachable one. Two-phase commit stays safe by making the sites "
-        "wait."),
+        "wait.",
+        messages="c~p1.PreCommit@2 p1~p2.StateReq@18 p2~*.StateReq@26 p3~p2.State@27"),
 )  # fmt: skip
 
 NO_ACK_ABORTS = (
@@ -37,17 +38,19 @@ NO_ACK_ABORTS = (
         "commit if they have to finish alone. Site 1 crashes, so its Ack never comes.",
         start=2, messages="*.PreCommit *.Ack", cells="p?/pre"),
     Caption(13,
-        "The bug: the Coordinator aborts when it times out waiting for that Ack. It then crashes "
-        "before telling Sites 2 and 3, which have no way to learn of the abort.",
+        "The bug: the Coordinator aborts when it times out waiting for that Ack. It sends Abort "
+        "only to the crashed Site 1, and then crashes too. Sites 2 and 3 cannot learn of the "
+        "abort.",
         start=12, cells=("c/outcome", "p[23]/pre")),
     Caption(38,
-        "Site 2 times out, takes over and asks for the others' states. Sites 2 and 3 both have "
-        "PreCommit, which should mean that no node has aborted, so Site 2 commits.",
+        "Site 2 takes over as coordinator, asks for the others' states, and waits in vain for "
+        "Site 1. Sites 2 and 3 both have PreCommit, which should mean that no node has aborted, "
+        "so Site 2 commits.",
         start=28, cells=("p[23]/pre", "p2/outcome")),
     Caption(38,
         "After sending PreCommit, the Coordinator must commit even if an Ack is missing, because "
-        "the sites may commit without it. Site 1 has voted yes and can learn the outcome after a "
-        "restart."),
+        "the sites may commit on their own. Site 1 has voted yes and can learn the outcome after "
+        "a restart."),
 )  # fmt: skip
 
 RETURNS_AND_DECIDES = (
@@ -67,5 +70,6 @@ RETURNS_AND_DECIDES = (
         start=36, cells=("p1/pre", "p?/outcome")),
     Caption(50,
         "A site that voted yes and restarts undecided must ask the others for the outcome. Sites "
-        "2 and 3 would answer Abort, and Site 1 would abort too."),
+        "2 and 3 would answer Abort, and Site 1 would abort too.",
+        messages="c~p1.PreCommit@2 p2~p3.StateReq@26 p3~p2.State@27 p2~p3.Abort@36"),
 )  # fmt: skip
