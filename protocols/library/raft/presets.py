@@ -134,7 +134,7 @@ PRESETS = (
         at=44,
     ),
     Preset(
-        "figure-8-broken", "Figure 8: a committed entry is overwritten",
+        "figure-8-broken", "Figure 8: a new leader lacks a committed entry",
         "mutation=commits-old-terms&" + FIGURE_8 + LOST + "&do=request:s5:submit:command=d@62",
         "Here, leaders also commit entries from earlier terms. S1, the leader of term 4, "
         "commits command b from term 2. S5 then wins term 5 and overwrites command b.",
