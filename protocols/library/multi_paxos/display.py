@@ -91,6 +91,8 @@ def labels(protocol: MultiPaxos, step: Step) -> str | Cell | None:
         return f"gets command {step.args['command']}"
     if step.request:
         return "is told to take over"
+    if me.promised < was.promised:
+        return "forgets its promise"
     if was.phase != LEADING and me.phase == LEADING:
         return Cell("", f"ballot {me.ballot}", FINAL, "becomes leader")
     return {"heartbeat": "", "retry": "tries again"}.get(step.timer)

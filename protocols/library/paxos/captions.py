@@ -14,16 +14,17 @@ ADOPTS_LOWEST = (
         "never change.",
         start=6, messages="*.Promise p2~*.Accept", cells="2/a[23]"),
     Caption(16,
-        "P3 starts ballot 3 and must adopt a reported value: A1 reports x from ballot 1, and A2 "
-        "reports y from ballot 2. The bug: P3 adopts x, the value of the lowest ballot.",
+        "P3 wants z, but must adopt a reported value: x from ballot 1 or y from ballot 2. The "
+        "bug: P3 adopts x, from the lowest ballot. This breaks Stability: once y is chosen, later "
+        "ballots must propose y.",
         start=14, cells=("1/a1", "2/a2")),
     Caption(17,
         "The acceptors check only that they have promised no higher ballot; they trust the "
-        "proposer to pick the right value. All three accept x in ballot 3, so x is chosen too.",
-        start=15, messages="*~p3.Promise p3~*.Accept", cells=("2/a[23]", "3/a[123]")),
+        "proposer to pick the right value. As soon as two of the three accept x in ballot 3, x is "
+        "chosen too.",
+        start=16, messages="p3~*.Accept", cells="3/a[123]"),
     Caption(17,
-        "A proposer must adopt the reported value of the highest ballot, here y. A lower ballot's "
-        "value may never have been chosen, but all ballots above a successful one carry the "
-        "chosen value.",
-        messages="*.Accept@2-16 *~p3.Promise@15"),
+        "A proposer must adopt the reported value of the highest ballot, here y. The value of a "
+        "lower ballot, like x in ballot 1, may have lost to a value that was chosen later.",
+        messages="p1~a1.Accept@2 p2~a[23].Accept@8 *~p3.Promise@15 p3~*.Accept@16"),
 )  # fmt: skip
