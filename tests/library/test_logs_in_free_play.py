@@ -182,7 +182,7 @@ def test_raft_kv_marks_a_retry_as_a_duplicate_only_if_it_is_not_applied():
     assert marks(player)[-2:] == ["commits write a of term 1", "duplicate, not applied again"]
     assert "Entry 2a was a retry" in said(player)
     bug = Player(f"{player.scenario.text}&mutation=applies-retries")
-    assert marks(bug)[-1] == "commits write a of term 2"
+    assert marks(bug)[-1] == "applies write a again"
     assert said(player.do("recover:s1")).endswith("S1 has yet to catch up.")
     assert marks(player.wait(8))[-1] == "catches up to index 4"
 
@@ -190,7 +190,7 @@ def test_raft_kv_marks_a_retry_as_a_duplicate_only_if_it_is_not_applied():
 def test_raft_membership_shows_the_new_majority_before_the_change_is_committed():
     player = after_requests("raft-membership", 1).try_this(0).wait(20)
     assert marks(player)[-4:] == [
-        "now needs 3 of 4 voters", "becomes a voter", "wins: 3 of 4 votes suffice",
+        "now needs 3 of 4 voters", "joins the voters", "wins: 3 of 4 votes suffice",
         "commits 1+S4 at index 3",
     ]  # fmt: skip
     leaderless = next(text for *_, text in player.situations() if "the last leader" in text)

@@ -4,18 +4,18 @@ from protocols.kernel import Caption
 
 STALE_READ = (
     Caption(11,
-        "Three servers replicate one value. C1 writes a, and S1, the leader, confirms the write "
-        "once a majority stores its log entry (1a: term 1, value a). Later reads must return this "
-        "value or a newer one.",
+        "Three servers replicate one value. C1 writes a, and S1, the leader, confirms once a "
+        "majority stores the log entry (1a: term 1, value a). Linearizability demands that later "
+        "reads return this value or a newer one.",
         start=7, view="log_entries", cells="s[123]/2"),
     Caption(26,
         "A partition separates S1 and C1 from the others, and S2 wins term 2 with the vote of S3. "
         "No message of the new term reaches S1, so S1 still believes that it leads.",
-        start=15, messages="*.RequestVote *.VoteReply s1~s2.AppendEntries@18"),
+        start=15, messages="*.RequestVote *.VoteReply", view="log_entries"),
     Caption(32,
         "C2 writes b. S2 and S3 store the entry 2b and are a majority, so S2 confirms the write. "
         "The value a at S1 is now outdated, but S1 cannot know that.",
-        start=28, messages="*.Write *.Written s2~*.AppendEntries@29 s3~s2.AppendReply@30",
+        start=28, messages="*.Write *.Written s2~s3.AppendEntries@29 s3~s2.AppendReply@30",
         view="log_entries", cells=("s1/2", "s[23]/4")),
     Caption(37,
         "C1 reads after the write of b has ended. With “local” reads, a leader answers from its "
@@ -23,36 +23,40 @@ STALE_READ = (
         "read.",
         start=35, messages="*.Read *.Value", view="operations", cells=("c1/5*", "c2/*")),
     Caption(37,
-        "A leader can be replaced without knowing it. With ReadIndex, a leader answers a read "
-        "only after a majority has answered new heartbeats. S1 reaches no majority, so it would "
-        "not have returned a."),
+        "A leader can be replaced without knowing it. Before answering a read, it must hear from "
+        "a majority again (Raft's ReadIndex method). S1 reaches no majority, so it would not have "
+        "returned a.",
+        messages="c1~s1.Write@7 s1~c1.Written@10 s3~s2.VoteReply@25 c2~s2.Write@28 "
+        "s2~c2.Written@31 *.Read@35 *.Value@36"),
 )  # fmt: skip
 
 SLOW_CLOCK = (
     Caption(15,
-        "S1 leads and stores the value a. A majority answers its heartbeats of tick 13, which "
-        "gives S1 a lease: S1 may answer reads alone for 10 ticks, because the followers refuse "
-        "to vote for 12 ticks.",
-        start=10, messages="*.Written s1~*.AppendEntries@13 *~s1.AppendReply@14"),
+        "S1 leads and stores a. The followers answer its heartbeats of tick 13 and refuse to vote "
+        "for 12 ticks. This gives S1 a lease: it may answer reads alone for 10 ticks. Then S1's "
+        "clock slows down.",
+        start=10, messages="*.Written s1~*.AppendEntries@13 *~s1.AppendReply@14",
+        view="log_entries"),
     Caption(29,
-        "S1's clock slows to a quarter of real speed, and a partition isolates S1 and C1. S1 "
-        "measures the lease with that clock, so the lease lasts too long. The followers wait out "
-        "their 12 ticks and elect S3.",
-        start=15, messages="*.RequestVote *.VoteReply"),
+        "A partition isolates S1 and C1. S1 measures the lease with its clock, which runs at a "
+        "quarter of real speed. The followers wait out their 12 ticks and elect S3, while S1 "
+        "still has its lease.",
+        start=15, messages="*.RequestVote *.VoteReply", view="log_entries"),
     Caption(40,
         "C2 writes b. S3 and S2 are a majority, so S3 commits and confirms the write (entry 2b: "
         "term 2, value b). The value a at S1 is now outdated.",
-        start=36, messages="*.Write *.Written s3~*.AppendEntries@37 s2~s3.AppendReply@38",
+        start=36, messages="*.Write *.Written s3~s2.AppendEntries@37 s2~s3.AppendReply@38",
         view="log_entries", cells=("s1/2", "s[23]/4")),
     Caption(44,
         "C1 reads after the write of b has ended. The lease began 30 ticks ago, but S1's clock "
-        "has counted only 9. S1 trusts the lease and returns a: a stale read.",
+        "has counted only 9. S1 trusts the lease and returns the outdated a. Such a stale read "
+        "breaks linearizability.",
         start=42, messages="*.Read *.Value", view="operations", cells=("c1/5*", "c2/*")),
     Caption(44,
         "A lease saves a round of messages per read, but is safe only if the clocks run at nearly "
         "the same speed. Asking a majority for each read (ReadIndex) is safe with any clock.",
-        messages="s1~s2.AppendEntries@13 s2~s1.AppendReply@14 s2~s3.VoteReply@28 c2~s3.Write@36 "
-        "*.Written@39 *.Read@42 *.Value@43"),
+        messages="c1~s1.Write@7 s1~c1.Written@10 s2~s3.VoteReply@28 c2~s3.Write@36 *.Written@39 "
+        "*.Read@42 *.Value@43"),
 )  # fmt: skip
 
 EMPTY_DISK = (
@@ -61,14 +65,14 @@ EMPTY_DISK = (
         "partition keeps it from S3. Two of three servers are a majority, so S1 confirms the "
         "write.",
         start=8, view="log_entries", cells="s[12]/2"),
-    Caption(15,
+    Caption(14,
         "S2 loses its disk and restarts with an empty log, so only S1 still stores the confirmed "
         "write. The partition then changes: S1 can reach neither S2 nor S3.",
-        view="log_entries", start=11, messages="*.Written s1~*.AppendEntries@14"),
+        start=11, messages="*.Written", view="log_entries"),
     Caption(19,
-        "S3, which never had 1a, asks for votes. A server refuses a candidate whose log is behind "
-        "its own, so S2 should protect the write. But S2's log is empty: S2 grants its vote, and "
-        "S3 wins.",
+        "S3, which never had 1a, asks for votes. With 1a in its log, S2 would refuse. But S2's "
+        "log is empty, so S2 votes for S3. S3 wins and puts its own empty entry, 2∅, at the index "
+        "of 1a.",
         start=17, messages="*.RequestVote *.VoteReply", view="log_entries", cells="s[13]/2"),
     Caption(19,
         "Raft tolerates crashes, but not lost disks. S2 alone was in both majorities, for the "
@@ -95,32 +99,34 @@ NEW_LEADER = (
         "and misses 1b.",
         start=24, messages="*.Read s2~s3.AppendEntries@25", view="log_entries", cells="s2/2"),
     Caption(28,
-        "Before answering, S2 checks that it still leads. S3 lacks 1b and rejects the no-op, but "
-        "accepts S2 as the leader, so S2 returns the outdated value a. One tick later, S2 "
-        "commits the no-op, and 1b with it.",
+        "S2 checks that it still leads. S3 lacks 1b and rejects the no-op, but any reply in term "
+        "2 confirms the leader. S2 returns the outdated a, which breaks linearizability. Only "
+        "afterwards does S2 commit 1b.",
         start=25, messages="s2~s3.AppendEntries@25 s3~s2.AppendReply@26-27 *.Value",
         view="log_entries", cells="s2/[34]"),
     Caption(28,
         "A new leader has all committed entries, but may not know which they are. It must delay "
-        "reads until it has committed an entry of its own term. S2 would then have answered b."),
+        "reads until it has committed an entry of its own term. S2 would then have answered b.",
+        messages="c1~s1.Write@15 s1~s2.AppendEntries@16 s2~s1.AppendReply@17 *.Written@18 "
+        "s3~s2.VoteReply@23 *.Read@24 *.Value@27"),
 )  # fmt: skip
 
 LOST_FSYNC = (
-    Caption(10,
+    Caption(11,
         "C1 writes a, and S1, the leader, copies the entry (1a: term 1, value a) to S2; a "
         "partition isolates S3. The bug: S2 answers “stored” before flushing the entry from "
         "memory to disk (fsync).",
         start=8, messages="*.Write s1~*.AppendEntries@9 s2~s1.AppendReply@10", view="log_entries",
         cells="s2/2"),
     Caption(15,
-        "S1 counts two of three copies, a majority, and confirms the write. Then S2 loses power, "
-        "and with it all entries that it has not flushed. Only S1 still stores the confirmed "
-        "write.",
-        start=10, messages="s2~s1.AppendReply@10 *.Written", view="log_entries"),
+        "With two of three copies, S1 confirms the write. Then S2 loses power, and with it all "
+        "entries that it has not flushed: here, its whole log. Only S1 still stores the write, "
+        "and a new partition isolates S1.",
+        start=11, messages="*.Written", view="log_entries"),
     Caption(19,
-        "S1 is now isolated, and S3, which never had 1a, asks for votes. If S2 still had 1a, it "
-        "would refuse a candidate without that entry. But S2's log is empty: S2 grants its vote, "
-        "and S3 wins.",
+        "S3, which never had 1a, asks for votes. With 1a in its log, S2 would refuse. But S2's "
+        "log is empty, so S2 votes for S3. S3 wins and puts its own empty entry, 2∅, at the index "
+        "of 1a.",
         start=17, messages="*.RequestVote *.VoteReply", view="log_entries", cells="s[13]/2"),
     Caption(19,
         "A server must flush an entry before it answers “stored”, because the leader counts that "
@@ -136,18 +142,18 @@ APPLIED_TWICE = (
         "whether its write has taken effect.",
         start=7, view="log_entries", cells="s1/2"),
     Caption(24,
-        "C2 reads a, so C1's write has visibly taken effect. C2 then writes b, and S1 confirms "
-        "this write. The value should now stay b, because no client starts another write.",
+        "C2 reads a from S2, so C1's write has visibly taken effect. C2 then writes b, and S1 "
+        "confirms this write. The value should now stay b, because no client starts another "
+        "write.",
         start=17, messages="*.Value c2~s1.Write *.Written", view="operations", cells="c2/*"),
     Caption(32,
-        "C1 times out and repeats its write, with the same request number. The log now holds this "
-        "write twice, at indexes 2 and 4. The bug: S1 ignores the number and applies the write "
+        "C1 times out and repeats its write with the same request number; S2 redirects it to S1. "
+        "The log now holds this write twice. The bug: S1 ignores the number and applies the write "
         "again, overwriting b.",
         start=27, messages="*.Write *.Redirect s1~s3.AppendEntries@30 s3~s1.AppendReply@31",
         view="log_entries", cells="s1/[24]"),
     Caption(32,
         "Retries can put a write into the log twice. Each server must remember every client's "
-        "last applied request number and skip repeats. S1 would then have confirmed the retry and "
-        "kept b.",
+        "last applied request number and skip repeats. The value would then have stayed b.",
         messages="c1~s1.Write@7-29 s1~c1.Written@10 c2~s1.Write@20 s1~c2.Written@23"),
 )  # fmt: skip

@@ -51,7 +51,7 @@ from .._shared.raft_quorums import (
 )
 from .client import Client
 from .disruptions import count_disruptions
-from .messages import AppendEntries, AppendReply, PreVoteReply, Redirect, Value, parts
+from .messages import AppendEntries, AppendReply, PreVoteReply, Read, Redirect, Value, parts
 from .rules import PRE_CANDIDATE, Server
 
 if TYPE_CHECKING:
@@ -129,7 +129,22 @@ def labels(protocol: RaftKv, step: Step) -> str | Cell | None:
     if step.before.has_lease and not step.after.has_lease and step.timer.startswith("lease"):
         return "its lease ends"
     mark = server_label(step) or _commit_label(step) or catch_up_label(step)
-    return mark or TIMER_LABELS.get(step.timer)
+    return mark or _shortcut_label(protocol, step) or TIMER_LABELS.get(step.timer)
+
+
+def _shortcut_label(protocol: RaftKv, step: Step) -> str | None:
+    """Marks a server that answers without waiting for its disk, a majority or its no-op entry."""
+    was, me = step.before, step.after
+    if isinstance(step.message, AppendEntries):
+        is_lazy = protocol.mutation == "confirms-before-flush"
+        return "does not flush yet" if is_lazy and me.log != was.log else None
+    if not isinstance(step.message, Read) or me.role != LEADER:
+        return None
+    if protocol.reads == "local":
+        return "asks no other server"
+    if len(me.round_reads) > len(was.round_reads):
+        return None if me.has_committed_in_own_term() else "does not wait for its no-op"
+    return "trusts its lease" if me.has_lease and me.new_reads == was.new_reads else None
 
 
 def _commit_label(step: Step) -> Cell | None:
@@ -145,6 +160,8 @@ def _commit_label(step: Step) -> Cell | None:
         note = "duplicate, not applied again"
     elif len(new) > 1:
         note = f"commits {len(new)} writes"
+    elif new[-1] in me.executed and command_of(entry) in was.executed.values():
+        note = f"applies write {parts(command_of(entry))[0]} again"
     return Cell(shown(entry), f"term {term_of(entry)}", FINAL, note)
 
 
@@ -260,5 +277,6 @@ def outage_of(protocol: RaftKv, view: View, periods: Iterator[Period]) -> str:
 )  # fmt: skip
 def log_entries(protocol: RaftKv, view: Scene) -> Grid:
     logs = view.by_node(Server, log_cells)
-    caption = "1a is a write of a from term 1; ∅ is a no-op entry."
-    return Grid(logs, caption=caption if any(logs.values()) else "")
+    caption = "1a is a write of a from term 1; ∅ is a new leader's empty entry (no-op)."
+    leases = {one.id: "has lease" for one in view.up(Server) if one.has_lease}
+    return Grid(logs, notes=leases, caption=caption if any(logs.values()) else "")

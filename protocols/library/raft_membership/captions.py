@@ -4,43 +4,43 @@ from protocols.kernel import Caption
 
 MEMBERSHIP_BUG = (
     Caption(17,
-        "The voters are S1 to S4. S1, the leader, adds S5 with log entry 1+S5 (term 1, add S5), "
-        "which reaches only S5. A server uses such an entry even before it is committed, so S1 "
-        "counts five voters.",
+        "The voters are S1 to S4. S1, the leader, adds S5 with entry 1+S5 (term 1, add S5). A "
+        "partition leaves S1 in contact with S5 only. Such an entry applies even before its "
+        "commit, so both count five voters.",
         start=12, messages="s1~*.AppendEntries@15 s5~s1.AppendReply@16", view="configurations",
         cells="s1/s5"),
     Caption(23,
-        "S2, S3 and S4 still count four voters, and elect S2 for term 2. S2 needs three copies to "
-        "commit its first entry, an empty no-op (∅), but a new partition keeps that entry from "
-        "S4.",
+        "S2, S3 and S4 still count four voters, and elect S2. S2 needs three copies to commit its "
+        "first entry, an empty no-op (∅), but cut links keep it from S4. S1 also lacks a third "
+        "copy, of 1+S5.",
         start=20, messages="s2~s[34].RequestVote *.VoteReply s2~s[34].AppendEntries@22",
         view="log_entries", cells="s[23]/2"),
-    Caption(30,
+    Caption(26,
         "The bug: S2 removes S1 (entry 2−S1) before it has committed anything in its own term. Of "
-        "the three remaining voters, S2 and S3 are a majority, so they commit the removal and "
-        "command a without S4.",
-        start=24, messages="s2~s3.AppendEntries s3~s2.AppendReply", view="configurations",
+        "the three remaining voters, S2 and S3 are a majority, so S2 commits the removal without "
+        "S4.",
+        start=24, messages="s2~s3.AppendEntries@24 s3~s2.AppendReply@25", view="configurations",
         cells="s2/*"),
     Caption(42,
-        "S1 can now reach S4, still counts five voters, and wins term 3 with S4 and S5. This "
-        "majority shares no server with the majority of S2 and S3, so none of its servers has the "
-        "newly committed entries.",
-        start=40, messages="*.RequestVote *.VoteReply", view="configurations",
+        "Later, S1 has stepped down and can reach S4. S1 still counts five voters, and wins term "
+        "3 with S4 and S5. This majority shares no server with S2 and S3, so it lacks everything "
+        "that S2 has committed.",
+        start=40, messages="s1~s[45].RequestVote *.VoteReply", view="configurations",
         cells=("s1/s[145]", "s2/s[23]")),
     Caption(42,
-        "Before changing members, a leader must commit an entry of its own term. Without S4, S2 "
-        "would have committed nothing. And if S4 had stored that entry, S4 would have refused to "
-        "elect S1.",
-        messages="s1~s5.AppendEntries@15 s2~s3.AppendEntries@24 s4~s1.VoteReply@41"),
+        "Before changing members, a leader must commit an entry of its own term. S2 would have "
+        "needed S4 for that, and with that entry S4 would have refused to elect S1.",
+        messages="s1~s5.AppendEntries@15 s2~s3.AppendEntries@24 s3~s2.AppendReply@25 "
+        "s[45]~s1.VoteReply@41"),
 )  # fmt: skip
 
 TWO_MAJORITIES = (
     Caption(10,
-        "Elections and commits need a majority of the voters, S1 to S3. A partition separates the "
-        "leader S3 from the other two. The bug: S3 adds two voters in one change. S4 and S5 first "
-        "copy its log.",
-        start=7, messages="s3~s[45].AppendEntries@8 s[45]~s3.AppendReply@9", view="configurations",
-        cells="s3/s[45]"),
+        "Elections and commits need a majority of the voters, S1 to S3. A partition isolates the "
+        "leader S3 from S1 and S2. The bug: S3 adds two voters at once. As non-voting learners, "
+        "they first copy its empty entry (no-op).",
+        start=7, messages="s3~s[45].AppendEntries@8 s[45]~s3.AppendReply@9",
+        view="configurations", cells="s3/s[45]"),
     Caption(12,
         "S3 appends the change as entry 1+S4+S5 (term 1, add S4 and S5) and immediately counts "
         "five voters. S3, S4 and S5 are a majority of five, so S3 commits the entry without S1 or "
@@ -51,12 +51,14 @@ TWO_MAJORITIES = (
         "S1 and S2 never got the entry and still count three voters, so their two votes elect S2. "
         "The old majority and the new majority have no server in common, and each has its own "
         "leader.",
-        start=19, messages="*.RequestVote *.VoteReply", view="configurations",
+        start=19, messages="s2~s1.RequestVote *.VoteReply", view="configurations",
         cells=("s2/s[12]", "s3/s[345]")),
     Caption(21,
         "Old and new majorities must overlap. Change one server at a time, or require a majority "
         "of both the old and the new voters (joint consensus). S3 would then have needed S1 or "
-        "S2."),
+        "S2.",
+        messages="s3~s[45].AppendEntries@10 s[45]~s3.AppendReply@11 s2~s1.RequestVote@19 "
+        "s1~s2.VoteReply@20"),
 )  # fmt: skip
 
 SNAPSHOT_LOOP = (
@@ -70,9 +72,9 @@ SNAPSHOT_LOOP = (
         start=13, messages="s3~s2.VoteReply s2~s3.AppendEntries@17 s3~s2.AppendReply@18",
         view="log_entries", cells="s[123]/3"),
     Caption(28,
-        "The partition heals. S2 no longer has the entries that S1 lacks, so it sends the "
-        "snapshot, which ends at index 3, term 2. The bug: S1 loads the snapshot but keeps its "
-        "conflicting entries 1b and 1c.",
+        "S2 has also committed 2e when the partition heals. S1 needs entries that S2 has "
+        "replaced, so S2 sends the snapshot, which ends at index 3, term 2. The bug: S1 installs "
+        "it but keeps the conflicting 1b and 1c.",
         start=24, messages="s2~s1.InstallSnapshot s1~s2.AppendReply", view="log_entries",
         cells="s1/[34]"),
     Caption(35,
@@ -83,20 +85,20 @@ SNAPSHOT_LOOP = (
     Caption(150,
         "A follower whose log conflicts with a snapshot must discard its whole log. Index 3 would "
         "then have the snapshot's term 2, so S1 would accept 2e and catch up.",
-        messages="s1~s2.AppendEntries@9 s2~s3.AppendEntries@17 s2~s1.InstallSnapshot@26-38 "
+        messages="s1~s2.AppendEntries@9 s2~s3.AppendEntries@17 s2~s1.InstallSnapshot@26-33 "
         "s2~s1.AppendEntries@31-36 s1~s2.AppendReply@32 s1~s2.AppendReply@37"),
 )  # fmt: skip
 
 RETRY_AFTER_SNAPSHOT = (
     Caption(9,
-        "S1, the leader, commits and executes command a (entry 1a: term 1, command a). A client "
-        "may retry a command, so each server notes the client's last executed command in a client "
-        "table and skips repeats.",
+        "S1, the leader, commits and executes command a (entry 1a, from term 1). A client may "
+        "retry, so each server notes the client's last executed command in a client table and "
+        "skips repeats. S3 is not a member yet.",
         start=7, view="log_entries", cells="s[12]/2"),
     Caption(15,
-        "S1 replaces its log by a snapshot of its data, and sends the snapshot to the new server "
-        "S3. The bug: the snapshot omits the client table. S3 gets the effect of a, but no record "
-        "of a.",
+        "S1 replaces its log by a snapshot of its data. The bug: the snapshot omits the client "
+        "table. The new server S3 gets the effect of a, but no record of a. Entry 1+S3 will make "
+        "S3 a voter.",
         start=10, messages="*.InstallSnapshot s3~s1.AppendReply@14", view="log_entries",
         cells="s[13]/2"),
     Caption(20,
@@ -107,9 +109,10 @@ RETRY_AFTER_SNAPSHOT = (
         "The next heartbeat tells the followers that index 4 is committed. S2 skips the retry "
         "too. But S3's client table is empty, so S3 takes the retry for a new command and "
         "executes a again.",
-        start=18, messages="s1~s3.AppendEntries@18 s1~*.AppendEntries@23", view="log_entries",
-        cells="s[23]/4"),
+        start=23, messages="s1~*.AppendEntries@23", view="log_entries", cells="s[23]/4"),
     Caption(24,
         "A snapshot must contain all state that decides how later entries are applied, including "
-        "the client table. S3 would then have skipped the retry, like S1 and S2."),
+        "the client table. S3 would then have skipped the retry, like S1 and S2.",
+        messages="s1~s2.AppendEntries@7 s2~s1.AppendReply@8 s1~s3.InstallSnapshot@13 "
+        "s1~s3.AppendEntries@18 s3~s1.AppendReply@19 s1~*.AppendEntries@23"),
 )  # fmt: skip

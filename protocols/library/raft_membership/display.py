@@ -30,7 +30,7 @@ from protocols.kernel import (
 )
 from protocols.services import quorums, raft_properties
 from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer, shown, term_of
+from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer, command_of, shown, term_of
 from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
 from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
 
@@ -86,8 +86,31 @@ def labels(protocol: RaftMembership, step: Step) -> str | Cell | None:
     if step.timer in ("contact", "heartbeat"):
         return ""
     if me.snapshot_index > step.before.snapshot_index:
-        return "installs the snapshot" if isinstance(step.message, InstallSnapshot) else None
-    return _voters_label(step) or server_label(step) or catch_up_label(step)
+        return _install_label(me) if isinstance(step.message, InstallSnapshot) else None
+    return _voters_label(step) or server_label(step) or catch_up_label(step) or _retry_label(step)
+
+
+def _install_label(server: Server) -> str:
+    if server.stale_entry:
+        return f"installs the snapshot, keeps {shown(server.stale_entry)}"
+    return "gets no client table" if _lacks_client_table(server) else "installs the snapshot"
+
+
+def _lacks_client_table(server: Server) -> bool:
+    return bool(server.counter) and not server.last_command
+
+
+def _retry_label(step: Step) -> Cell | None:
+    """Marks a server that skips a retry, or that has no client table to recognize one."""
+    was, me = step.before, step.after
+    if not step.message or me.commit <= was.commit:
+        return None
+    applied = [command_of(me.entry_at(at)) for at in range(was.commit + 1, me.commit + 1)]
+    if _lacks_client_table(was) and me.counter == was.counter + 1:
+        return Cell("", f"term {me.term}", FINAL, f"executes {me.last_command} as a new command")
+    if was.last_command in applied and me.counter == was.counter:
+        return Cell("", f"term {me.term}", FINAL, f"skips the retry of {me.last_command}")
+    return None
 
 
 def _voters_label(step: Step) -> Cell | None:
@@ -108,7 +131,7 @@ def _voters_label(step: Step) -> Cell | None:
         needed = f"{quorums.majority(len(voters))} of {quantity(len(voters), 'voter')}"
         note = f"now needs {'two majorities' if is_joint else needed}"
     elif me.id in voters and me.id not in was.voters():
-        note = "becomes a voter"
+        note = "joins the voters"
     else:
         return None
     return Cell("", f"term {me.term}", FINAL, note)
@@ -217,9 +240,7 @@ def _log_caption(view: Scene) -> str:
         return "snap: a snapshot has replaced the entry."
     entries = [entry for one in servers for entry in one.log]
     if change := next(filter(configuration_in, entries), ""):
-        return (
-            f"{shown(change)} changes the voters as soon as a server stores it, before its commit."
-        )
+        return f"{shown(change)} changes the voters once it is stored; ∅ is an empty entry (no-op)."
     return f"{entries[0]} is the no-op entry of a new leader." if entries else ""
 
 
