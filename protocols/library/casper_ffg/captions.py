@@ -44,8 +44,8 @@ SURROUND_VOTES = (
     *_A1_BECOMES_FINAL,
     Caption(8,
         "The partition heals. V2 has missed a1, so it builds the rival a3 on g0. Honest V3 votes "
-        "a2→empty 3: no block on its branch. But both traitors join V2 in voting g0→a3, which "
-        "justifies a branch without a1.",
+        "a2→empty 3: its branch has no new block. But both traitors join V2 in voting g0→a3, "
+        "which justifies a branch without a1.",
         view="votes_by_epoch", messages="v2~v3.Block v[01]~v3.Vote", cells="V?/3"),
     Caption(11,
         "All vote a3→a4, so a3 is final too. But each traitor has signed a forbidden surround "
@@ -88,9 +88,9 @@ LEAK_PARTITION = (
 
 FINALISES_ACROSS_GAP = (
     Caption(2,
-        "Each epoch, validators vote for a link source→target between blocks (checkpoints). Three "
-        "votes, each with stake (weight) 32, justify the target. Block a1 is not justified yet: "
-        "V1 has three votes but lacks the block, and the others await votes.",
+        "Each epoch, validators vote for a link source→target between blocks. Three votes, each "
+        "of stake (weight) 32, justify the target. Block a1 is not justified yet: only V1 has "
+        "received three votes, and V1 lacks the block.",
         messages="*.Block v[23]~v0.Vote@1", cells="a1/"),
     Caption(5,
         "V1 builds the rival a2 on the first block, g0, and crashes. Delayed votes justify a1 "

@@ -33,7 +33,7 @@ ONE_CERTIFICATE = (
         "Committing without an anchor takes three certificates: every anchor descends from three "
         "round-3 blocks, so it finds one. With just one certificate, A must wait for the anchor, "
         "and skip A1 too.",
-        messages="[bc]~a.Block@4 a~b.Block@8 d~b.Block@12", view="decisions"),
+        messages="[bc]~a.Block@4 a~b.Block@8 d~b.Block@12", view="decisions", cells="[ab]/1"),
 )  # fmt: skip
 
 VOTES_SUFFICE = (
@@ -58,7 +58,7 @@ VOTES_SUFFICE = (
         "Committing without an anchor takes three certificates, because every anchor then "
         "descends from one. Three votes do not guarantee that: A should have waited for the "
         "anchor, and skipped A1 too.",
-        messages="[bc]~a.Block@4 a~b.Block@4 d~b.Block@12", view="decisions"),
+        messages="[bc]~a.Block@4 a~b.Block@4 d~b.Block@12", view="decisions", cells="[ab]/1"),
 )  # fmt: skip
 
 PASSES_UNDECIDED = (
