@@ -22,7 +22,7 @@ FALSE_ALARM = (
         "A client that still asked S3 would miss the confirmed update b. Chain replication assumes "
         "that the Master removes only crashed servers, but a timeout cannot tell a crash from a "
         "late heartbeat.",
-        messages="s3~m.Alive@10 c1~s1.Update@26 s1~s2.Update@27 s2~c1.Reply@28"),
+        messages="s3~m.Alive@10 m~s2.Chain@14 s1~s2.Update@27 s2~c1.Reply@28"),
 )  # fmt: skip
 
 CARRIES_OUT_TWICE = (
