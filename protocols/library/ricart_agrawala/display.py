@@ -46,7 +46,7 @@ def labels(protocol: RicartAgrawala, step: Step) -> Cell | str | None:
         # A traitor may have replied in advance, so the label says nothing about the reply.
         return Cell("", colour, HELD, f"queues the request{_priority(me, step.sender)}")
     if isinstance(step.message, Request) and me.clock < step.message.stamp:  # only with a bug
-        return f"leaves its clock at {me.clock}"
+        return f"keeps clock value {me.clock}"
     return entry_label(step)
 
 
