@@ -127,7 +127,7 @@ THIS_ROUND_ONLY = (
         "Three precommits for a value in one round decide it, however old that round is. A "
         "validator that has moved on needs this rule to catch up, because validators that have "
         "decided stop voting.",
-        messages="0~[12].Precommit@5 2~1.Prevote@13 1~2.Commit@14"),
+        messages="0~*.Precommit@5 2~1.Prevote@13 [13]~2.Commit@14"),
 )  # fmt: skip
 
 COUNTS_COPIES = (
@@ -151,7 +151,7 @@ COUNTS_COPIES = (
         "Instead of nil (“no value”), the traitor precommits b to Validators 1 and 3, which "
         "decide b. Its precommit for a is duplicated, so Validator 2 again counts three votes "
         "from only two validators, and decides a.",
-        start=5, messages="0~[12].Precommit*", view="quorum_votes", cells="2/Precommit*"),
+        start=5, messages="0~*.Precommit*", view="quorum_votes", cells="2/Precommit*"),
     Caption(6,
         "Count voters, not messages. Any two groups of three validators share an honest one, "
         "which votes for only one value. Value a had just two voters, so it could not have been "
