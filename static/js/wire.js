@@ -348,7 +348,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * `events` are those to draw, with the send and the end of each message; a run with a twin has
  * none. `causes` has the number of each fault that causes the harm, with an event at which it
  * acts. `sides` are the steps in conflict. `bug` is the step at which the deliberate bug acts, if
- * that is certain. The steps in `quorums` get the label of their quorum.
+ * that is certain, and `without_bug` says what the correct handler does there. The steps in
+ * `quorums` get the label of their quorum.
  *
  * @typedef {object} ShortVersion
  * @property {number} seq
@@ -358,6 +359,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number[]} sides
  * @property {number|null} bug
  * @property {number[]} quorums
+ * @property {string} [without_bug]
  */
 
 /**

@@ -283,7 +283,8 @@ class ShortVersion(TypedDict):
     `events` are those to draw, with the send and the end of each message; a run with a twin has
     none. `causes` has the number of each fault that causes the harm, with an event at which it
     acts. `sides` are the steps in conflict. `bug` is the step at which the deliberate bug acts, if
-    that is certain. The steps in `quorums` get the label of their quorum.
+    that is certain, and `without_bug` says what the correct handler does there. The steps in
+    `quorums` get the label of their quorum.
     """
 
     seq: int
@@ -293,6 +294,7 @@ class ShortVersion(TypedDict):
     sides: list[int]
     bug: int | None
     quorums: list[int]
+    without_bug: NotRequired[str]
 
 
 class CaptionStep(TypedDict):

@@ -14,8 +14,9 @@ FORGETS_TOMBSTONES = (
         "it.",
         start=6, cells="[ab]/milk*"),
     Caption(15,
-        "B sends its state and then deletes its tombstone too. Replica A gets the tombstone back, "
-        "but C misses it again. C still has milk, and B has no record that milk was removed.",
+        "B has the same bug: it sends its state, then deletes its tombstone. Replica A gets the "
+        "tombstone back, but C misses it again. C still has milk, and B has no record that milk "
+        "was removed.",
         start=13, cells="[bc]/milk*"),
     Caption(22,
         "The partition heals, and C sends its old state, with milk. Without the tombstone, B "

@@ -14,9 +14,9 @@ DEAF_CLOCK = (
         "compete, the lower timestamp goes first.",
         start=10),
     Caption(22,
-        "Node 0 has left again, and requests with timestamp 3. Node 1 gives its permission and "
-        "cannot take it back. Node 2's Reply is delayed, so Node 0 is still waiting when Node 1 "
-        "wants to enter too.",
+        "Node 0 has left again, and requests with timestamp 3. Node 1 gives its permission, "
+        "again without raising its clock. Node 2's Reply is delayed, so Node 0 is still waiting "
+        "when Node 1 wants to enter too.",
         start=20, messages="0~*.Request *~0.Reply*@21", cells="0/*"),
     Caption(24,
         "Node 1's clock was still 0, so its request gets timestamp 1. This request looks older "

@@ -5,8 +5,8 @@ Each fault is followed by its consequence: the first event on the way to the vio
 happen without the fault. To find it, the run is repeated without that fault; all other random
 numbers stay the same. Shrink a scenario first, so that only necessary faults are left.
 
-The story also has the step in which a rule was broken. With a deliberate bug, that is a step which
-differs without the bug. Otherwise nothing says what is correct, and the story has the last steps
+The story also has the step in which a rule was broken. With a deliberate bug, that is the step
+which the diagram marks. Otherwise nothing says what is correct, and the story has the last steps
 that led to the violation. Of a strategy's lies it has those that the violation needs.
 """
 
@@ -24,7 +24,6 @@ from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor
 from protocols.kernel.simulation.event import Event
 from protocols.run import Run
-from protocols.search.explain.deviations import deviations
 from protocols.search.explain.faults import (
     ShownFault,
     fault_counts,
@@ -34,8 +33,10 @@ from protocols.search.explain.faults import (
     shown_fault,
 )
 from protocols.search.explain.lies import deciding_lies
+from protocols.story.bug.bug_step import bug_step
 from protocols.story.facts.clocks import Clock, clocks, happened_before
 from protocols.story.readers.annotations import contradicting
+from protocols.story.readers.situation import ProblemKey
 
 TELLING: Final = ("message-delivered", "timer-fired", "node-recovered", "round-started")
 NOTHING: Final = "No fault is needed"
@@ -94,12 +95,15 @@ def story_of(run: Run, name: str) -> Story:
             told |= {seq: run.tell(seq) for seq in _consequence(run.events, honest, found, others)}
     if broken.nature is not Nature.LIVENESS:
         told |= {seq: _reasoned(run, seq) for seq in clash}
-    by_bug = _steps_with_bug(run, end, honest, lying)
-    if not by_bug and broken.nature is Nature.SAFETY:
+    tick = None if broken.nature is Nature.LIVENESS else run.events[end].at
+    bug = bug_step(run.scenario, ProblemKey("Broken", (), (name,)), end, tick)
+    if bug:
+        told[bug.seq] = _reasoned(run, bug.seq)
+    if broken.nature is Nature.SAFETY and not (bug and bug.seq in honest and _sends(run, bug.seq)):
         told |= {seq: _reasoned(run, seq) for seq in _leading(run.events, honest, clash)}
-    told |= {seq: _reasoned(run, seq) for seq in by_bug}
     told |= sentences(faults, run) | deciding_lies(run, name, end)
-    told |= {seq: f"{told[seq]} {WITHOUT}: {text}" for seq, text in by_bug.items() if text}
+    if bug and bug.without_bug:
+        told[bug.seq] += f" {WITHOUT}: {bug.without_bug}"
     moments = (
         *_bug_and_given_state(run),
         *(Moment(told[seq], seq) for seq in sorted(told)),
@@ -156,21 +160,10 @@ def _consequence(
             return
 
 
-def _steps_with_bug(run: Run, end: int, past: list[int], lying: set[str]) -> dict[int, str]:
-    """The first and the last step that the deliberate bug changes, with the sentence without it.
-
-    Visible steps on the way to the violation are preferred. A step that omits a message is not on
-    that way, so the others count too.
-    """
-    protocol = run.scenario.protocol
-    if protocol.mutation not in protocol.mutations:
-        return {}
-    found = [one for one in deviations(run, end) if run.events[one.seq].node not in lying]
-    on_the_way = set(past)
-    ranks = [(one.is_visible, one.seq in on_the_way) for one in found]
-    best = max(ranks, default=None)
-    steps = [one for one, rank in zip(found, ranks, strict=True) if rank == best]
-    return {one.seq: one.instead for one in steps[:1] + steps[-1:]}
+def _sends(run: Run, step: int) -> bool:
+    """Tells whether a step sends a message. Otherwise its bug shows only in a later step."""
+    name = run.events[step].name
+    return any(event.kind == "message-sent" and event.cause == name for event in run.events[step:])
 
 
 def _leading(events: list[Event], past: list[int], clash: list[int]) -> list[int]:

@@ -150,10 +150,7 @@ def _is_usual(graph: Dependencies, send: int, first: int, caption: Caption) -> b
     A message in flight belongs to a later step, unless it has left before the step's last tick.
     """
     event, end = graph.events[send], graph.end.get(send)
-    if end is not None:
-        is_here = end >= first
-    else:
-        is_here = send >= first and event.at < caption.tick
+    is_here = end >= first if end is not None else send >= first and event.at < caption.tick
     return is_here and (not graph.is_quiet(send) or _has_effect(graph, send))
 
 

@@ -5,11 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from protocols.kernel.authoring.mutation import MUTATION
-from protocols.kernel.authoring.node import Send, SetTimer, Toss
-from protocols.kernel.authoring.seat import Place
-from protocols.kernel.common.errors import Interrupted
-from protocols.kernel.execution.handler_step import run_handler
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.story.facts.faults import RunFault, Setting
@@ -77,10 +72,8 @@ def _violation(graph: Dependencies, name: str) -> int | None:
 def where_it_acts(
     graph: Dependencies, scenario: Scenario, fault: RunFault, to_harm: Mapping[int, Link]
 ) -> list[int]:
-    """Finds the events that show a fault: its messages, the step of a bug, or else its onset."""
+    """Finds the events that show a fault: its messages, or else its onset. A bug has none."""
     if isinstance(fault, Setting):
-        if fault.key == MUTATION:
-            return _bug_step(graph, scenario, to_harm)
         return _random_losses(graph, to_harm) if fault.key == "loss" else []
     match fault.parts[0]:
         case do.Traitor(node):
@@ -126,67 +119,3 @@ def _slowed(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Link]
         if events[end].at - events[message].at > scenario.network.hi:
             slow.append(message)
     return sorted(slow, key=lambda message: _distance(graph, message, to_harm))[:1]
-
-
-def _bug_step(graph: Dependencies, scenario: Scenario, to_harm: Mapping[int, Link]) -> list[int]:
-    """Finds the step at which the bug leads to the harm; none if that is not certain.
-
-    The bug acts in a step if the correct handler does something else in the same state. That may
-    hold for several steps on which the harm depends. It is then certain only if one of them is a
-    side of the conflict, or if they all handle the same kind of event. A step that starts from a
-    state which the bug has made wrong does not count, but the earlier step does.
-    """
-    correct = scenario.mended().protocol.places
-    compared = {step: _wrong_fields(graph, step, correct) for step in sorted(to_harm)}
-    acting = {step: fields for step, fields in compared.items() if fields is not None}
-    sides = [step for step in acting if to_harm[step].distance == 0]
-    if sides:
-        side = min(sides)
-        earlier = [step for step in acting if _last_until(graph, acting[step], step, side)]
-        return [min(earlier, default=side)]
-    kinds = {_kind_of_step(graph, step) for step in acting}
-    return [min(acting)] if len(kinds) == 1 else []
-
-
-def _last_until(graph: Dependencies, fields: set[str], step: int, later: int) -> bool:
-    """Tells whether one of these fields of a step's node is unchanged at its later step."""
-    events, node = graph.events, graph.events[step].node
-    if later <= step or events[later].node != node:
-        return False
-    between = (events[seq] for seq in range(step + 1, later) if events[seq].node == node)
-    return bool(fields - {name for event in between for name, _ in event.state})
-
-
-def _kind_of_step(graph: Dependencies, step: int) -> object:
-    event, stimulus = graph.events[step], graph.steps[step][1]
-    return event.body.kind if event.body else (event.kind, stimulus[:1])
-
-
-def _wrong_fields(graph: Dependencies, step: int, correct: Mapping[str, Place]) -> set[str] | None:
-    """Finds the fields in which the correct handler differs; None if it differs in nothing."""
-    node = graph.events[step].node or ""
-    if node not in correct:
-        return None
-    try:
-        changes, effects = _deeds(graph.window.machine.places[node], graph, step)
-        right_changes, right_effects = _deeds(correct[node], graph, step)
-    except Interrupted:
-        raise
-    except (Exception, SystemExit, Toss):
-        return None  # the correct handler may never meet this state
-    fields = {
-        name for name in changes | right_changes if changes.get(name) != right_changes.get(name)
-    }
-    return fields if changes != right_changes or effects != right_effects else None
-
-
-def _deeds(place: Place, graph: Dependencies, step: int) -> tuple[dict[str, object], list[object]]:
-    """Gives a handler's changes, sends and timers, without reasons and history variables."""
-    outcome = run_handler(place, *graph.steps[step])
-    if outcome is None:
-        return {}, []
-    ghosts = {field.name for field in place.seat.role.fields if field.ghost}
-    changes = {name: value for name, value in outcome.changed if name not in ghosts}
-    sends = [effect[:2] for effect in outcome.effects if isinstance(effect, Send)]
-    timers = [effect[:3] for effect in outcome.effects if isinstance(effect, SetTimer)]
-    return changes, [*sends, *timers]

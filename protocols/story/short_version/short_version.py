@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.scenario.intervention import Twin
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.story.bug.bug_step import bug_step
 from protocols.story.facts.faults import RunFault, Setting
 from protocols.story.readers.muted import muted
 from protocols.story.readers.situation import ProblemKey
@@ -43,7 +44,8 @@ class ShortVersion(NamedTuple):
     `harm` is the `name` of the problem. `events` are those to draw, with the send and the end of
     each message; a run with a twin has none. `causes` has the number of each fault that causes the
     harm, with an event at which it acts. `bug` is the step at which the deliberate bug acts, if
-    that is certain. The steps in `quorums` get the label of their quorum.
+    that is certain, and `without_bug` says what the correct handler does there. The steps in
+    `quorums` get the label of their quorum.
     """
 
     seq: int
@@ -53,6 +55,7 @@ class ShortVersion(NamedTuple):
     sides: tuple[int, ...]
     bug: int | None
     quorums: tuple[int, ...]
+    without_bug: str = ""
 
 
 def short_version(scenario: Scenario, window: Window, onset: HarmOnset) -> ShortVersion:
@@ -69,10 +72,12 @@ def short_version(scenario: Scenario, window: Window, onset: HarmOnset) -> Short
         causes, bug = [], None
         for number, fault in onset.causes.items():
             found = where_it_acts(graph, scenario, fault, to_harm)
-            acts = [seq for seq in found if seq <= onset.seq]
-            causes += [(number, seq) for seq in acts]
-            if acts and isinstance(fault, Setting) and fault.key == MUTATION:
-                bug = acts[0]
+            if isinstance(fault, Setting) and fault.key == MUTATION:
+                step = bug_step(scenario, onset.problem, onset.seq, window.events[onset.seq].at)
+                if step and step.seq >= window.start:
+                    found, bug = [step.seq], step.seq
+                    made = made._replace(without_bug=step.without_bug)
+            causes += [(number, seq) for seq in found if seq <= onset.seq]
         kept = selected_events(graph, [seq for _, seq in causes], sides, to_harm)
     kept |= _marks_at_sides(graph, sides) | _equal_marks(graph, kept) | round_starts(graph, kept)
     if violation is not None:

@@ -37,7 +37,16 @@ export function closeUpFor({ trace, story, watchEnd }, steps, index) {
   const spareTicks = [...new Set(spare.map((seq) => trace.events[seq].at))];
   const fewer = spareTicks.map((tick) => [...least, ...spare.filter((seq) => trace.events[seq].at > tick)]);
   const before = steps[index - 1]?.count <= count ? [steps[index - 1]] : [];
-  const remarks = { seq: count - 1, harm: [], events: [], causes: [], sides: [], bug, quorums: step.quorums };
+  const remarks = {
+    seq: count - 1,
+    harm: [],
+    events: [],
+    causes: [],
+    sides: [],
+    bug,
+    without_bug: harm?.without_bug,
+    quorums: step.quorums,
+  };
   return {
     versions: [
       ...[[...others, ...cuts, ...earlier], [...others, ...cuts], others, cuts, []].map((added) => withFaint(added)),

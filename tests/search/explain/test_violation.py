@@ -30,7 +30,8 @@ One dropped message is enough.
 Deliberate bug: The coordinator counts a missing vote as yes.
 “Prepare” from Coordinator to Site 2 is dropped.
 Coordinator stops waiting for votes and decides (Site 2 has not voted before the timeout, and \
-the deliberate bug counts a missing vote as yes).
+the deliberate bug counts a missing vote as yes). Without the bug: Coordinator sets “log” to \
+[aborted] in this step.
 Site 2 has not received Prepare in time and aborts (Site 2 has not voted, so it has not promised \
 to commit).
 The Coordinator has committed, but Site 2 has aborted. This violates “Agreement”."""
@@ -105,8 +106,7 @@ def story_of_preset(slug, name):
 @pytest.mark.parametrize(
     ("slug", "name", "step", "instead"),
     [
-        # The restart loses the vote silently, and the second vote shows it.
-        ("raft", "forgotten-vote", "S2 votes for S3", "S2 refuses to vote for S3 in term 1."),
+        ("raft", "forgotten-vote", "S2 restarts", "S2 restarts as a follower and reads"),
         ("paxos", "ignores-accepted", "P2 proposes value y", "P2 proposes value x in ballot 2."),
         # The step is a fault too.
         ("raft", "cut-log", "S2 deletes entry 1b", "S2 already has the entries that S1 sends."),
@@ -123,9 +123,13 @@ def test_the_step_that_the_bug_changes_is_told(slug, name, step, instead):
     assert any(step in did and would.startswith(instead) for did, _, would in parts)
 
 
-def test_of_many_steps_that_the_bug_changes_two_are_told():
+def test_of_many_steps_that_the_bug_changes_one_is_told():
     told = story_of_preset("ring-election", "forwards-lower")
-    assert sum("Without the bug" in one for one in told) == 2
+    assert sum("Without the bug" in one for one in told) == 1
+
+
+def test_a_bug_that_sends_nothing_is_followed_by_the_step_in_which_it_shows():
+    assert any("S2 votes for S3" in one for one in story_of_preset("raft", "forgotten-vote"))
 
 
 def test_without_a_deliberate_bug_the_steps_that_lead_to_the_violation_are_told():

@@ -10,6 +10,7 @@ import { noLieOf } from "../../interventions/traitor/named-lies.js";
 import { traitorSwitch } from "../../interventions/traitor/switch-action.js";
 import { viewOf } from "../../player/session.js";
 import { clocksOf } from "../../run/clocks.js";
+import { shortVersionAt } from "../../run/short-version.js";
 import { identity } from "../../run/twins.js";
 import { labelValue, nodeTitle } from "../../text/format.js";
 import { button, byId, el, fill, focused, set, setText, show } from "../../ui/dom.js";
@@ -121,7 +122,7 @@ export function createSelectedPanel(store, hands) {
     const above = selection.type === "node" ? 0 : 2;
     fill(byId("selected-what"), selection.type === "message" ? bodyOf(state, selection.name) : text,
       selection.type === "node" && noLieHint(state, selection.id), clockOf(state, subject.seq));
-    fill(byId("selected-why"), ...why.slice(0, above));
+    fill(byId("selected-why"), withoutBug(state, subject.seq), ...why.slice(0, above));
     fill(byId("selected-more"), selection.type === "message" && text, ...why.slice(above), cause !== undefined && button(
       { class: "cause", "data-key": "cause" }, () => hands.visit(cause),
       el("b", {}, "1"), `Tick ${trace.events[cause].at}: ${trace.events[cause].text}`));
@@ -149,7 +150,7 @@ export function createSelectedPanel(store, hands) {
     else if (!keyInActions(list, event)) return;
     event.stopPropagation();
   });
-  store.watch(["trace", "count", "tick", "selection", "clocks", "textbookClocks", "taskActions"], draw);
+  store.watch(["trace", "count", "tick", "selection", "step", "hidesSituation", "clocks", "textbookClocks", "taskActions"], draw);
   return { close, open: listActions, focus: () => byId("selected-title").focus() };
 }
 
@@ -159,6 +160,15 @@ function whyOf({ trace, story, selection }, seq) {
   if (!event) return [];
   if (selection?.type !== "node") return [el("h3", {}, "Why"), ...reasonOf(event, story)];
   return [el("h3", {}, `Last step, at tick ${event.at}`), ...event.why ? reasonOf(event, story) : [el("p", {}, event.text)]];
+}
+
+/** What the correct rule does at the step that the diagram marks. A message stands for the step that handles it.
+ * @param {State} state @param {number} seq */
+function withoutBug({ trace, story, selection, count, step, hidesSituation, held, sees }, seq) {
+  const short = step?.closeUp?.remarks ?? shortVersionAt(trace, count);
+  const handled = selection?.type === "message" ? story.byName.get(selection.name)?.end : seq;
+  if (hidesSituation || held || sees || !short?.without_bug || ![seq, handled].includes(short.bug)) return null;
+  return el("p", { class: "traitor" }, el("b", {}, "Without the bug: "), short.without_bug);
 }
 
 /** The logical time of an event, while the diagram shows clocks. @param {State} state @param {number} seq */
