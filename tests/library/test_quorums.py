@@ -141,7 +141,7 @@ def test_quorums_are_true_in_runs_with_faults(slug, scale):
         ("raft", "two-halves", "s3", "2 votes needed: S3, S4"),
         ("raft-membership", "remove-leader", "s1", "2 copies needed: S2, S3"),
         ("paxos", "half-is-enough", "p2", "2 promises needed: A3, A4"),
-        ("kafka", "only-copy", "b1", "copies needed: only 1, from B1"),
+        ("kafka", "only-copy", "b1", "replicas needed: only 1, from B1"),
         ("dynamo", "sloppy", "a", "2 copies needed: Server A, D"),
         ("two-phase-commit", "commit", "c", "3 yes votes needed: Site 1, 2, 3"),
     ],

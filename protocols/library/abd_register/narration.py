@@ -34,8 +34,12 @@ def why_use_own_number(me: Client) -> Explanation:
     return Explanation(f"{me.title} has not used sequence number {me.counter} before", NEXT)
 
 
-def why_ask_for_read() -> Explanation:
+def why_ask_for_read(me: Client) -> Explanation:
+    if me.mutated("half-is-enough"):
+        return Explanation(f"the deliberate bug makes {me.title} wait for half of the servers only")
     why = "every majority includes a server with the last finished write, so a majority must answer"
+    if me.mutated("overwrites"):
+        why = f"{me.title} believes that every majority has a server with the last finished write"
     return Explanation(why, ASK)
 
 
@@ -51,7 +55,8 @@ def why_write_back(me: Client) -> Explanation:
 
 
 def why_use_next_number(me: Client, number: int) -> Explanation:
-    highest = f"the highest sequence number at a majority is {me.stamp[0]}"
+    asked = "half of the servers" if me.mutated("half-is-enough") else "a majority"
+    highest = f"the highest sequence number at {asked} is {me.stamp[0]}"
     if number > me.stamp[0] + 1:
         highest = f"{highest}, but {me.title} has already used {number - 1}"
     chooses = f"{me.title} chooses sequence number {number} for value {me.wish}."
@@ -72,7 +77,7 @@ def why_retry(me: Client) -> str:
 
 
 def why_set_retry_timer(me: Client) -> str:
-    return f"{me.title} asks again if a majority does not answer in time"
+    return f"{me.title} asks again if too few servers answer in time"
 
 
 def why_answer(me: Server) -> Explanation:

@@ -97,7 +97,7 @@ class Client(RecordingClient["AbdRegister"]):
             return
         self.doing, self.result = "read", None
         self.invoked("read")
-        self.start_asking(narration.why_ask_for_read())
+        self.start_asking(narration.why_ask_for_read(self))
 
     # First phase: find the highest timestamp at a majority
 

@@ -26,6 +26,9 @@ DELIVER = (
 
 def why_broadcast(me: Peer) -> Explanation:
     counts = f"counts the broadcasts that {me.title} has delivered, including this one"
+    if me.mutated("counts-receipts"):
+        counts = f"also counts each delivery as a broadcast of {me.title}"
+        return Explanation(f"with the bug, the vector timestamp {vector_text(me.vector)} {counts}")
     return Explanation(f"the vector timestamp {vector_text(me.vector)} {counts}", STAMP)
 
 
@@ -38,6 +41,8 @@ def why_ignore_copy(me: Peer, sender: str, text: str, number: int) -> Explanatio
 def why_hold_back(me: Peer, line: str) -> Explanation:
     held, missing = named(line), first_missing(me, line)
     why = f"{held} depends on {missing}, which {me.title} has not delivered yet"
+    if me.mutated("counts-receipts"):
+        why = f"{me.title} believes that {missing} exists and comes before {held}"
     return Explanation(why, HOLD, f"{me.title} holds back {held}, because {missing} is missing.")
 
 

@@ -77,8 +77,12 @@ def _behind_partition(view: NetworkView) -> Problem | None:
 def _progress(protocol: CausalBroadcast, view: NetworkView) -> str:
     for one in view.up(Peer):
         if line := next((line for line in one.buffer if not one.can_deliver(line)), ""):
-            missing = first_missing(one, line)
-            return f"{one.title} holds back {quoted(line)} until {missing} arrives."
+            holds, missing = f"{one.title} holds back {quoted(line)}", first_missing(one, line)
+            if protocol.mutated("no-second-look"):
+                return f"{holds}, and never checks its buffer again."
+            if protocol.mutated("counts-receipts"):
+                return f"{holds}: it believes that {missing} is missing."
+            return f"{holds} until {missing} arrives."
     if flights := view.in_flight(Post):
         newest = flights[-1]
         sender = view.name_of(newest.sender)

@@ -298,7 +298,7 @@ class ChainReplication(Protocol, parts=(display, lies, situation)):
 
     @safety(
         "Each update that a client was told about is on every live server, and on at least one",
-        title="Durability",
+        title="Durability and integrity",
         trusts=(Master,),
         premise=_has_told,
     )

@@ -64,6 +64,9 @@ def why_stop_recording(me: Bank, sender: str) -> Explanation:
     amount = f"{in_coins(coins)}" if coins else "no money"
     why = f"the Marker ends the recording of the channel from {name}"
     receives = f"{me.title} receives the Marker from {name}"
+    if me.mutated("accounts-only"):
+        why = f"the deliberate bug makes {me.title} record no channel"
+        return Explanation(why, narration=f"{receives}.")
     return Explanation(why, CHANNEL, f"{receives} and has recorded {amount} on this channel.")
 
 

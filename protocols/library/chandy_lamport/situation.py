@@ -34,9 +34,7 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
         return protocol.result_of(view)
     name = f"Snapshot {banks[0].instance}"
     if _markers_move(view):
-        if sum(one.recorded is not None for one in banks) < protocol.n:
-            return f"{name} has begun. Each bank records its account at its first Marker."
-        return f"{name}: all accounts are recorded. The banks record each channel until its Marker."
+        return _progress(protocol, name, banks)
     if erased := _erased_after_completion(view, banks):
         lost = f"{nodes_with_verb(erased)} since lost a part, which was only in memory"
         said = f"All banks completed {name.lower()}, but {lost}."
@@ -58,6 +56,14 @@ def how_things_stand(protocol: ChandyLamport, view: NetworkView) -> str | Proble
     if erased:
         why = f"{nodes_with_verb(erased, 'has lost its part', 'have lost their parts')} in a crash"
     return Problem("Stuck", f"{name} cannot complete: {why}.", _new_snapshot(view, banks), why)
+
+
+def _progress(protocol: ChandyLamport, name: str, banks: list[Bank]) -> str:
+    if sum(one.recorded is not None for one in banks) < protocol.n:
+        return f"{name} has begun. Each bank records its account at its first Marker."
+    is_skipping = protocol.mutated("accounts-only")
+    channels = "no channel" if is_skipping else "each channel until its Marker"
+    return f"{name}: all accounts are recorded. The banks record {channels}."
 
 
 def _markers_move(view: NetworkView) -> bool:

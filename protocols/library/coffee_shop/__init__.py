@@ -149,7 +149,9 @@ from .rules import (
     coffee,
 )
 
-BOOKS = ("payment.charged", "payment.refunded", "barista.brewed", "inventory.stock")
+PAYMENTS = ("payment.charged", "payment.refunded")
+BREWED, STOCK = "barista.brewed", "inventory.stock"
+BOOKS = (*PAYMENTS, BREWED, STOCK)
 
 
 def _was_picked_up(history: workflow_history.History) -> bool:
@@ -291,15 +293,18 @@ class CoffeeShop(WorkflowProtocol, parts=(display, lies, situation)):
         if min(paid, 1) != good[0]:
             wrong = "the payment is not refunded" if paid else "the customer has not paid"
             cells = {"Payment": "not refunded" if paid else "missing"}
+            fields: tuple[str, ...] = PAYMENTS
         elif min(drinks, 1) != good[1]:
             wrong = "the brewed coffee is not discarded" if drinks else "no coffee has been brewed"
             cells = {"Coffee": "not discarded" if drinks else "missing"}
+            fields = (BREWED,)
         else:
             brewed = quantity_or_no(barista.brewed, "coffee")
             wrong = f"the shop has brewed {brewed} and taken ingredients for {used}"
             cells = {"Ingredients": "not returned" if used > barista.brewed else "too few taken"}
+            fields = (BREWED, STOCK)
         said = f"The result is “{result}”, but {wrong}."
-        return Violation(said, "server.result", *in_this_order(view, *BOOKS), cells=cells)
+        return Violation(said, "server.result", *in_this_order(view, *fields), cells=cells)
 
     @liveness("The order eventually ends", title="Termination")
     @for_each_order

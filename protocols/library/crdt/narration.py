@@ -34,6 +34,10 @@ def why_merge(me: Replica, sender: str, old_entries: Entries) -> Explanation:
         how, rule = "adds the two values of each entry", ""
     elif me.protocol.data == OR_SET:
         how = "keeps every tag, and a removed tag stays removed"
+        if me.mutated("forgets-tombstones"):
+            how = "keeps every tag, but a tag stays removed only while its tombstone exists"
+        elif me.mutated("remove-wins"):
+            how = "keeps every tag, and the deliberate bug lets one removed tag hide its item"
     why = f"the merge {how}; the merged state is: {entries_in_words(me.entries)}"
     if me.entries == old_entries:
         return Explanation(why, rule, f"{me.title} learns nothing new from {me.name_of(sender)}.")

@@ -171,7 +171,12 @@ from .rules import (
     order_flow,
 )
 
-BOOKS = ("payment.charged", "payment.refunded", "inventory.reserved", "shipping.shipped")
+# A total of the view -> the fields that it counts
+BOOKS = {
+    "Payment": ("payment.charged", "payment.refunded"),
+    "Goods": ("inventory.reserved",),
+    "Parcel": ("shipping.shipped",),
+}
 # A total of the view -> what is wrong with it, in a sentence and beside its cell
 NOT_DONE = {
     "Payment": ("the customer has not paid", "missing"),
@@ -314,7 +319,8 @@ class DurableExecution(WorkflowProtocol, parts=(display, lies, situation)):
                 clause, cells[total] = (NOT_DONE if expected else NOT_UNDONE)[total]
                 clauses.append(clause)
         said = f"The result is “{result}”, but {listed(clauses)}."
-        return Violation(said, "server.result", *in_this_order(view, *BOOKS), cells=cells)
+        wrong = (field for total in cells for field in BOOKS[total])
+        return Violation(said, "server.result", *in_this_order(view, *wrong), cells=cells)
 
     @liveness(
         "The workflow eventually ends, and its email is sent unless the order is cancelled or the "

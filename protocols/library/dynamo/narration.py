@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation, quantity
 
 from .operation import GET, PUT, Operation
-from .versions import Version, Versions, vector_text
+from .versions import Version, Versions, newest, vector_text
 from .words import items_named, servers_named, vectors_named, versions_named
 
 if TYPE_CHECKING:
@@ -163,6 +163,8 @@ def why_store(me: Server, key: str, versions: Versions, home: str) -> Explanatio
     new = me.reconcile(old, versions)
     hint = "" if home == me.id else f", with a hint for {me.name_of(home)}"
     said = f"{me.title} {'keeps' if new == old else 'stores'} {versions_named(new)}{hint}."
+    if me.mutated("no-siblings") and new != newest({*old, *versions}):
+        return Explanation(f"the deliberate bug makes {me.title} keep only one version", "", said)
     if new == old:
         return Explanation("the message has no newer version", SIBLINGS, said)
     if len(new) > 1:

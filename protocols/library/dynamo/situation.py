@@ -208,7 +208,9 @@ def _hints(view: NetworkView) -> str:
     homes = sorted({home for _, home in hints})
     if all(view.connected(*pair) for pair in hints):
         return f"{keeps} for {servers_named(homes)} until the handoff, which is now possible."
-    return f"{keeps} with a hint for {servers_named(homes)}, until a handoff succeeds."
+    is_deleted_early = view.get(hints[0][0], Server).mutated("deletes-hint-early")
+    end = "the first attempt at a handoff" if is_deleted_early else "a handoff succeeds"
+    return f"{keeps} with a hint for {servers_named(homes)}, until {end}."
 
 
 def _siblings(clients: Iterable[Client]) -> str:

@@ -378,7 +378,8 @@ class EventDriven(Protocol, parts=(display, lies, situation)):
         if not lost:
             return None
         said = f"{view.nodes[lost[0][0]].title} will never process the event {lost[0][1]}."
-        cells = dict.fromkeys(lost, "") | {("Database", lost[0][1]): "Stored here, then lost"}
+        cells = dict.fromkeys(lost, "")
+        cells["Database", lost[0][1]] = "Stored here, but its event is lost"
         owners = (owner for owner in view.each(Owner) if lost[0][1] in owner.committed)
         return Violation(said, *field_of_each(owners, "committed"), cells=display.in_view(cells))
 

@@ -140,7 +140,7 @@ def _broker_label(step: Step) -> str | None:
         left = {offset for offset, _, _ in me.queue.get(name, ())}
         for offset, event, _ in line:
             if offset not in left:
-                return f"discards the event for {event.split()[1]}"
+                return f"discards “{event.split()[1]}”"
     return f"no Ack from {me.name_of(step.timer)}"
 
 

@@ -62,9 +62,12 @@ def why_learn(me: Peer, sender: str, values: Collection[int]) -> Explanation:
     )
 
 
-def last_round(number: int) -> str:
+def last_round(me: Peer, number: int) -> str:
+    last = f"round {number} was the last round"
+    if me.mutated("never-relays") or me.mutated("stops-early"):
+        return last  # with these bugs, more rounds do not tolerate more crashes
     crashes = quantity(number - 1, "crash", "crashes")
-    return f"round {number} was the last round, which is enough for at most {crashes}"
+    return f"{last}, which is enough for at most {crashes}"
 
 
 def why_decide(me: Peer, occasion: str) -> Explanation:

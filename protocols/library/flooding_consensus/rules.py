@@ -100,7 +100,7 @@ class RoundPeer(Peer):
             self.because(narration.why_ignore(self))
             return
         if number > self.protocol.rounds():
-            self.decide(narration.last_round(self.round))
+            self.decide(narration.last_round(self, self.round))
             return
         new = self.known - self.sent
         if self.mutated("stops-early") and not new:

@@ -265,8 +265,11 @@ class Replica(Executor["HotStuff"]):
             return []
         self.led = view
         proposal = Proposal(view, command, parent, self.proof_of(self.high))
-        self.broadcast(proposal, narration.why_propose(self, view))
+        why = narration.why_propose(self, view)
+        self.broadcast(proposal, why)
         _own_vote, *later_actions = self.receive_block(view, command, self.high)
+        if not later_actions:
+            self.because(why)  # the sentence leaves out the leader's own vote, and so does this
         return [f"proposes block {view}{command}", *later_actions]
 
     def has_command(self) -> bool:

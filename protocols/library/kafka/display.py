@@ -101,7 +101,9 @@ def fetched_drawn_as(message: Fetched, sending: Sending) -> Arrow:
         isinstance(fetch, Fetch) and fetch.offset == fetch.high_watermark == message.high_watermark
     )
     if is_repeated and not sending.is_lie:
-        return Arrow("repeated Fetch reply", epoch, quiet=True)
+        # A lie's remark quotes this label as what an honest leader would have sent.
+        content = f": {records_in_words(message.records)}" if message.records else ""
+        return Arrow(f"repeated Fetch reply{content}", epoch, quiet=True)
     if message.records:
         return Arrow(f"Fetch reply: {records_in_words(message.records)}", epoch)
     return Arrow(f"high watermark {message.high_watermark}", epoch, reply=True)
@@ -201,7 +203,10 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
 
 @step_quorum
 def quorums(protocol: Kafka, step: Step) -> Quorum | None:
-    """Finds the copies that let the leader raise the high watermark: those of the whole ISR."""
+    """Finds the replicas that let the leader raise the high watermark: the whole ISR.
+
+    They are not called copies, because the leader counts their offsets and not their records.
+    """
     was, me = step.before, step.after
     if not (isinstance(me, Broker) and me.role == LEADER and step.message):
         return None
@@ -210,7 +215,7 @@ def quorums(protocol: Kafka, step: Step) -> Quorum | None:
     # The members of an open proposal count too. Metadata settles it, and a new one comes too late.
     proposed = () if isinstance(step.message, Metadata) else was.proposed_isr
     members = {*me.isr, *proposed}
-    return Quorum("copies", members, len(members))
+    return Quorum("replicas", members, len(members))
 
 
 @display_of(Producer).shown_as
@@ -250,8 +255,8 @@ def broker_waits_for(me: Broker) -> Waits | None:
         return Waits("a follower to catch up and join the ISR", outside)
     behind = tuple(one for one in me.isr if me.stored_by(one) < len(me.log))
     if behind and me.high_watermark < len(me.log):
-        copies = Quorum("copies", {*me.isr} - {*behind}, len(me.isr))
-        return Waits(f"a fetch from offset {len(me.log)}", behind, copies)
+        replicas = Quorum("replicas", {*me.isr} - {*behind}, len(me.isr))
+        return Waits(f"a fetch from offset {len(me.log)}", behind, replicas)
     return None
 
 

@@ -121,7 +121,7 @@ def why_note_fetch(me: Broker, follower: str, fetch: Fetch) -> Explanation:
     if fetch.offset < len(me.log):
         news = f"learns that {name} lacks {records_in_words(me.log[fetch.offset :])}"
     elif fetch.offset > me.stored_by(follower):
-        news = f"learns that {name} stores the log up to offset {fetch.offset - 1}"
+        news = f"now believes that {name} stores the log up to offset {fetch.offset - 1}"
     elif fetch.high_watermark < me.high_watermark:
         news = f"learns that the high watermark of {name} is outdated"
     else:
@@ -135,9 +135,15 @@ def why_answer_fetch(me: Broker, follower: str, reply: Fetched) -> Explanation:
 
 
 def why_commit(me: Broker, end: int) -> Explanation:
-    records = records_in_words(me.log[me.high_watermark : end])
-    why = f"every member of the ISR ({names(me.isr)}) stores {records}"
-    return Explanation(why, WATERMARK, f"{me.title} commits {records}, which the whole ISR stores.")
+    """The leader sees only offsets. After a bug or a lie, a follower may store something else."""
+    records = me.log[me.high_watermark : end]
+    commits = f"{me.title} commits {records_in_words(records)}"
+    followers = [one for one in me.isr if one != me.id]
+    if not followers:
+        return Explanation(f"{me.title} is the only member of the ISR", WATERMARK, f"{commits}.")
+    why = f"each follower in the ISR ({names(followers)}) has fetched from offset {end} or later"
+    belief = f"it believes that the whole ISR stores {'them' if records[1:] else 'the record'}"
+    return Explanation(why, WATERMARK, f"{commits}: {belief}.")
 
 
 def why_watch_lag(me: Broker, follower: str) -> str:

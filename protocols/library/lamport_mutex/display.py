@@ -82,7 +82,7 @@ def peer_waits_for(me: Peer) -> Waits | None:
     """For later timestamps, or for the release of the first request in the queue."""
     if me.section != WAITING:
         return None
-    if silent := me.silent_since(me.own_request()):
+    if silent := me.awaited():
         what = f"{quantity(len(silent), 'message')} newer than its request"
         return Waits(what, silent, _later_timestamps(me))
     return Waits("a release", (me.queue[0][1],))

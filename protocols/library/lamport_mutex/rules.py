@@ -118,16 +118,19 @@ class Peer(Requester["LamportMutex"]):
             return
         request = self.own_request()
         is_first = self.rank(request) <= self.rank(self.queue[0])
-        silent = self.silent_since(request)
-        if self.mutated("no-waiting"):
-            silent = ()
-        if silent:
+        if silent := self.awaited():
             self.because(narration.why_wait_for_timestamps(self, silent))
         elif not is_first:
             self.because(narration.why_wait_for_release(self, request))
         else:
             why = narration.why_enter(self, request)
             self.enter("is first in its queue", why.why, why.rule)
+
+    def awaited(self) -> tuple[str, ...]:
+        """The nodes from which it needs a later timestamp before it enters."""
+        if self.mutated("no-waiting"):
+            return ()
+        return self.silent_since(self.own_request())
 
     def silent_since(self, request: tuple[int, str]) -> tuple[str, ...]:
         """The nodes that have sent no message with a timestamp later than that of the request."""

@@ -41,7 +41,7 @@ def _timestamp_that_never_comes(view: NetworkView, me: Peer) -> str:
     """Any later message replaces a lost Ack, so only silence on both channels is final."""
     if me.section != WAITING:
         return ""
-    for node in me.silent_since(me.own_request()):
+    for node in me.awaited():
         other = view.get(node, Peer)
         talking = any({me.id, node} == {*one[:2]} for one in view.in_flight(Message))
         may_release = other.place() and (view.in_flight(Message) or not view.idle)

@@ -27,7 +27,7 @@ def why_acquire(me: Client) -> Explanation:
 
 
 def why_hold_lease(me: Client) -> Explanation:
-    return Explanation(f"{me.title} now has a lease, with fencing token {me.token}", TOKEN)
+    return Explanation(f"{me.title} now has {_granted(me)}, with fencing token {me.token}", TOKEN)
 
 
 def why_ignore_needless_grant(me: Client) -> Explanation:
@@ -140,4 +140,9 @@ def _grant_in_words(me: LockService, opening: str = "") -> str:
     if me.holder is None:
         return ""
     client = me.name_of(me.holder)
-    return f"{opening}{me.title} grants {client} a lease with fencing token {me.last}."
+    return f"{opening}{me.title} grants {client} {_granted(me)} with fencing token {me.last}."
+
+
+def _granted(me: Client | LockService) -> str:
+    """A lock that never expires is no lease."""
+    return "the lock" if me.mutated("no-lease") else "a lease"

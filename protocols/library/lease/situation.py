@@ -140,7 +140,8 @@ def _progress(protocol: Lease, view: NetworkView, busy: list[Client]) -> str:
             paused = "is paused and " if one.id in view.paused else ""
             said = [f"{one.title} {paused}does not know that its lease has ended."]
     if lock.holder in view.down:
-        said.append(f"{view.name_of(lock.holder)} is down, and its lease has not expired.")
+        lasts = "lock never expires" if lock.mutated("no-lease") else "lease has not expired"
+        said.append(f"{view.name_of(lock.holder)} is down, and its {lasts}.")
     elif lock.holder and view.get(lock.holder, Client).phase == ASKING:
         is_old = view.get(lock.holder, Client).number != lock.numbers.get(lock.holder, 0)
         state = "asks for a new lease" if is_old else f"is granted token {lock.last}"

@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation
+from protocols.services import paxos_acceptors
 from protocols.services.paxos_acceptors import (
     ABANDON,
     CHOSEN,
     MAJORITY,
+    PROMISE,
     VOTE,
     Nack,
     count_promises,
@@ -37,7 +39,9 @@ def why_forget_promise(me: Replica) -> Explanation:
 
 
 def why_use_free_slot(me: Replica, slot: int, command: str) -> Explanation:
-    why = f"{me.title} is the leader and uses slot {slot}, the first free slot"
+    is_sure = not me.mutated("ignores-accepted")
+    free = "the first free slot" if is_sure else "the first slot that it believes to be free"
+    why = f"{me.title} is the leader and uses slot {slot}, {free}"
     return Explanation(f"{why}, for command {command}", PHASE_2)
 
 
@@ -89,10 +93,20 @@ def why_propose_waiting(me: Replica, command: str) -> Explanation:
     return Explanation(why, PHASE_2)
 
 
+def why_promise(me: Replica, ballot: int) -> Explanation:
+    if me.mutated("forgets-promise") and not me.promised:
+        why = f"{me.title} remembers no promise, so {me.title} promises ballot {ballot}"
+        return Explanation(why, PROMISE)
+    return Explanation(paxos_acceptors.why_promise(me.title, me.promised, ballot), PROMISE)
+
+
 def why_vote(me: Replica, accept: Accept, lacks: int) -> Explanation:
     asks = f"; {me.title} also asks for the missing command of slot {lacks}" if lacks else ""
     if accept.ballot < me.promised:
         return Explanation(why_broken_promise(me.title, me.promised, accept.ballot) + asks)
+    if me.mutated("forgets-promise"):
+        remembers = f"{me.title} remembers no promise to ignore ballot {accept.ballot}"
+        return Explanation(f"{remembers}, so {me.title} accepts command {accept.value}{asks}", VOTE)
     return Explanation(why_accept(me.title, accept.ballot, f"command {accept.value}") + asks, VOTE)
 
 

@@ -173,9 +173,7 @@ class Replica(Node["MultiPaxos"]):
         if prepare.ballot <= self.promised:
             self.refuse(sender, prepare.ballot, PROMISE)
             return
-        why = Explanation(
-            paxos_acceptors.why_promise(self.title, self.promised, prepare.ballot), PROMISE
-        )
+        why = narration.why_promise(self, prepare.ballot)
         self.promised = prepare.ballot
         self.become_follower(sender)
         self.because(why)

@@ -14,6 +14,7 @@ from protocols.services.leader_situation import (
     successors,
 )
 from protocols.services.paxos_acceptors import Nack
+from protocols.services.paxos_ballots import chosen_votes
 from protocols.services.shortened_lists import listed_or_counted
 
 from .._shared.invented_values import never_requested
@@ -115,6 +116,11 @@ def _not_chosen(view: NetworkView, leader: Replica) -> str:
     ended = (one for one in view.each(Replica) if one is leader or one.phase != LEADING)
     votes = (vote for one in ended for slot in one.asked.values() for vote in slot)
     earlier = {command for ballot, command in votes if ballot < leader.ballot}
+    # With a deliberate bug, the leader can overlook a command that a majority has accepted.
+    replicas, majority = list(view.each(Replica)), leader.protocol.majority
+    for slot in {slot for one in replicas for slot in one.votes}:
+        chosen = chosen_votes((one.votes.get(slot, []) for one in replicas), majority)
+        earlier -= {command for _, command in chosen}
     left = sorted(earlier - {NO_OP, *leader.chosen.values(), *leader.asking_for.values()})
     if not left:
         return ""

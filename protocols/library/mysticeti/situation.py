@@ -66,14 +66,23 @@ def _stalled(view: NetworkView) -> Problem | None:
 def _order_in_words(protocol: Mysticeti, view: NetworkView) -> str:
     ahead = furthest(view)
     if not ahead.decided:
-        needs = f"needs {protocol.quorum} certificates in round 3"
-        return f"The leader block A1 {needs}: blocks that refer to {protocol.quorum} votes for it."
+        return f"The leader block A1 needs {_support_needed(protocol)}."
     if max(ahead.decided) > ahead.next_slot:
         return _undecided_in_words(ahead, ahead.next_slot)
     count = quantity(ahead.output_start - 1 + len(ahead.output), "block")
     return as_far_as_fits(
         _decided_in_words(ahead, _latest_decided(ahead)), f"The order has {count}."
     )
+
+
+def _support_needed(protocol: Mysticeti) -> str:
+    """What commits the leader block of round 1 directly."""
+    votes = f"{protocol.quorum} votes"
+    if protocol.mutated("votes-suffice"):
+        return f"only {votes} in round 2, and no certificate"
+    if protocol.mutated("one-certificate"):
+        return f"only 1 certificate in round 3: a block that refers to {votes} for it"
+    return f"{protocol.quorum} certificates in round 3: blocks that refer to {votes} for it"
 
 
 def _undecided_in_words(me: Validator, slot: int) -> str:

@@ -1,0 +1,100 @@
+"""Sentences and labels stay true while a deliberate bug is on, or a node lies."""
+
+import pytest
+
+import protocols
+from protocols import Run, Scenario
+from tests.support.library.player import Player
+
+
+def texts_of(scenario: Scenario) -> str:
+    """Every sentence, reason, label and situation of the run, each on a line with its tick."""
+    run, lines = Run(scenario).finish(), []
+    for number, event in enumerate(run.events):
+        shown = run.beside(number)
+        texts = [run.tell(number), event.why, shown.get("instead")]
+        texts += [mark.get("label") for mark in shown.get("marks", ())]
+        texts += [(shown.get(key) or {}).get("text") for key in ("situation", "quorum")]
+        lines += [f"{event.at} {text}" for text in texts if text]
+    return "\n".join(lines)
+
+
+@pytest.mark.parametrize(
+    ("slug", "preset", "false", "true"),
+    [
+        ("abd-register", "half-is-enough", "every majority includes", "half of the servers"),
+        ("abd-register", "half-is-enough", "if a majority does not", "if too few servers answer"),
+        ("abd-register", "overwrites", "every majority includes", "C1 believes that"),
+        ("causal-broadcast", "counts-receipts", "that Node 1 has delivered, including",
+         "counts each delivery as a broadcast of Node 1"),
+        ("causal-broadcast", "counts-receipts", "” from Node 1 depends on", "Node 0 believes that"),
+        ("causal-broadcast", "no-second-look", "until broadcast 1", "never checks its buffer"),
+        ("chandy-lamport", "where", "record each channel", "The banks record no channel."),
+        ("chandy-lamport", "where", "ends the recording", "record no channel"),
+        ("crdt", "forgets-tombstones", "a removed tag stays removed", "only while its tombstone"),
+        ("crdt", "remove-wins", "stays removed;", "one removed tag hide its item"),
+        ("dynamo", "deletes-hint-early", "until a handoff succeeds", "until the first attempt"),
+        ("dynamo", "no-siblings", "the message has no newer version", "keep only one version"),
+        ("event-driven", "thrown-away", "Stored here, then lost", "but its event is lost"),
+        ("event-driven", "thrown-away", "discards the event for null", "discards “null”"),
+        ("flooding-consensus", "never-relays", "enough for at most", "was the last round, and"),
+        ("flooding-consensus", "stops-early", "enough for at most", "was the last round, and"),
+        ("kafka", "kip-279", "which the whole ISR stores", "1b: it believes that the whole ISR"),
+        ("kafka", "kip-279", "(B1 and B2) stores", "has fetched from offset 2 or later"),
+        ("kafka", "kip-279", "copies needed", "23 2 replicas needed: B1, B2"),
+        ("lease", "no-lease", "has not expired", "is down, and its lock never expires"),
+        ("lease", "no-lease", " a lease", "grants Client C1 the lock with fencing token 1"),
+        ("multi-paxos", "ignores-accepted", "Command a was not chosen", "8 R2 leads"),
+        ("multi-paxos", "ignores-accepted", "the first free slot", "that it believes to be free"),
+        ("multi-paxos", "forgets-promise", "13 R3 has not promised", "13 R3 remembers no promise"),
+        ("mysticeti", "one-certificate", "needs 3 certificates", "needs only 1 certificate"),
+        ("mysticeti", "votes-suffice", "needs 3 certificates", "needs only 3 votes in round 2"),
+    ],
+)  # fmt: skip
+def test_a_preset_says_nothing_that_its_run_contradicts(slug, preset, false, true):
+    texts = texts_of(protocols.preset(slug, preset))
+    assert false not in texts
+    assert true in texts
+
+
+def test_a_node_that_waits_for_no_timestamps_is_not_stuck_without_them():
+    link = "lamport-mutex/?cs=6&mutation=no-waiting&live=1&do=crash:2@0"
+    link += "&do=request:0:want@1&do=request:1:want@3"
+    situations = Player(f"{link}&until=30").situations()
+    assert not [text for _, word, text in situations if word or "timestamp" in text]
+    waits = Player(f"{link}&until=5").run
+    assert "newer than its request" not in str([*map(waits.beside, range(len(waits.events)))])
+
+
+def test_a_lie_names_the_record_of_an_honest_reply_that_would_be_quiet():
+    link = "kafka/?retries=1&live=1&until=16&do=traitor:b1:other_record@0"
+    link += "&do=request:p:produce:value=a@8&do=drop:b1~b2.Fetched"
+    remarks = [one for one in texts_of(protocols.parse(link)).splitlines() if "instead of" in one]
+    assert len(remarks) >= 2
+    assert all("record 1a" in one for one in remarks)
+
+
+def test_a_hotstuff_proposal_has_the_reason_of_a_proposal():
+    run = Run(protocols.preset("hotstuff", "ignores-gaps")).finish()
+    proposals = [
+        event.why
+        for number, event in enumerate(run.events)
+        if " proposes block" in run.tell(number) and "executes" not in run.tell(number)
+    ]
+    assert len(proposals) >= 3
+    assert all(" leads view " in why for why in proposals)
+
+
+def test_an_invented_answer_breaks_a_property_that_is_named_after_integrity():
+    link = "chain-replication/?rejoin=1&live=1&until=80&do=request:c1:update:value=a@0"
+    player = Player(f"{link}&do=traitor:s3:invented_answer@41&do=request:c1:query@42")
+    assert "“Durability and integrity” is violated" in player.account[-1]
+
+
+@pytest.mark.parametrize("slug", ["durable-execution", "coffee-shop"])
+def test_a_violation_does_not_point_at_the_service_that_did_its_part(slug):
+    link = f"{slug}/?live=1&until=120&do=traitor:worker:early_end@61"
+    run = Player(f"{link}&do=request:customer:next_order@62").run
+    sides = [run.beside(number).get("between", ()) for number in range(len(run.events))]
+    assert any(sides)
+    assert not [one for side in sides for one in side if "~payment." in one]
