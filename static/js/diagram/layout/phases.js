@@ -30,13 +30,16 @@ const COST = { right: 20, narrow: 40 };
 /** In a band with more arrows than these, nobody could tell whose label is whose. */
 const MOST_LABELLED = 30;
 
-/** The heights of the arrows of a band that a short version shows. @param {Marks} marks @param {PhaseBand} band */
-function shownHeights({ scale, events, byKey }, { from, to, phase }) {
+/** The heights of the arrows of a band that a short version shows. A late arrival does not count, because later
+ * phases lie above it. @param {Marks} marks @param {PhaseBand} band */
+function shownHeights({ scale, events, byKey }, { from, to, toAt, phase }) {
   const heights = [];
   for (const seq of scale.only?.events ?? []) {
     const isInside = from <= seq && seq <= (to ?? Infinity) && events[seq].arrow?.phase?.name === phase.name;
     const arrow = isInside ? byKey.get(`message ${events[seq].message}`) : undefined;
-    if (arrow) heights.push(arrow.y0, arrow.y1);
+    if (!arrow) continue;
+    heights.push(arrow.y0);
+    if ((arrow.message.endAt ?? Infinity) <= toAt) heights.push(arrow.y1);
   }
   return heights;
 }

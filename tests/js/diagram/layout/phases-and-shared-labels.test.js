@@ -299,3 +299,16 @@ test("a blocked message has its label on the side of its sender", () => {
   const { label, way } = marks.byKey.get("message 4~1.A");
   assert.ok(way.atWall && !label.tight && label.x > way.x1);
 });
+
+test("in a close-up, a band does not follow its late messages into later phases", () => {
+  const events = inOrder(
+    hop("1~2.A", 0, 1, inPhase("Votes 1")),
+    hop("1~3.A", 0, 4, inPhase("Votes 1")),
+    hop("2~1.B", 1, 2, inPhase("Epoch 2")),
+    hop("1~2.C", 2, 3, inPhase("Votes 2")),
+  );
+  const { marks } = lay(events, { only: { events: new Set(events.keys()), count: events.length } });
+  const [band] = phasesIn(marks, 0, SIGHT.to, Infinity, 0);
+  assert.equal(band.band.phase.name, "Votes 1");
+  assert.ok(band.y1 < marks.byKey.get("message 2~1.B").y1);
+});
