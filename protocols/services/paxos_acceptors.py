@@ -152,6 +152,9 @@ class Acceptor(Node[S]):
             self._refuse(sender, prepare.ballot, PROMISE)
             return
         why = why_promise(self.title, self.promised, prepare.ballot)
+        if self.protocol.mutation == "forgets-promise" and not self.promised:
+            promises = f"{self.title} promises ballot {prepare.ballot}"
+            why = f"{self.title} remembers no promise, so {promises}"
         self.promised = prepare.ballot
         self.because(why, PROMISE)
         self.send(sender, Promise(prepare.ballot, self.accepted), why, PROMISE)
@@ -230,6 +233,9 @@ def _why_vote(me: Acceptor[S], accept: Accept) -> tuple[str, str]:
     """The reason and its rule; a deliberate bug has no rule to cite."""
     if me.promised > accept.ballot:
         return why_broken_promise(me.title, me.promised, accept.ballot), ""
+    if me.protocol.mutation == "forgets-promise":
+        why = f"{me.title} remembers no promise to ignore ballot {accept.ballot}"
+        return f"{why}, so {me.title} accepts value {accept.value}", VOTE
     return why_accept(me.title, accept.ballot, f"value {accept.value}"), VOTE
 
 

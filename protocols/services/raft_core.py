@@ -161,6 +161,8 @@ class AppendReply(Message, tint="term"):
         if not self.success:
             return Arrow(f"rejected: no match at index {self.at}", term, reply=True)
         if isinstance(asked, AppendEntries) and not asked.entries:
+            if sending.is_lie:
+                return Arrow(f"accepted in {term}", term, reply=True)
             return Arrow("heartbeat", term, quiet=True)
         return Arrow(f"stored up to index {self.at}", term, reply=True)
 
@@ -799,8 +801,9 @@ def why_nothing_to_commit(me: AnyServer) -> Explanation:
 
 
 def why_commit(me: AnyServer, index: int) -> Explanation:
-    stored = f"the entry at log index {index} is stored on {_copies(me, index)}"
-    why = f"{stored} and is from the current term {me.term}"
+    # The leader knows only the confirmations. A faulty server may confirm what it has not stored.
+    confirmed = f"the entry at log index {index} is confirmed by {_copies(me, index)}"
+    why = f"{confirmed} and is from the current term {me.term}"
     return Explanation(why, OWN_TERM, f"{me.title} commits its log up to index {index}.")
 
 

@@ -7,7 +7,7 @@ from tests.support.library.player import Player
 
 RAFTS = ("raft", "raft-kv", "raft-membership")
 NO_LEADER_LASTS = (
-    "No leader lasts while S1 claims a higher term: each leader believes it and steps down."
+    "No honest leader lasts while S1 claims a higher term: each believes it and steps down."
 )
 
 

@@ -72,7 +72,8 @@ class Arrow(NamedTuple):
 class Sending(NamedTuple):
     """One send. `cause` is the message that the sender is handling; `name_of` gives a title.
 
-    A lie is never quiet, so with `is_lie` the label should say what is false.
+    A lie is never quiet, so with `is_lie` the label should say what is false. If a lie replaces
+    a quiet message, that one is drawn with `is_lie` too, to say what the truth was.
     """
 
     sender: str

@@ -42,7 +42,7 @@ def warned_of_false_term(cluster: RaftCluster[Any], reply: type[Message]) -> str
         liar, deposed = view.nodes[claim.sender], view.nodes[claim.receiver]
         if any(liar.id in voters for voters, _ in cluster.majorities(deposed)):
             claims = f"{liar.title} claims a higher term"
-            sentence = f"No leader lasts while {claims}: each leader believes it and steps down."
+            sentence = f"No honest leader lasts while {claims}: each believes it and steps down."
         else:
             sentence = (
                 f"{liar.title} is not a voter, but deposes {deposed.title} with a higher term."

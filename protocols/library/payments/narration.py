@@ -108,7 +108,7 @@ def why_call(me: Gateway) -> Explanation:
     provider, payment = _provider(me), f"the payment {me.current}"
     narration = f"{me.title} calls {provider} about {payment}."
     if me.step == CALL:
-        why = f"the card is not charged for {payment} yet {_attempt(me)}"
+        why = f"{me.title} knows of no charge for {payment} {_attempt(me)}"
         return Explanation(why, RETRY if me.tried > 1 else "", narration)
     if me.step == VOID:
         why = f"{provider} must promise never to charge {payment}"

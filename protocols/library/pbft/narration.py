@@ -27,8 +27,11 @@ STABLE = f"{PAPER}, §4.3: a checkpoint is stable when 2f + 1 replicas have reac
 JOINED = f"{PAPER}, §4.5.2: a replica asks for a new view if f + 1 replicas ask for one"
 
 
-def why_assign(number: int, op: str) -> Explanation:
-    return Explanation(f"operation {op} is requested, and sequence number {number} is free", ASSIGN)
+def why_assign(me: Replica, number: int, op: str) -> Explanation:
+    free = f"sequence number {number} is free"
+    if me.view and me.mutated("no-proof"):  # an earlier view may have used the number
+        free = f"{me.title} believes that sequence number {number} is unused"
+    return Explanation(f"operation {op} is requested, and {free}", ASSIGN)
 
 
 def why_prepare(me: Replica, number: int, op: str) -> Explanation:

@@ -113,7 +113,8 @@ class Replica(Executor["PBFT"], added=("early",)):
                 number = max([*given, self.low_watermark()]) + 1
                 given[number] = self.accepted[self.view, number] = op
                 pre_prepare = PrePrepare(self.view, number, op)
-                self.send(self.other_replicas(), pre_prepare, narration.why_assign(number, op))
+                why = narration.why_assign(self, number, op)
+                self.send(self.other_replicas(), pre_prepare, why)
 
     def low_watermark(self) -> int:
         """The last sequence number that may not be used again; 0 without checkpoints."""

@@ -87,6 +87,8 @@ def append_reply_drawn_as(message: AppendReply, sending: Sending) -> Arrow:
     if not message.success:
         return Arrow(f"rejected: no match at index {message.at}", term, reply=True)
     if not asked.entries and message.at == asked.prev_index:
+        if sending.is_lie:
+            return Arrow(f"accepted in {term}", term, reply=True)
         return Arrow("heartbeat", term, quiet=True)
     return Arrow(f"stored up to index {message.at}", term, reply=True)
 

@@ -42,6 +42,9 @@ def why_refuse_older_log(me: Server, candidate: str, ask: RequestVote) -> Explan
 
 def why_grant_vote(me: Server, candidate: str) -> Explanation:
     usual = raft_core.why_grant_vote(me, candidate)
+    if me.mutated("forgets-vote") and me.voted_for is None:
+        log = f"the log of {me.name_of(candidate)} is at least as up to date as its own"
+        return usual._replace(why=f"{me.title} remembers no vote in term {me.term}, and {log}")
     if not me.mutated("longest-log"):
         return usual
     if me.voted_for == candidate:
@@ -146,6 +149,10 @@ def why_commit(me: Server, index: int, stored: list[int]) -> Explanation:
     copies, term = _copies(me, index, stored), term_at(me.log, index)
     why = f"{copies} store the entry at log index {index}"
     commits = f"{me.title} commits its log up to index {index}, which {copies} store."
+    if me.mutated("answers-its-length") or me.mutated("truncates-always"):
+        # With these bugs, a follower may lack an entry that it has confirmed.
+        why = f"{me.title} believes that {why}"
+        commits = f"{me.title} commits its log up to index {index}, after counting {copies}."
     if term != me.term:
         bug = f"the deliberate bug lets {me.title} commit an entry from the earlier term {term}"
         return Explanation(f"{why}, and {bug}", narration=commits)
@@ -162,6 +169,8 @@ def why_not_commit_old_term(me: Server, index: int, stored: list[int]) -> Explan
 def _has_votes(me: Server) -> str:
     voters = listed(name_or_itself(me, voter) for voter in me.votes)
     votes = f"{len(me.votes)} of {me.protocol.n} votes"
+    if me.mutated("counts-copies") or me.mutated("counts-old-votes"):
+        return f"{me.title} counts {votes} for term {me.term}, from {voters}"
     return f"{me.title} has {votes} in term {me.term}, from {voters}"
 
 

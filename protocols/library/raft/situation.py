@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
+from protocols.services.leader_situation import as_far_as_fits
+from protocols.services.raft_core import entries_in_words
 from protocols.services.raft_situation import RaftCluster
 
 from .._shared.raft_lies import warned_of_false_term
@@ -19,6 +21,17 @@ class _Cluster(RaftCluster[Server]):
     def majorities(self, server: Server) -> list[tuple[tuple[str, ...], int]]:
         """A deliberate bug changes the size of a majority."""
         return [(server.everyone, server.protocol.majority)]
+
+    def progress(self, leader: Server) -> str:
+        """Says that a leader needs no new command, if the deliberate bug commits old entries."""
+        term, index = self.log_end(leader)
+        if leader.mutated("commits-old-terms") and leader.commit < index and term < leader.term:
+            entries = entries_in_words(leader.log[leader.commit :])
+            return as_far_as_fits(
+                f"{leader.title} leads term {leader.term}.",
+                f"The bug lets it commit {entries} without a new command.",
+            )
+        return super().progress(leader)
 
 
 @situation

@@ -106,6 +106,11 @@ def why_already_leader(me: Member) -> Explanation:
 
 
 def why_win(me: Member) -> Explanation:
+    if me.mutated("cloned"):
+        why = f"{me.title} has received number {me.number} and takes it for its own"
+        return Explanation(
+            why, HOME, f"{me.title} receives number {me.number} and becomes the leader."
+        )
     why = f"{me.title} has received its own number, {me.number}, which no higher node stopped"
     return Explanation(why, HOME, f"{me.title} receives its own number and becomes the leader.")
 

@@ -21,6 +21,6 @@ def how_things_stand(protocol: RingElection, view: NetworkView) -> str | Problem
     if candidates and protocol.algorithm == HS:
         phase = max(one.phase for one in candidates)
         progress = f"Election {latest} is in phase {phase}: the candidates probe both sides."
-    elif candidates:
+    elif candidates and not (protocol.mutated("forwards-lower") or protocol.mutated("stays-out")):
         progress = f"Election {latest} is running: only the highest number can pass every node."
     return false_announcement(view, Elected) or protocol.situation_with(view, progress)

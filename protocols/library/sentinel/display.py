@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
@@ -113,7 +113,7 @@ def copy_in_words(message: Copy, name_of: Callable[[str], str]) -> str:
 @display_of(Copy).drawn_as
 def copy_drawn_as(message: Copy, sending: Sending) -> Arrow:
     """A replica's report often crosses the Copy of one write, which then travels twice."""
-    if isinstance(sending.cause, Offset) and len(message.writes) == 1:
+    if isinstance(sending.cause, Offset) and len(message.writes) == 1 and not sending.is_lie:
         return Arrow("repeated Copy", quiet=True)
     colour = master_label(master_of(message.writes[-1]))
     return Arrow(f"Copy of {writes_in_words(message.writes)}", colour)
@@ -149,7 +149,7 @@ def hello_drawn_as(message: Hello, sending: Sending) -> Arrow:
 
 @display_of(Offset).drawn_as
 def offset_drawn_as(message: Offset, sending: Sending) -> Arrow:
-    return Arrow("report", quiet=True)
+    return Arrow(f"offset {message.offset}" if sending.is_lie else "report", quiet=True)
 
 
 @display_of(IsDown).in_words
@@ -357,8 +357,12 @@ def loss_in_words(view: View) -> str:
     """Says which writes are lost, or only that the master lacks them while they can return."""
     if gone := gone_writes(view):
         return lost_in_words(gone, by_design=is_loss_by_design(gone, view))
-    lacking = listed_or_counted([*map(value_of, lost_writes(view))], "confirmed write")
-    return f"{current_master(view).title}, the master, lacks {lacking}."
+    return _lack_in_words(current_master(view), lost_writes(view))
+
+
+def _lack_in_words(master: Server, writes: Iterable[str]) -> str:
+    lacking = listed_or_counted([*map(value_of, writes)], "confirmed write")
+    return f"{master.title}, the master, lacks {lacking}."
 
 
 @state_view(
@@ -381,6 +385,10 @@ def writes(protocol: RedisSentinel, view: Scene) -> Grid:
     }
     if not lost and lost_writes(view):
         return Grid(rows, caption=loss_in_words(view))
+    master = current_master(view)
+    confirmed = (write for one in view.each(Client) for write in one.confirmed)
+    if not lost and (lacking := [one for one in confirmed if one not in master.data]):
+        return Grid(rows, caption=_lack_in_words(master, lacking))  # another server still has them
     if not lost:
         rule = (
             f" A master needs {quantity(protocol.min_replicas, 'replica')}, or it refuses writes."

@@ -29,6 +29,9 @@ def why_receive_request(me: Peer, requester: str, number: int) -> Explanation:
 
 def why_ignore_old_request(me: Peer, requester: str) -> Explanation:
     name, last = me.name_of(requester), me.served[me.everyone.index(requester)]
+    if me.mutated("same-number"):
+        why = f"{me.title} counts request number {last} of {name} as served"
+        return Explanation(why, SEND, f"{me.title} takes a request from {name} for an old one.")
     why = f"request number {last} of {name} has already been served"
     return Explanation(why, SEND, f"{me.title} ignores an old request from {name}.")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, listed, quantity
@@ -162,12 +163,18 @@ def why_remember(me: Validator, value: str) -> Explanation:
 
 
 def _has_prevotes(me: Validator, value: str) -> str:
-    return f"{named(value)} has {len(me.prevotes[me.round][value])} prevotes in round {me.round}"
+    voters = me.prevotes[me.round][value]
+    return f"{named(value)} has {len(voters)} prevotes in round {me.round}{_with_copies(voters)}"
+
+
+def _with_copies(voters: Sequence[str]) -> str:
+    """Explains a count that includes a validator twice; otherwise empty."""
+    return " (the deliberate bug counts copies)" if len(set(voters)) < len(voters) else ""
 
 
 def why_decide(me: Validator, decided: Proof) -> Explanation:
     number, value, voters = decided
-    why = f"value {value} has {len(voters)} precommits in round {number}"
+    why = f"value {value} has {len(voters)} precommits in round {number}{_with_copies(voters)}"
     return Explanation(why, _line(49), f"{me.title} decides value {value}, because {why}.")
 
 

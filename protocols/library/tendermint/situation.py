@@ -133,6 +133,8 @@ def _in_round(protocol: Tendermint, view: NetworkView, ahead: Validator) -> str:
     if ahead.round not in ahead.proposals and proposer in view.down | view.paused:
         return as_far_as_fits(f"{who} is silent.", "Without a proposal, the others vote for nil.")
     if proposer in view.traitors:
+        if protocol.mutated("counts-copies"):  # fewer validators can make a decision
+            return f"{who} is a traitor."
         return as_far_as_fits(
             f"{who} is a traitor.", f"A decision still needs {protocol.quorum} equal votes."
         )

@@ -38,11 +38,15 @@ def how_things_stand(protocol: TwoPhaseCommit, view: NetworkView) -> str | Probl
         return f"The Coordinator collects the votes for {transaction}."
     if not in_doubt:
         return as_far_as_fits(protocol.result_of(view), _why_aborted(view))
+    never_asks = protocol.mutated("doubt-aborts")
     if COORDINATOR in view.down:
+        if never_asks:
+            return "The Coordinator is down. With the bug, a site in doubt aborts at its timeout."
         return "The Coordinator is down, but the sites in doubt can ask the other sites."
     if missed := [one for one in in_doubt if not _will_be_told(view, one)]:
         who = _sites(protocol, missed, "has", "have")
-        return f"{who} missed the decision{_earlier(view, missed)} and must ask for it."
+        must_ask = "" if never_asks else " and must ask for it"
+        return f"{who} missed the decision{_earlier(view, missed)}{must_ask}."
     if any(one.instance < coordinator.instance for one in in_doubt):
         return f"The decision{_earlier(view, in_doubt)} is on its way."
     verb = VERB[coordinator.state]

@@ -342,7 +342,10 @@ class _Reader:
             return {"instead": NOT_SENT_IF_HONEST}
         cause = handled_message(event, self._delivery)
         sending = Sending(*channel_of(event), cause, self._past.titles.__getitem__)
-        honest_label = str(honest.drawn_as(sending).label or honest.kind)
+        arrow = honest.drawn_as(sending)
+        if arrow.quiet:  # such a label may only say that the message is routine
+            arrow = honest.drawn_as(sending._replace(is_lie=True))
+        honest_label = str(arrow.label or honest.kind)
         news = {"instead": instead_of(said, honest, label or said.kind, honest_label)}
         return news | {"honest_label": honest_label} if lie_named(event) else news
 
