@@ -37,7 +37,7 @@ function shownHeights({ scale, events, byKey }, { from, to, toAt, phase }) {
   for (const seq of scale.only?.events ?? []) {
     const isInside = from <= seq && seq <= (to ?? Infinity) && events[seq].arrow?.phase?.name === phase.name;
     const arrow = isInside ? byKey.get(`message ${events[seq].message}`) : undefined;
-    if (!arrow) continue;
+    if (!(arrow && "message" in arrow)) continue;
     heights.push(arrow.y0);
     if ((arrow.message.endAt ?? Infinity) <= toAt) heights.push(arrow.y1);
   }
