@@ -271,8 +271,8 @@ def test_an_answer_for_an_entry_that_was_never_sent():
     committed = next(e for e in one.events if dict(e.state).get("commit") == 1)
     assert (committed.at, committed.node, committed.why) == (
         10, "s3",
-        ("3 of 5 servers store the entry at log index 1, which is from the current term 2, "
-         "so S3 commits the entry"),
+        ("S3 believes that 3 of 5 servers store the entry at log index 1, which is from the "
+         "current term 2, so S3 commits the entry"),
     )  # fmt: skip
 
 
