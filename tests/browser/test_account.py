@@ -142,6 +142,20 @@ def test_a_fault_that_is_no_cause_gives_way_to_the_causes(person):
     expect(page.locator('.account-line[data-newest="row"]')).to_be_visible()
 
 
+@pytest.mark.parametrize(
+    ("slug", "name", "count"),
+    [("hotstuff", "ignores-gaps", 7), ("tendermint", "unlocks-on-nil", 5)],
+)
+def test_every_cause_of_a_scenario_is_in_sight(person, slug, name, count):
+    page = person(viewport={"width": 1366, "height": 768}, reduced_motion="reduce")
+    Stage(page).open(f"/{preset(slug, name).text}")
+    causes = page.locator(".account-line[data-needed]")
+    expect(causes).to_have_count(count)
+    for cause in causes.all():
+        expect(cause).to_be_in_viewport(ratio=0.9)
+        expect(cause).to_have_css("opacity", "1")
+
+
 def test_a_phone_shows_the_newest_row_with_its_repair(person):
     page = person(**PHONE, has_touch=True)
     stage, newest = Stage(page).open(LINK), page.locator("#newest-fault")

@@ -16,8 +16,8 @@ const DISPENSABLE = [
   '[data-needed] ~ [data-sort="fault"]:not([data-needed], [data-newest="row"])',
   // The newest fault stays if it came after the problem, because the user may just have added it.
   '[data-needed] ~ [data-newest="row"]:not([data-needed]):has(~ [data-sort="violation"], ~ [data-sort="problem"])',
-  // If not even the causes fit, the first one stays, because a deliberate bug is always the first.
-  '[data-needed] ~ [data-sort="fault"][data-needed]:not([data-newest="row"])',
+  // A cause is never left out. In a scenario, the situation repeats the numbers of the causes.
+  '[data-as-opened] [data-needed] ~ [data-sort="violation"] .account-detail',
 ];
 
 /** @param {HTMLElement} list @returns {() => void} brings the newest fault into view */
@@ -82,11 +82,12 @@ export function scrollByWholeLines(list) {
       leaveOut(excess(), group);
     }
     // The list begins with a fault, so that no effect stands there without its cause.
+    // If not even the causes fit, a scenario begins with the first of them, and free play ends with the newest fault.
     const first =
       last &&
       lines().find(
         (line) =>
-          line.dataset.newest === "row" ||
+          line.matches('[data-newest="row"], [data-as-opened] [data-needed]') ||
           (line.dataset.sort === "fault" && bottomOf(last) - line.offsetTop <= list.clientHeight),
       );
     const top = first && last && bottomOf(last) > list.clientHeight ? first.offsetTop : 0;
