@@ -186,7 +186,7 @@ def test_a_problem_that_needs_no_fault_blames_none(play):
     always = declared('Problem("Stuck", "It cannot work.")')
     assert play("live=1", always).causes == ""
     player = play("live=1&do=crash:t@3", always)
-    assert player.causes == "This also happens without any fault."
+    assert player.causes == "A replay without faults has the same problem."
     assert player.situation["way_out"] is None
 
 

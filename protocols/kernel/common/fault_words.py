@@ -47,10 +47,12 @@ FAULT_WORDS: Final = {
     "fire": FaultName("moved timeout", "moved timeouts"),
     "choose": FaultName("fixed choice", "fixed choices"),
     "link": FaultName("cut link", "cut links"),
+    "slowdown": FaultName("network slowdown", "network slowdowns", undo="Undo the slowdown"),
     "truthful": FaultName("repair", "repairs", "stops lying", "stop lying", "stopped lying"),
     "mutation": FaultName("bug", "bugs", undo="Fix the bug"),
     "net": FaultName("uneven network", "uneven networks", undo="Turn off random delays"),
     "loss": FaultName("lossy network", "lossy networks", undo="Turn off random loss"),
     "fifo": FaultName("reordering network", "reordering networks", undo="Keep messages in order"),
 }
-"""by the keyword in a link; `link` is a cut between two nodes, `truthful` a traitor switched off"""
+"""by the keyword in a link; `link` is a cut between two nodes, `slowdown` a lag on several links,
+and `truthful` a traitor switched off"""

@@ -57,6 +57,8 @@ def kind_of_fault(protocol: Protocol, fault: RunFault) -> str:
             return "wipe"
         case [do.Cut([[_], [_]], oneway), *_] if oneway or len(protocol.places) > 2:
             return "link"
+        case [do.Lag(groups), *_] if sum(map(len, groups)) > 2:
+            return "slowdown"
         case _:
             return do.kind_of(fault.parts[0])
 

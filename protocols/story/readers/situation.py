@@ -118,12 +118,14 @@ class SituationReader:
     """After a mistake in the protocol's method it says so, and shows the general situation.
 
     `problem` is what is shown now. `question` asks for its causes: anew after each fault or repair,
-    and when the nodes come to rest.
+    and when the nodes come to rest. `covered` is the problem that would be shown if the violations
+    that are over gave way, as they do at the next request or repair.
     """
 
     def __init__(self, moments: Moments, *, is_live: bool) -> None:
         """Reads nothing yet."""
         self.problem: ProblemKey | None = None
+        self.covered: ProblemKey | None = None
         self.question: Question | None = None
         self._questions: dict[ProblemKey, Question] = {}  # since the last fault or repair
         self._moments, self._is_live = moments, is_live
@@ -194,6 +196,7 @@ class SituationReader:
         if isinstance(stated, str):
             stated = self._unreported_violation(events, number) or stated
         self._ask(stated, broken, number, is_idle=view.idle)
+        self.covered = self._covered_by(broken) if broken and self._is_live else None
         shown = self._json(self._with_state_warning(stated)) | stopped
         if isinstance(stated, str) and view.traitors and view.idle:
             lies = self._protocol._collusion(view)
@@ -217,6 +220,17 @@ class SituationReader:
         if view.paused and isinstance(stated, Problem) and _only_repairs(stated.way_out):
             stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
         return None if _word(stated) == "Broken" and not view.broken else stated
+
+    def _covered_by(self, broken: Iterable[str]) -> ProblemKey | None:
+        if self._moments.past.twins or not all(self._violated[name].is_over for name in broken):
+            return None
+        try:
+            stated = self._own(self._moments.moment())
+        except Interrupted:
+            raise
+        except (Exception, SystemExit):
+            return None  # the run reports the mistake if it gets there
+        return _key_of(stated) if isinstance(stated, Problem) else None
 
     def _suits_trial(self, stated: object, view: NetworkView) -> bool:
         """While messages are delivered on trial, no timer fires and no traitor lies.
@@ -343,8 +357,7 @@ class SituationReader:
             self.problem = self.question = None
             return
         names, now = tuple(broken or self._never_reached), self._moments.now
-        kind = stated.kind if isinstance(stated.kind, tuple) else (stated.kind,)
-        problem = ProblemKey(stated.word, tuple(map(str, kind)), names)
+        problem = _key_of(stated, names)
         violated_at = self._violated[names[0]].origin if broken else None
         known = self._questions.get(problem)
         if known and known.violated_at != violated_at:
@@ -384,6 +397,11 @@ class SituationReader:
 def way_out_json(way_out: WayOut) -> Json:
     """The button as the page gets it."""
     return way_out._asdict() | {"do": list(way_out.do), "remove": []}
+
+
+def _key_of(stated: Problem, broken: tuple[str, ...] = ()) -> ProblemKey:
+    kind = stated.kind if isinstance(stated.kind, tuple) else (stated.kind,)
+    return ProblemKey(stated.word, tuple(map(str, kind)), broken)
 
 
 def _followed_by(text: str, warning: str) -> str:

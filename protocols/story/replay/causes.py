@@ -249,13 +249,15 @@ class Inquiry:
         )
 
     def _at(self, faults: FaultSet, tick: int) -> ProblemKey | None:
-        return self._replay(faults).at(ticks_max if self._is_at_end else tick).problem
+        found = self._replay(faults).at(ticks_max if self._is_at_end else tick)
+        # Or any fault would be a cause whose repair has made an old violation give way.
+        return found.problem if self._is_violation else found.covered or found.problem
 
     def _gives_it(self, faults: FaultSet) -> bool:
         """Tells whether a replay with these faults has the problem.
 
         With a fault, the same word is enough. Without any, it must be the very same problem:
-        another one with the same word must not be told as “also without any fault”.
+        another one with the same word must not be told as “the same problem”.
         """
         return (bool(faults) and self._has_word(faults)) or self._has_kind(faults)
 
@@ -281,7 +283,7 @@ class Inquiry:
         if not self._is_at_end:
             first = self._first + (faults != self._history.everything or bool(self._omitted))
             for tick in self._replay(faults).between(first, self._last):
-                yield from tick.problems
+                yield from (*tick.problems, tick.covered)
 
     def _came_before(self, faults: FaultSet) -> bool:
         def is_same(one: Shown) -> bool:

@@ -219,6 +219,7 @@ class Comparison:
         later = (one for one in self._progress if one.at > after and one.weight < Weight.HOLDER)
         history = self._history
         faults = [history.faults[one] for one in self._group.acting]
+        later = (one for one in later if not self._catches_up(one, after))
         if history.requests:
             routine = _routine(self._progress)
             later = (one for one in later if one.kind not in routine)
@@ -226,6 +227,15 @@ class Comparison:
             stop = self._next_request(faults[-1].onset.tick)
             later = (one for one in later if one.at < stop)
         return any(later)
+
+    def _catches_up(self, step: Step, blocked_at: int) -> bool:
+        """Tells whether the step comes just after a fault's end, and may only make up for it."""
+        faults = (self._history.faults[one] for one in self._group.acting)
+        ends = (one.until for one in faults if one.until and one.until > one.onset.tick)
+        if not any(end <= step.at <= end + CALM_TICKS for end in ends):
+            return False
+        earlier = (one for one in self._progress if one.at <= blocked_at)
+        return self._never_rests or any(one.label == step.label for one in earlier)
 
     def _next_request(self, tick: int) -> int:
         return next((one.at for one in self._history.requests if one.at > tick), self._ahead)
@@ -317,8 +327,10 @@ def blockers(history: History, group: FaultSet, tick: int) -> Finding | None:
 
     def obstacle(faults: FaultSet) -> str:
         replay = history.with_new_request(faults, tick)
-        if replay is None:
+        if replay is None and faults == history.everything:
             return ""
+        # Without some faults, an earlier request may still wait, and leave no room for a new one.
+        replay = replay or history.replay(faults, tick)
         soon = replay.at(tick + CALM_TICKS)
         if not (soon.problem or soon.pending) and any(
             one.decisive for one in replay.between(tick + 1, soon.at)

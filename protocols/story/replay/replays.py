@@ -63,6 +63,7 @@ class Tick(NamedTuple):
     of holders. `state` has all that later ticks depend on.
     `steps` are those of honest nodes and of twins, which do what their labels say; `decisive`
     ones are honest. `pending` says why a liveness property is not reached.
+    `covered` is the problem behind a violation that is over, but still shown.
     """
 
     at: int
@@ -75,6 +76,7 @@ class Tick(NamedTuple):
     is_idle: bool
     state: tuple[object, ...]
     sentence: str  # of the situation
+    covered: ProblemKey | None
     problems: tuple[ProblemKey | None, ...] = ()
     steps: tuple[Step, ...] = ()
     decisive: tuple[Step, ...] = ()
@@ -304,7 +306,10 @@ class Replay:
         state = (*world.states.values(), *world.timers, *world.timers.values(), *world.flights)
         used, problem, rests = dict(world.used), situation.problem, is_idle(live) and length > 0
         said = situation.shown.get("text", "")
-        return Tick(world.now, length, problem, holders, latest, used, pending, rests, state, said)
+        now, covered = world.now, situation.covered
+        return Tick(
+            now, length, problem, holders, latest, used, pending, rests, state, said, covered
+        )
 
     def _remember(self) -> None:
         kept, length, situation = self.checkpoints, self.ticks[-1].length, self._situation

@@ -233,7 +233,8 @@ def _row(scenario: Scenario, account: Account, group: Group, row: Row) -> Line:
         details.append(_no_effect(protocol, fault, row.no_effect))
     elif row.hit and (is_traitor or not (is_told or _is_moot(faults, row.hit[0]))):
         details.append(_hit(protocol, fault, *row.hit, has_more=row.has_more_hits))
-    elif not row.hit and any(isinstance(one, do.Traitor | do.Cut) for one in fault.parts):
+    elif not row.hit and any(isinstance(one, do.Traitor) for one in fault.parts):
+        # A cut may matter without a hit: a message is about to meet it, or another fault drops it.
         details.append(_no_hit(fault))
     if lies := _named_lies(protocol, fault, row):
         text += f": {_lying(protocol, fault, lies[0][1])}"

@@ -28,7 +28,7 @@ HARMS: Final = {
     "Lost": "a loss",
     "Broken": "a violation",
 }
-NEEDS_NO_FAULT: Final = "This also happens without any fault."
+NEEDS_NO_FAULT: Final = "A replay without faults has the same problem."
 CAUSE_LINE_MAX_CHARS: Final = 55
 NUMBER_MARK: Final = "\0"
 """stands before the number of a fault until a sentence is split into its parts"""

@@ -22,6 +22,7 @@ export const FAULT_WORDS = {
   fire: { noun: "moved timeout", nouns: "moved timeouts" },
   choose: { noun: "fixed choice", nouns: "fixed choices" },
   link: { noun: "cut link", nouns: "cut links" },
+  slowdown: { noun: "network slowdown", nouns: "network slowdowns", undo: "Undo the slowdown" },
   truthful: { noun: "repair", nouns: "repairs", verb: "stops lying", verbs: "stop lying", past: "stopped lying" },
   mutation: { noun: "bug", nouns: "bugs", undo: "Fix the bug" },
   net: { noun: "uneven network", nouns: "uneven networks", undo: "Turn off random delays" },

@@ -43,6 +43,8 @@ def is_alike(problem, situation):
     """Whether the situation has the same violation, or else the same word or a worse one."""
     if problem["broken"]:
         return problem["broken"][0] in situation.get("broken", ())
+    if situation["word"] == "Broken" and situation["text"].startswith("At tick"):
+        return True  # a violation that is over covers any other problem until the user goes on
     return situation["word"] in (problem["word"], AS_BAD.get(problem["word"]))
 
 
