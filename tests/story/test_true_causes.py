@@ -57,3 +57,23 @@ def test_only_a_lag_between_two_nodes_is_a_slow_link():
         map(str, Player(preset("streamlet", "ignores-gaps").text).situation["causes"]["parts"])
     )
     assert "a slow link" in Player("raft/?n=3&live=1&until=30&do=lag:s1/s2:3").title
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        (
+            "bully/?n=5&checks=1&live=1&until=60&do=crash:4@16&do=request:2:elect@17"
+            "&do=request:3:elect@0&do=traitor:5:withholds_announcement@15"
+        ),
+        (
+            "raft-kv/?n=3&clients=2&prevote=1&check_quorum=1&t=12&h=5&live=1&until=45&do=crash:c1@19"
+            "&do=request:c2:write:value=a@20&do=request:s1:campaign@1&do=traitor:s2:higher_term@18"
+        ),
+    ],
+    ids=["bully", "raft-kv"],
+)
+def test_an_unrelated_crash_lets_no_message_end_the_wait_for_a_traitor(link):
+    situations = Player(link).situations()
+    began = next(at for at, word, _ in situations if word)
+    assert not [at for at, _, text in situations if at > began and "on its way" in text]

@@ -44,6 +44,14 @@ def message_on_its_way(describe: Describe, protocol: Protocol, view: NetworkView
     return ""
 
 
+def with_all_repaired(view: NetworkView) -> NetworkView:
+    """Gives the same nodes and messages, but with no node down or paused, and no partition."""
+    traffic = _DeliveryTrial(view)
+    traffic.blocked = frozenset()
+    repaired = View(view.nodes, frozenset(), view.faulty, view.traitors, view.idle, view.idle)
+    return NetworkView(repaired, traffic, frozenset(), view.broken, view.requested)
+
+
 def _in_words(view: NetworkView, message: Sent[Any]) -> str:
     sender, receiver = view.name_of(message.sender), view.name_of(message.receiver)
     if message.sender in view.down | view.paused:

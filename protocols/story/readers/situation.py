@@ -26,9 +26,10 @@ from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.periods import periods
 from protocols.story.facts.violations import violated_later_in_tick
-from protocols.story.readers.delivery_trial import message_on_its_way
+from protocols.story.readers.delivery_trial import message_on_its_way, with_all_repaired
 from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
+from protocols.story.readers.muted import muted
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.twin_sentences import Stated
 from protocols.story.readers.twin_situation import Outlook, twin_situation
@@ -240,8 +241,23 @@ class SituationReader:
         way_out = stated.way_out if isinstance(stated, Problem) else None
         if way_out and "timeout=" in way_out.parameters:
             return False
-        has_liars = view._liars or self._moments.past.liars
-        return not has_liars or bool(view.down or view.paused or view.partitioned)
+        if not (view._liars or self._moments.past.liars):
+            return True
+        has_others = view.down or view.paused or view.partitioned
+        return bool(has_others) and not self._stays_after_repairs(stated, view)
+
+    def _stays_after_repairs(self, stated: object, view: NetworkView) -> bool:
+        assert self._declared is not None
+        try:
+            with muted(type(self._protocol)):
+                again = self._declared.describe(self._protocol, with_all_repaired(view))
+        except Interrupted:
+            raise
+        except (Exception, SystemExit):
+            return False  # no run need ever be in that state
+        if not (isinstance(stated, Problem) and isinstance(again, Problem)):
+            return False
+        return again._replace(way_out=None) == stated._replace(way_out=None)
 
     def _of_both_copies(self, view: NetworkView) -> list[Stated]:
         if view.broken:  # the protocol would blame a cause that it knows, and offer its remedy
