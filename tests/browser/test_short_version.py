@@ -35,7 +35,7 @@ def test_figure_8_shows_its_causes_and_both_sides_on_one_screen(
     page = person(**LAPTOP)
     stage = Stage(page).open(FIGURE_8)
     expect(notice(page)).to_contain_text(SHORT)
-    for number in "123":
+    for number in "23":  # the bug has its number at its step
         expect(page.locator(".dg-fault-numbers").get_by_text(number)).to_be_in_viewport()
     for side in page.locator("#diagram .dg-mark[data-broken]").all():
         expect(side).to_be_in_viewport(ratio=0.99)

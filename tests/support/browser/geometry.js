@@ -1,6 +1,8 @@
 // Draws runs with the page's own diagram and styles, and finds what lies on what. It judges everything
 // that is written: labels, marks, notes, plates, the names of phases and partitions.
 const SLIVER = 3;
+/** A thick line that passes so near to the letters seems to touch them. */
+const HALO_PX = 4;
 /** The height of the diagram in a window of 1366 × 768, and one that holds most whole runs. */
 const HEIGHTS = { window: 618, whole: 6_000 };
 
@@ -124,4 +126,67 @@ export function judgeDrawn() {
   const axis = paper.querySelector(".dg-axis").offsetWidth;
   return [...collisions(things), ...cut(things, width, axis), ...onCrosses(things, crosses), ...texts.length ? [] : ["nothing is drawn"],
     ...small.map((text) => `“${text.textContent}” is smaller than 12 px`)];
+}
+
+const all = (selector) => [...document.querySelectorAll(`.dg-paper :is(${selector})`)];
+
+function rectOf(element) {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return box(x + width / 2, y + height / 2, width, height);
+}
+
+/** Tells whether a drawn line passes through a box. */
+function passes(line, through) {
+  const matrix = line.getScreenCTM();
+  const length = line.getTotalLength();
+  for (let at = 0; at <= length; at += 3) {
+    const { x, y } = line.getPointAtLength(at).matrixTransform(matrix);
+    if (shared(box(x, y, 0, 0), through) > 1) return true;
+  }
+  return false;
+}
+
+function* struck({ text, own }) {
+  const any = (selector) => all(selector).some((line) => passes(line, own));
+  const withHalo = { ...own, w: own.w + 2 * HALO_PX, h: own.h + 2 * HALO_PX };
+  if (!text.matches(".dg-alarm") && (any(".dg-concerned") || all(".dg-violation").some((line) => passes(line, withHalo)))) yield "is on the violation's line";
+  if (any(".dg-remark line")) yield "is struck by a pointer";
+  const hasPlate = all(".dg-text-plate, .dg-plate, .dg-bug-tag rect").some((plate) => shared(rectOf(plate), box(own.x, own.y, 0, 0)) > 0);
+  if (!hasPlate && any(".dg-wall")) yield "is struck by a wall";
+  if (text.matches(".dg-words") && text.textContent.startsWith("Link") && any(".dg-arrow .dg-line")) yield "lies on an arrow";
+  const crossed = (selector) => all(selector).filter((line) => passes(line, own)).length;
+  const loud = ".dg-arrow:not([data-weight=quiet], [data-lie]) .dg-line";
+  if (text.closest(".dg-remark[data-kind=quorum], .dg-remark[data-kind=lie]") && crossed(loud) > 1) yield "covers arrows";
+}
+
+/** A caption is nearest to its own mark, and a remark does not stand right at the mark of another node. */
+function* misplaced({ text, own }, marks) {
+  const holder = text.closest(".dg-mark, .dg-bug-tag");
+  if (!holder || text.matches(".dg-chip")) return;
+  const x = holder.matches(".dg-mark") ? holder.getScreenCTM().e : pointedX(holder.parentNode);
+  const away = (lane) => Math.max(Math.abs(lane - own.x) - own.w / 2, 0);
+  if (x === undefined || away(x) === 0) return;
+  const isAtOther = marks.some((mark) => Math.abs(mark.x - x) > 20 && away(mark.x) === 0 && shared(mark, own) > -10);
+  if (isAtOther && /finalised|bug acts/.test(text.textContent)) yield "stands at the mark of another node";
+  const lanes = all(".dg-lane").map((lane) => rectOf(lane).x);
+  const isAtOwn = marks.some((mark) => Math.abs(mark.x - x) < 2 && shared(mark, own) > -16);
+  if (holder.matches(".dg-mark") && !isAtOwn && away(x) > (lanes[1] - lanes[0]) / 2) yield "begins at another lifeline";
+}
+
+function pointedX(remark) {
+  const line = remark.querySelector("line");
+  return line?.getPointAtLength(line.getTotalLength()).matrixTransform(line.getScreenCTM()).x;
+}
+
+/** Lists the texts that a line strikes or that seem to be another node's, and the rings below a message's dot. */
+export function overlaps() {
+  const pen = document.createElement("canvas").getContext("2d");
+  const texts = all(".dg-sheet text").filter((text) => text.getBBox().width > 0).map((text) => ({ text, own: boxInWindow(text, pen) }));
+  const marks = all(".dg-mark :is(rect, circle)").map(rectOf).filter(({ w }) => w > 0);
+  const isBelow = (ring, dot) => ring.compareDocumentPosition(dot) & Node.DOCUMENT_POSITION_FOLLOWING;
+  const covered = all(".dg-side-ring").filter((ring) => all(".dg-head").some((dot) => isBelow(ring, dot) && shared(rectOf(ring), rectOf(dot)) > 6));
+  return [
+    ...texts.flatMap((one) => [...struck(one), ...misplaced(one, marks)].map((what) => `“${one.text.textContent}” ${what}`)),
+    ...covered.map(() => "a dot covers the ring of the harm"),
+  ];
 }

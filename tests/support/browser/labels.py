@@ -81,3 +81,9 @@ def judged(page: Page, slug: str, published: Path) -> list[str]:
         if found["shown"] < LEAST_SHOWN[found["width"]] * labels and found["arrows"] < THICKET:
             complaints.append(f"{where}: {found['shown']} of {labels} labels show")
     return complaints
+
+
+def overlaps(page: Page) -> list[str]:
+    """Lists what strikes through a text of the page's diagram, or makes it seem another node's."""
+    page.route("**/js-as-it-is/**", as_it_is)
+    return page.evaluate('async () => (await import("/js-as-it-is/geometry.js")).overlaps()')

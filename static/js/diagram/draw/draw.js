@@ -48,7 +48,8 @@ export function drawView(frame, marks, view, range, eyes) {
   const to = Math.min(range.to, hiddenFrom);
   const { arrows, crowd, beyond, small } = visibleMarks(marks, range.from, to, view, eyes);
   const names = drawPhases(frame, marks, view, range, eyes.sight.from);
-  const titles = paintBands(frame, marks, view, range.from, to);
+  const bands = paintBands(frame, marks, view, range.from, to, view.rate > 0 ? -Infinity : eyes.sight.from);
+  const titles = bands.flatMap(({ kind, words }) => (words && kind !== "break" ? words : []));
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
   view.ghostCode?.drawGhosts(frame, marks, view, range.from, to);
@@ -63,11 +64,12 @@ export function drawView(frame, marks, view, range, eyes) {
   const captioned = small.map((mark) => [sight.from, sight.to].reduce(withoutCutCaption, mark));
   paintMarks(frame, captioned, view, marks.scale.only?.faint);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
-  const remarks = remarksIn(marks, view, labels, sight, eyes.now, taken);
-  drawRemarks(frame, marks, view.short, remarks);
+  const remarks = remarksIn(marks, view, labels, sight, eyes.now, taken, arrows);
+  drawRemarks(frame, marks, view.short, remarks, captions);
   const texts = [...names, ...titles, ...captions, ...labels.map(({ label }) => boxOf(label)), ...remarks.map(({ box }) => box)];
   const bars = drawStatusBars(frame, marks, view, range.from, to);
-  paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE, bars));
+  const walls = bands.flatMap(({ walls = [], y0, y1 }) => walls.map(({ x }) => ({ x, y0, y1 })));
+  paintPlates(frame, platesFor(texts, arrows, view.rate > 0 ? Infinity : eyes.now + SETTLE, [...bars, ...walls]));
   const { nodes } = stateAt(view.trace, view.count);
   for (const mark of frame.veil.children[0].children) mark.toggleAttribute("hidden", nodes[mark.getAttribute("data-of") ?? ""]?.up === false);
   drawHighlights(frame, marks, view);
@@ -90,11 +92,12 @@ const withTitleApart = (band) => (ON_GROUND.has(band.kind)
   ? [{ ...band, words: undefined }, { ...band, kind: `${band.kind}-title` }] : [band]);
 
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {number} from
- * @param {number} to @returns the boxes of their texts */
-function paintBands({ layers }, marks, view, from, to) {
+ * @param {number} to @param {number} edge of the heads, which would cut a title @returns the bands that it has drawn */
+function paintBands({ layers }, marks, view, from, to, edge) {
   const page = { left: marks.lanes.axis, right: marks.lanes.width };
   const bands = bandsIn(marks, view.story, from, to)
-    .filter(({ seq }) => view.spoilers || seq < view.count).flatMap(withTitleApart);
+    .filter(({ seq }) => view.spoilers || seq < view.count).flatMap(withTitleApart)
+    .filter(({ kind, words }) => !(kind === "cut-title" && words && Math.abs(words.y - edge) < words.h / 2));
   const layer = (/** @type {Element} */ parent, /** @type {(kind: string) => boolean} */ wanted) =>
     reconcile(parent, bands.filter(({ kind }) => wanted(kind)), ({ key }) => key, makeBand,
       (element, band) => {
@@ -106,7 +109,7 @@ function paintBands({ layers }, marks, view, from, to) {
   layer(layers.titles, (kind) => TITLES.has(kind));
   layer(layers.twins, (kind) => kind === "twins");
   layer(layers.spans, (kind) => kind !== "twins" && !ON_GROUND.has(kind) && !SIGNS.has(kind) && !TITLES.has(kind));
-  return bands.flatMap(({ kind, words }) => (words && kind !== "break" ? words : []));
+  return bands;
 }
 
 /** @param {Frame} frame @param {ReturnType<typeof platesFor>} plates */

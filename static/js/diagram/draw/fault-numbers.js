@@ -2,6 +2,7 @@
 // away stays in the corner above them. A close-up has the numbers of the steps there.
 import { html, reconcile, setAttributes } from "../../ui/svg.js";
 import { AXIS_PX } from "../layout/lifelines.js";
+import { shownPartitions } from "../layout/rounds-and-faults.js";
 
 /** @typedef {Pick<import("../../run/account.js").Line, "key" | "number" | "text" | "seq" | "count">} Row */
 
@@ -11,13 +12,16 @@ const STEP_PX = 22;
 const TAG_BELOW_PX = 5;
 const RIGHT_PX = { wide: 23, narrow: 16, narrowWithTwoDigits: 19 };
 
-/** Heights at which numbers cover neither each other nor the playhead's tag. They move up as far as the paper
- * allows, because what lies below the playhead may be out of sight.
+/** Heights at which numbers cover neither each other nor the playhead's tag. Numbers that crowd stand around
+ * their height, but above the playhead as far as the paper allows, because what lies below it may be out of sight.
  * @param {number[]} wanted ascending @param {number} tag */
 export function spread(wanted, tag) {
   const beside = (/** @type {number} */ y, /** @type {number} */ step) =>
     Math.abs(y - tag) < STEP_PX - 1 ? tag + step : y;
-  const ys = [...wanted];
+  const [ys, lowered] = [[...wanted], [...wanted]];
+  for (let at = 1; at < ys.length; at += 1) lowered[at] = Math.max(wanted[at], lowered[at - 1] + STEP_PX);
+  for (let at = ys.length - 2; at >= 0; at -= 1) ys[at] = Math.min(wanted[at], ys[at + 1] - STEP_PX);
+  for (const [at, y] of ys.entries()) ys[at] = Math.min((y + lowered[at]) / 2, wanted[at] <= tag ? tag : Infinity);
   for (let at = ys.length - 1; at >= 0; at -= 1)
     ys[at] = beside(Math.min(ys[at], (ys[at + 1] ?? Infinity) - STEP_PX), -STEP_PX);
   for (const [at, y] of ys.entries()) ys[at] = beside(Math.max(y, (ys[at - 1] ?? -STEP_PX / 2) + STEP_PX), STEP_PX);
@@ -30,14 +34,22 @@ const makeNumber = ({ number, text }) => html("span", { class: "fault-number", t
 /** @param {Row} row */
 const signOf = ({ number, text }) => `${number} ${text}`;
 
-/** Keeps the faults that a short version shows, and moves each cause to where it acts.
- * @param {import("../layout/view.js").View} view @param {ReadonlySet<number>} shown */
-function rowsOfShortVersion({ faultRows, short }, shown) {
+/** Keeps the faults that a short version shows. A cause whose own tick is left out stands where it acts.
+ * @param {import("../layout/layout-types.js").Marks} marks @param {import("../layout/view.js").View} view
+ * @param {ReadonlySet<number>} shown @param {boolean} isBugTagged whether the bug has its number at its step */
+function rowsOfShortVersion(marks, { faultRows, short, story }, shown, isBugTagged) {
+  const ticks = new Set([...shown].map((seq) => marks.events[seq]?.at));
+  const cuts = shownPartitions(marks, story).map(({ fromSeq }) => fromSeq);
   const rows = [];
   for (const row of faultRows) {
     const acts = short?.causes.find(([number]) => number === row.number)?.[1];
-    if (acts !== undefined) rows.push({ ...row, seq: acts });
-    else if (row.changes.length > 0 && shown.has(row.seq)) rows.push(row);
+    const isBug = acts !== undefined && row.changes.length === 0 && acts === short?.bug;
+    // The bug is the first of the list, so in the margin it would stand out of order.
+    if (isBug && isBugTagged) continue;
+    const isDrawn = shown.has(row.seq) || cuts.includes(row.seq);
+    if (row.changes.length > 0 && (isDrawn || (acts !== undefined && ticks.has(marks.events[row.seq]?.at))))
+      rows.push(row);
+    else if (acts !== undefined) rows.push({ ...row, seq: acts });
   }
   return rows;
 }
@@ -50,18 +62,22 @@ function rowsOfSteps({ steps }, shown) {
     .map(({ number, count }) => ({ key: `step ${number}`, number, text: `Step ${number}`, seq: count - 1, count }));
 }
 
-/** @param {import("../layout/view.js").View} view @param {import("../layout/scale-types.js").Only} [only] @returns {Row[]} */
-function rowsOf(view, only) {
+/** @param {import("../layout/layout-types.js").Marks} marks @param {import("../layout/view.js").View} view
+ * @param {Element} remarks their layer @returns {Row[]} */
+function rowsOf(marks, view, remarks) {
+  const { only } = marks.scale;
   if (!only) return view.faultRows;
-  return view.closeUp ? rowsOfSteps(view.closeUp, only.events) : rowsOfShortVersion(view, only.events);
+  if (view.closeUp) return rowsOfSteps(view.closeUp, only.events);
+  return rowsOfShortVersion(marks, view, only.events, remarks.querySelector(".dg-bug-tag circle") !== null);
 }
 
 /** @param {import("./layers.js").Frame} frame @param {import("../layout/layout-types.js").Marks} marks
  * @param {import("../layout/view.js").View} view @param {{from: number, to: number}} range what is drawn
  * @param {number} top of what is in sight
  * @returns {{y: number, right: number}[]} where the numbers in the margin stand */
-export function drawFaultNumbers({ faultNumbers, earlierFault }, { scale, lanes }, view, range, top) {
-  const placed = rowsOf(view, scale.only)
+export function drawFaultNumbers({ faultNumbers, earlierFault, layers }, marks, view, range, top) {
+  const { scale, lanes } = marks;
+  const placed = rowsOf(marks, view, layers.remarks)
     .filter(({ seq }) => seq < scale.times.length && (view.spoilers || seq < view.count))
     .map((row) => ({ row, y: scale.y[row.seq] }))
     .sort((a, b) => a.y - b.y);

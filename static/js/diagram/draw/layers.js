@@ -11,7 +11,7 @@ import { html, svg } from "../../ui/svg.js";
 const GROUND = ["phases", "ground", "causes", "bands", "lanes", "twins", "bars", "cone", "spans", "crowd", "ghosts", "arrows", "double"];
 const FRONT = ["plates", "bracket", "crosses", "names", "signs", "sides", "marks", "originals", "clocks"];
 /** What is read even where a head passes. */
-const SAID = ["labels", "remarks", "split", "highlights", "titles"];
+const SAID = ["rings", "labels", "remarks", "split", "highlights", "titles"];
 /** What hands take hold of, over all else. */
 const HOLD = ["preview", "edges", "ends"];
 

@@ -9,6 +9,7 @@
  */
 
 import { reconcile, svg } from "../../ui/svg.js";
+import { box, meet } from "../layout/boxes.js";
 import { SMALLER, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { xAt } from "../layout/lifelines.js";
 import { BUG_PX, isPlaced } from "../layout/remarks.js";
@@ -50,16 +51,9 @@ function bugTag({ box, lines: [tag, ...name], number }, measure) {
   ];
 }
 
-/** Draws a line from a remark to its step, if it could be taken for that of another step. @param {Remark} remark */
-function pointer({ box: { x, y, w, h }, step }) {
-  if (!step) return [];
-  const [dx, dy] = [step.x - x, step.y - y];
-  const [x1, y1] = [Math.min(Math.max(dx, -w / 2), w / 2), Math.min(Math.max(dy, -h / 2), h / 2)];
-  const length = Math.hypot(dx - x1, dy - y1);
-  if (dy === 0 || length <= DOT_PX) return [];
-  const share = 1 - DOT_PX / 2 / length;
-  return [svg("line", { x1, y1, x2: x1 + (dx - x1) * share, y2: y1 + (dy - y1) * share })];
-}
+/** @param {Remark} remark */
+const pointer = ({ box: { x, y }, pointer: line }) =>
+  line ? [svg("line", { x1: line.x0 - x, y1: line.y0 - y, x2: line.x1 - x, y2: line.y1 - y })] : [];
 
 /** @param {Remark} remark @param {Marks["settings"]["measure"]} measure */
 function makeRemark(remark, measure) {
@@ -100,13 +94,14 @@ function sideRings(marks, short) {
     // In a close-up, a reader would look in the caption for the meaning of a ring around nothing.
     if (x === undefined || !isPlaced(marks, seq) || (scale.only?.faint && !cell)) continue;
     const [y, w, h] = cell?.type === "mark" ? [cell.y, cell.w, cell.y1 - cell.y0] : [scale.y[seq], DOT_PX, DOT_PX];
-    rings.push({ x: x - w / 2 - RING_PX, y: y - h / 2 - RING_PX, width: w + 2 * RING_PX, height: h + 2 * RING_PX });
+    rings.push(box(x, y, w + 2 * RING_PX, h + 2 * RING_PX));
   }
   return rings;
 }
 
-/** @param {Frame} frame @param {Marks} marks @param {ShortVersion | null} short @param {Remark[]} remarks */
-export function drawRemarks({ layers }, marks, short, remarks) {
+/** @param {Frame} frame @param {Marks} marks @param {ShortVersion | null} short @param {Remark[]} remarks
+ * @param {import("../layout/boxes.js").Box[]} captions */
+export function drawRemarks({ layers }, marks, short, remarks, captions) {
   const { axis, width } = marks.lanes;
   const bands = (short ? causeBands(marks, short) : []).map(({ top, foot }) => ({
     x: axis,
@@ -115,8 +110,13 @@ export function drawRemarks({ layers }, marks, short, remarks) {
     height: foot - top,
   }));
   redraw(layers.causes, bands, (band) => svg("rect", { class: "dg-cause-band", ...band }));
-  redraw(layers.sides, short && short.harm[0] !== "Broken" ? sideRings(marks, short) : [], (ring) =>
-    svg("rect", { class: "dg-side-ring", rx: DOT_PX + 1, ...ring }),
-  );
+  const rings = short && short.harm[0] !== "Broken" ? sideRings(marks, short) : [];
+  // A ring lies over the dots of messages, unless it would then strike a caption.
+  for (const isBelow of [true, false]) {
+    const some = rings.filter((ring) => captions.some((caption) => meet(ring, caption)) === isBelow);
+    redraw(isBelow ? layers.sides : layers.rings, some, ({ x, y, w, h }) =>
+      svg("rect", { class: "dg-side-ring", rx: DOT_PX + 1, x: x - w / 2, y: y - h / 2, width: w, height: h }),
+    );
+  }
   redraw(layers.remarks, remarks, (remark) => makeRemark(remark, marks.settings.measure));
 }

@@ -62,7 +62,9 @@ const otherMarks = ({ shelves, events }, { cell, seq, x, y }) =>
 function placesAround(marks, mark, w, h, isShared) {
   const { lanes, settings } = marks;
   const away = (mark.y1 - mark.y0 + h) / 2 + 1;
-  const onLifeline = mark.twin || mark.x + w / 2 > settings.width ? [] : [away, -away, away + AWAY_PX];
+  // The ring of a broken cell takes the nearest places.
+  const distances = [away, -away, away + AWAY_PX, ...(mark.cell?.broken ? [-away - AWAY_PX / 2] : [])];
+  const onLifeline = mark.twin || mark.x + w / 2 > settings.width ? [] : distances;
   const places = onLifeline.map((dy) => ({ box: box(mark.x, mark.y + dy, w, h), cost: COST.onLifeline }));
   const y = mark.y - Math.max(h / 2 - FOOT_PX, 0);
   for (const side of sidesFor(lanes, mark)) {
@@ -72,6 +74,8 @@ function placesAround(marks, mark, w, h, isShared) {
       (x + w / 2 > settings.width ? COST.outOfSight : 0) +
       (isShared ? 0 : pxPastNeighbour(lanes, mark.x, x + (side * w) / 2) * COST.perPxPastNeighbour);
     for (const [out, down] of SHIFTS_PX) {
+      // Beyond the middle of the gap, a caption would begin at the next lifeline.
+      if (out > 0 && mark.w / 2 + AWAY_PX + out > lanes.gap / 2) continue;
       const shifting = (2 * out + Math.abs(down)) * COST.perShiftedPx;
       places.push({ box: box(x + side * out, y + down, w, h), cost: cost + shifting });
     }
@@ -79,7 +83,12 @@ function placesAround(marks, mark, w, h, isShared) {
   const others = otherMarks(marks, mark).map((one) =>
     box(one.x, one.y, one.w + 4 * AWAY_PX, one.y1 - one.y0 + 2 * AWAY_PX),
   );
-  for (const place of places) if (others.some((one) => meet(one, place.box))) place.cost += COST.atOtherMark;
+  for (const place of places) {
+    const near = others.filter((one) => meet(one, place.box));
+    const isOver = (/** @type {{x: number}} */ { x }) => Math.abs(x - place.box.x) < w / 2;
+    // Right above or below the cell of another node, it would be read as that cell's.
+    if (near.length > 0) place.cost += near.some(isOver) && !isOver(mark) && !isShared ? Infinity : COST.atOtherMark;
+  }
   return places.sort((a, b) => a.cost - b.cost);
 }
 

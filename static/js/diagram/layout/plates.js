@@ -1,5 +1,5 @@
 /**
- * Finds the texts that an arrow or a status bar crosses although they have the best place there is. Each gets a plate.
+ * Finds the texts that an arrow, a status bar or a wall crosses although they have the best place there is. Each gets a plate.
  * A plate is `pale` if it would hide so much of an arrow that nobody could follow it.
  *
  * @typedef {import("./boxes.js").Box} Box
@@ -11,7 +11,7 @@ import { crosses } from "./boxes.js";
 import { lettersOf, runsAlong, TEXT_LINE_PX } from "./label-placement.js";
 
 /** @param {Box[]} texts @param {Arrow[]} arrows @param {number} now the height of the now-line
- * @param {import("./status-bars.js").Bar[]} [bars] */
+ * @param {{x: number, y0: number, y1: number}[]} [bars] and walls */
 export function platesFor(texts, arrows, now, bars = []) {
   const lines = arrows.flatMap((arrow) => [
     ...piecesOf(arrow.weight === "quiet" ? { ...arrow.way, faint: true } : arrow.way),

@@ -6,18 +6,22 @@
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./view.js").View} View
  * @typedef {import("./boxes.js").Box} Box
+ * @typedef {import("./boxes.js").Line} Line
+ * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./visible.js").Sight} Sight
  * @typedef {{kind: "lie" | "bug" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number,
- *   step?: {x: number, y: number}}} Remark `number`: of the fault. A bug's first line is its tag, and the others name it
+ *   pointer?: Line}} Remark `number`: of the fault. A bug's first line is its tag, and the others name it
  * @typedef {{kind: Remark["kind"], seq: number, text: string, x: number, y: number, number?: number, name?: string}} Wanted
  */
 
 import { situationAt } from "../../run/latest-annotation.js";
 import { stateAt } from "../../run/state.js";
-import { box } from "./boxes.js";
+import { piecesOf } from "./arrows.js";
+import { box, crosses, meet } from "./boxes.js";
+import { CELL_PX } from "./cells.js";
 import { bandOver } from "./folds.js";
-import { avoiding, boxOf, cheapest, occupy, PAD, SMALLER, TEXT_LINE_PX } from "./label-placement.js";
+import { avoiding, boxOf, cheapest, isFree, lettersOf, occupy, PAD, SMALLER, TEXT_LINE_PX } from "./label-placement.js";
 import { lifelinesBetween, xAt } from "./lifelines.js";
 
 const BUG_ACTS = "bug acts here";
@@ -25,8 +29,12 @@ const BUG_ACTS = "bug acts here";
 export const BUG_PX = { number: 20, ends: 10, height: 18 };
 /** Between a lifeline, or the cell on it, and its remark. */
 const AWAY_PX = 12;
+/** Nearer to the mark of another node, a remark seems to be that node's. */
+const OTHER_MARK_PX = 12;
+/** Across more arrows, a quorum has its remark only while its step is selected. */
+const MOST_CROSSED_BY_QUORUM = 1;
 /** From the height of the step, the best first. */
-const SHIFTS_PX = [0, 16, -16, 24, -24, 32, -32, 44, -44];
+const SHIFTS_PX = [0, 16, -16, 24, -24, 32, -32, 44, -44, 58, -58];
 /** From a lie's own label, down and along its arrow. Above that label, the two would be read in the wrong order. */
 const BESIDE_LABEL_PX = { down: [20, 26, 34, -15], along: [0, 24, -24, 56, -56] };
 const NAME_LINE_CHARS = 26;
@@ -34,7 +42,8 @@ const COST = {
   perShiftedPx: 2,
   perLifeline: 70,
   secondLine: 25,
-  nameless: 450,
+  nameless: 200,
+  unclear: 600,
   onLifeline: 110,
   perAlongPx: 0.3,
   inLine: 60,
@@ -92,18 +101,58 @@ function ofWaits(marks, { trace, count }, sight, now) {
   return [...wanted.values()];
 }
 
+/** Gives the box of a step's cell or dot, with its ring. @param {Marks} marks @param {Wanted} wanted */
+function stepBox({ cellWidths }, { x, y }) {
+  const w = cellWidths.get(`${x} ${y}`) ?? 0;
+  return box(x, y, w + 2 * CELL_PX.ring, Math.min(w, CELL_PX.height) + 2 * CELL_PX.ring);
+}
+
+/** Gives the line from the edge of a remark to the edge of its step. @param {Box} from @param {Box} step @returns {Line} */
+function pointerOf(from, step) {
+  const x0 = Math.min(Math.max(step.x, from.x - from.w / 2), from.x + from.w / 2);
+  const y0 = Math.min(Math.max(step.y, from.y - from.h / 2), from.y + from.h / 2);
+  const [dx, dy] = [x0 - step.x, y0 - step.y];
+  const inside = Math.min(step.w / 2 / Math.abs(dx), step.h / 2 / Math.abs(dy), 1);
+  return { x0, y0, x1: step.x + dx * inside, y1: step.y + dy * inside };
+}
+
+/** @param {Line} line */
+const boxAlong = ({ x0, y0, x1, y1 }) =>
+  box((x0 + x1) / 2, (y0 + y1) / 2, Math.hypot(x1 - x0, y1 - y0), 1, Math.atan2(y1 - y0, x1 - x0));
+
+/** Counts the lifelines of other nodes that a remark covers. @param {Marks} marks @param {Box} b @param {Box} step */
+const othersUnder = ({ lanes }, b, step) =>
+  lifelinesBetween(lanes, b.x - b.w / 2, b.x + b.w / 2).filter((x) => x !== step.x).length;
+
+/** Tells whether a remark would stand at the mark of another node, or its pointer would strike a text or a cell.
+ * @param {Marks} marks @param {Ground} ground @param {Box} b @param {Box} step */
+function isUnclear({ shelves }, ground, b, step) {
+  const line = pointerOf(b, step);
+  const isStruck = (/** @type {Box} */ one) => crosses(line, one) && !meet(one, box(step.x, step.y, 1, 1));
+  const isAt = (/** @type {import("./layout-types.js").Thing} */ one) =>
+    one.type === "mark" &&
+    one.kind !== "timer-set" &&
+    one.x !== step.x &&
+    meet(b, box(one.x, one.y, 0, one.y1 - one.y0 + 2 * OTHER_MARK_PX));
+  return (
+    ground.boxes.some(Math.min(line.y0, line.y1), Math.max(line.y0, line.y1), isStruck) || shelves.at(b.y).some(isAt)
+  );
+}
+
 /** Lists the places at a lifeline, the best first.
- * @param {Marks} marks @param {Wanted} wanted @param {number} w @param {number} h */
-function placesAt({ lanes, cellWidths }, { x, y }, w, h) {
-  const away = AWAY_PX + (cellWidths.get(`${x} ${y}`) ?? 0) / 2;
+ * @param {Marks} marks @param {Ground} ground @param {Box} step @param {number} w @param {number} h
+ * @param {number} unclear the cost of a place that could mislead */
+function placesAt(marks, ground, step, w, h, unclear) {
+  const away = AWAY_PX + step.w / 2 - CELL_PX.ring + w / 2;
   const places = [];
   for (const down of SHIFTS_PX) {
-    const shifting = Math.abs(down) * COST.perShiftedPx;
-    for (const side of [1, -1]) {
-      const passed = lifelinesBetween(lanes, x + side, x + side * (away + w)).length;
-      places.push({ box: box(x + side * (away + w / 2), y + down, w, h), cost: shifting + passed * COST.perLifeline });
+    for (const side of down === 0 ? [1, -1] : [1, -1, 0]) {
+      const b = box(step.x + side * away, step.y + down, w, h);
+      if (!isFree(ground, b)) continue;
+      const cost = Math.abs(down) * COST.perShiftedPx + othersUnder(marks, b, step) * COST.perLifeline;
+      const misleading = isUnclear(marks, ground, b, step) ? unclear : 0;
+      places.push({ box: b, cost: cost + (side === 0 ? COST.onLifeline : 0) + misleading });
     }
-    if (down !== 0) places.push({ box: box(x, y + down, w, h), cost: shifting + COST.onLifeline });
   }
   return places.sort((a, b) => a.cost - b.cost);
 }
@@ -135,17 +184,28 @@ function sizeOf({ settings }, { kind, number }, lines) {
   return [Math.max(w, ...others), h + others.length * TEXT_LINE_PX];
 }
 
-/** @param {Marks} marks @param {Wanted} wanted @param {Ground} ground @returns {Remark[]} none without room */
-function placedAtStep(marks, wanted, ground) {
-  const { kind, seq, number, x, y } = wanted;
+/** @param {Marks} marks @param {Wanted} wanted @param {Ground} ground @param {number} selected a step
+ * @returns {Remark[]} none without room */
+function placedAtStep(marks, wanted, ground, selected) {
+  const { kind, seq, number } = wanted;
+  const step = stepBox(marks, wanted);
+  const mayBeLeftOut = kind === "quorum" && seq !== selected;
   /** @type {Remark[]} */
   let found = [];
   let lowest = Infinity;
   for (const { lines, cost } of formsOf(wanted)) {
     const [w, h] = sizeOf(marks, wanted, lines);
-    const best = cheapest(ground, placesAt(marks, wanted, w, h), null, Infinity);
+    // Over another lifeline, the name of the bug would draw the tag to that node.
+    const isNamed = kind === "bug" && lines.length > 1;
+    const places = placesAt(marks, ground, step, w, h, mayBeLeftOut ? Infinity : COST.unclear).filter(
+      (place) => !isNamed || othersUnder(marks, place.box, step) === 0,
+    );
+    if (places.length === 0) continue;
+    const best = cheapest(ground, places, null, mayBeLeftOut ? MOST_CROSSED_BY_QUORUM : Infinity);
     if (best.cost + cost >= lowest) continue;
-    [found, lowest] = [[{ kind, seq, lines, box: best.box, number, step: { x, y } }], best.cost + cost];
+    const isPlain = best.box.y === step.y && othersUnder(marks, best.box, step) === 0;
+    const pointer = isPlain ? undefined : pointerOf(best.box, step);
+    [found, lowest] = [[{ kind, seq, lines, box: best.box, number, pointer }], best.cost + cost];
   }
   return found;
 }
@@ -168,9 +228,11 @@ function placesBeside({ label }, w) {
   return places.sort((a, b) => a.cost - b.cost);
 }
 
-/** Of equal lies in sight, the first that has room gets the remark.
- * @param {Marks} marks @param {import("./visible-labels.js").ShownLabel[]} lies @param {Ground} ground */
-function placedAtLies(marks, lies, ground) {
+/** Of equal lies in sight, the first that has room gets the remark. Only that of a selected lie covers the arrows
+ * of other nodes.
+ * @param {Marks} marks @param {import("./visible-labels.js").ShownLabel[]} lies @param {Ground} ground
+ * @param {Arrow[]} arrows that are drawn @param {View["selection"]} selection */
+function placedAtLies(marks, lies, ground, arrows, selection) {
   /** @type {Map<string, Remark>} */
   const remarks = new Map();
   for (const shown of lies) {
@@ -178,7 +240,16 @@ function placedAtLies(marks, lies, ground) {
     const text = marks.events[seq].instead ?? "";
     const key = `${message.from} ${shown.label.text} ${text}`;
     if (remarks.has(key)) continue;
-    const best = cheapest(ground, placesBeside(shown, marks.settings.measure(text) * SMALLER + PAD), null, Infinity);
+    const isSelected = selection?.type === "message" && selection.name === message.name;
+    const others = (isSelected ? [] : arrows)
+      .filter((one) => one.weight !== "quiet" && one.message.from !== message.from)
+      .flatMap(({ way }) => piecesOf(way));
+    const places = placesBeside(shown, marks.settings.measure(text) * SMALLER + PAD).filter((place) => {
+      const letters = lettersOf(place.box);
+      return !others.some((line) => crosses(line, letters));
+    });
+    if (places.length === 0) continue;
+    const best = cheapest(ground, places, null, Infinity);
     if (best.cost === Infinity) continue;
     occupy(ground, best.box);
     remarks.set(key, { kind: "lie", seq, lines: [text], box: best.box });
@@ -189,8 +260,8 @@ function placedAtLies(marks, lies, ground) {
 /** Places the remarks that are in sight.
  * @param {Marks} marks @param {View} view @param {import("./visible-labels.js").ShownLabel[]} labels that are drawn
  * @param {Sight} sight @param {number} now the height of the playhead @param {Box[]} taken by texts that have moved
- * @returns {Remark[]} */
-export function remarksIn(marks, view, labels, sight, now, taken) {
+ * @param {Arrow[]} [arrows] that are drawn @returns {Remark[]} */
+export function remarksIn(marks, view, labels, sight, now, taken, arrows = []) {
   const lies = (view.hidesHonest ? [] : labels).filter(
     ({ arrow, label }) => marks.events[arrow.seq].instead && arrow.seq < view.count && !label.margin,
   );
@@ -201,10 +272,11 @@ export function remarksIn(marks, view, labels, sight, now, taken) {
   const foot = view.spoilers ? sight.to : Math.min(sight.to, now + TEXT_LINE_PX);
   const outside = [sight.from - width / 2, foot + width / 2].map((y) => box(width / 2, y, width, width));
   const ground = avoiding(marks.ground, [...taken, ...outside, ...labels.map(({ label }) => boxOf(label))]);
-  const remarks = placedAtLies(marks, lies, ground);
+  const remarks = placedAtLies(marks, lies, ground, arrows, view.selection);
   for (const remark of wanted) {
-    for (const placed of placedAtStep(marks, remark, ground)) {
+    for (const placed of placedAtStep(marks, remark, ground, selectedStep(view))) {
       occupy(ground, placed.box);
+      if (placed.pointer) occupy(ground, boxAlong(placed.pointer));
       remarks.push(placed);
     }
   }

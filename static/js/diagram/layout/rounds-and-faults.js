@@ -13,7 +13,7 @@
  * @typedef {import("./boxes.js").Box} Box
  */
 
-import { wayOf } from "./arrows.js";
+import { piecesOf, wayOf } from "./arrows.js";
 import { box, crosses, meet } from "./boxes.js";
 import { isFolded } from "./folds.js";
 import { addLine, occupy, SMALLER } from "./label-placement.js";
@@ -36,6 +36,8 @@ const INDENT_PX = 16;
 const PLATE_PX = { height: 22, padding: 10, clear: 14, raised: 17 };
 /** The label of a partition stands so far above its first event, clear of the first cross. */
 const WALL_LABEL_RAISED_PX = 9;
+/** What a violation takes of the height: its line, and its ring on a lifeline. */
+const VIOLATION_PX = { line: 8, ring: 14 };
 
 /** @param {Marks} marks @param {string} text */
 const widthOf = ({ settings }, text) => settings.measure(text) * SMALLER;
@@ -81,6 +83,12 @@ const rounds = (marks, story) => unnamedRounds(marks, story).map(({ round, fromS
   y1: toSeq === null ? laneEnd(marks) : placeOf(marks, toSeq) - (marks.scale.only?.events.has(toSeq) === false ? -10 : 31),
 }));
 
+/** Gives the arrows that are under way at an event. @param {Marks} marks @param {Story} story @param {number} seq */
+const passingAt = (marks, story, seq) =>
+  story.messages.slice(settledBefore(story.messages, seq), sentBefore(story.messages, seq))
+    .filter(({ sent, end }) => end !== null && end > seq && (marks.scale.only?.events.has(sent) ?? true))
+    .flatMap((message) => piecesOf(wayOf(message, marks.lanes, marks.scale, story.partitions, placeOf(marks, seq))));
+
 /** The label at the top of a wall, or on the arc of a link. It gives way to the labels before it.
  * @param {Marks} marks @param {string[]} texts @param {number} x @param {number} y @param {Box[]} taken */
 function wallLabel(marks, texts, x, y, taken) {
@@ -90,12 +98,21 @@ function wallLabel(marks, texts, x, y, taken) {
   const middle = Math.max(Math.min(x, right - w / 2 - 1), marks.lanes.axis + w / 2 + 1);
   const words = box(middle, Math.max(y - WALL_LABEL_RAISED_PX, h / 2 + 1), w, h);
   while (taken.some((other) => meet(other, words))) words.y += h + 2;
-  taken.push(words);
   return { text, words };
 }
 
+/** Places the label of cut links above their arcs where it covers no arrow. Without such a place, the arcs must do.
+ * @param {Marks} marks @param {Story} story @param {number} seq @param {string[]} texts @param {number[][]} links
+ * @param {Box[]} taken */
+function linksLabel(marks, story, seq, texts, links, taken) {
+  const passing = passingAt(marks, story, seq);
+  const xs = [...links.map(([from, to]) => (from + to) / 2), ...links.flat()];
+  return texts.flatMap((text) => xs.map((x) => wallLabel(marks, [text], x, placeOf(marks, seq), taken)))
+    .find(({ text, words }) => texts.includes(text) && !passing.some((way) => crosses(way, words)));
+}
+
 /** A short version leaves out the partitions in which none of its events happens. @param {Marks} marks @param {Story} story */
-const shownPartitions = ({ scale: { only } }, { partitions: all }) => (only
+export const shownPartitions = ({ scale: { only } }, { partitions: all }) => (only
   ? all.filter(({ fromSeq, toSeq }) => [...only.events].some((seq) => fromSeq <= seq && seq < (toSeq ?? Infinity))) : all);
 
 /** Each has its tint under the lifelines, its walls over them, and its label on top.
@@ -112,7 +129,11 @@ function partitions(marks, story) {
     const x = links.length > 0 ? (links[0][0] + links[0][1]) / 2 : walls[0]?.x ?? 0;
     // A close-up without room for its beginning has no room for its label either.
     const isBare = marks.scale.only?.faint && !marks.scale.only.events.has(one.fromSeq);
-    const label = isBare ? {} : wallLabel(marks, wallTexts(lanes, one, title), x, band.y0, taken);
+    const texts = wallTexts(lanes, one, title);
+    // In a run that grows, the arrows are not known yet when the label takes its place.
+    const label = isBare ? undefined : marks.scale.only && links.length > 0
+      ? linksLabel(marks, story, one.fromSeq, texts, links, taken) : wallLabel(marks, texts, x, band.y0, taken);
+    if (label) taken.push(label.words);
     return [
       { ...band, key, kind: "cut", sides: sidesOf(lanes, one), ...label },
       { ...band, key: `walls ${key}`, kind: "walls", walls, links: isBare ? [] : links },
@@ -170,10 +191,7 @@ const violations = (marks, story, from, to) => story.violations.flatMap(({ prope
   const text = violationTitle(marks.settings.description, property);
   const involved = [...conflictingEvents(story, seq), ...(story.events[seq].marks ?? []).map((cell) => cell.seq)];
   const xs = [...new Set(involved.flatMap((at) => xAt(marks.lanes, story.events[at]?.node, seq) ?? []))].sort((a, b) => a - b);
-  const passing = story.messages.slice(settledBefore(story.messages, seq), sentBefore(story.messages, seq))
-    .filter(({ sent, end }) => end !== null && end > seq && (marks.scale.only?.events.has(sent) ?? true))
-    .map((message) => wayOf(message, marks.lanes, marks.scale, story.partitions, y));
-  const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding, passing);
+  const words = plateOf(marks, xs, y, widthOf(marks, text) + 2 * PLATE_PX.padding, passingAt(marks, story, seq));
   return { key: `violation ${seq}`, kind: "violation", text, seq, xs, words, y0: y, y1: y };
 });
 
@@ -234,13 +252,24 @@ const headings = (marks, from, to) => marks.scale.headings.filter(({ y }) => fro
   return { key: `heading ${seq}`, kind: "heading", text, seq, xs: [], words, y0: y, y1: y };
 });
 
-/** Keeps labels off the walls and the texts of the bands from an event on.
+/** Gives the boxes of a violation's line and rings. @param {Marks} marks @param {number[]} xs @param {number} plate its x
+ * @param {number} y */
+function violationBoxes({ lanes }, xs, plate, y) {
+  const ends = xs.length > 0 ? [...xs, plate] : [lanes.axis, lanes.width];
+  const [left, right] = [Math.min(...ends), Math.max(...ends)];
+  const { line, ring } = VIOLATION_PX;
+  return [box((left + right) / 2, y, right - left, line), ...xs.map((x) => box(x, y, ring, ring))];
+}
+
+/** Keeps labels off the walls, the violations and the texts of the bands from an event on.
  * @param {Marks} marks @param {Story} story @param {number} fromSeq */
 export function reserveBandTexts(marks, story, fromSeq) {
   const { ground, scale } = marks;
   const from = scale.times[fromSeq - 1] ?? 0;
-  for (const { words, seq, y0, y1, walls = [] } of bandsIn(marks, story, from, Infinity)) {
-    if (words && (seq >= fromSeq || y0 > from)) occupy(ground, words);
+  for (const { kind, words, seq, xs, y0, y1, walls = [] } of bandsIn(marks, story, from, Infinity)) {
+    if (words && (seq >= fromSeq || y0 > from)) {
+      for (const one of [words, ...(kind === "violation" ? violationBoxes(marks, xs, words.x, y0) : [])]) occupy(ground, one);
+    }
     if (y1 > from) for (const { x } of walls) addLine(marks.ways, { x0: x, y0: Math.max(y0, from), x1: x, y1 });
   }
 }
