@@ -189,11 +189,14 @@ def random_run(slug, number, bug, *, has_faults=True):
 @pytest.mark.parametrize("count", COUNTS)
 @pytest.mark.parametrize("slug", CASES)
 def test_without_a_bug_only_an_unreachable_state_violates_safety(slug, count):
+    reached = 0
     for number in range(count):
         run = random_run(slug, number, "none")
         assert violated(run) == CASES[slug][1](run), run.scenario
         warning = protocols.header(run.scenario).get("given_state", "")
         assert not violated(run) or "is unreachable" in warning, run.scenario
+        reached += bool(violated(run))
+    assert reached >= {"raft": 3, "paxos": 1}.get(slug, 0)
 
 
 @pytest.mark.slow
@@ -210,9 +213,12 @@ def test_without_faults_no_liveness_property_is_violated(slug, count):
 @pytest.mark.parametrize("slug", CASES)
 def test_with_a_bug_each_violation_that_occurs_is_reported(slug, count):
     bugs = list(protocols.get(slug).mutations)
+    reached = 0
     for number in range(count):
         run = random_run(slug, number, bugs[number % len(bugs)])
         assert violated(run) == CASES[slug][1](run), run.scenario
+        reached += bool(violated(run))
+    assert reached >= 3
 
 
 @pytest.mark.slow

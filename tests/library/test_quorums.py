@@ -54,6 +54,8 @@ COUNTS_INDIRECTLY = {
 }
 """For each protocol that may count a node from which it has received no message, the reason."""
 RANDOM_RUNS = 3
+RANDOM_QUORUMS_MIN = 3
+EXTRA_RUNS_MAX = 10
 RANDOM_EVENTS_MAX = 300
 
 
@@ -129,8 +131,12 @@ def test_the_presets_show_quorums_and_all_are_true(slug):
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize("slug", DECLARING)
 def test_quorums_are_true_in_runs_with_faults(slug, scale):
-    for run in random_runs(slug, RANDOM_RUNS * scale**2):
-        checked_quorums(run)
+    runs, reached = RANDOM_RUNS * scale**2, 0
+    for number, run in enumerate(random_runs(slug, runs + EXTRA_RUNS_MAX), 1):
+        reached += checked_quorums(run)
+        if number >= runs and reached >= RANDOM_QUORUMS_MIN:
+            break
+    assert reached >= RANDOM_QUORUMS_MIN
 
 
 @pytest.mark.parametrize(

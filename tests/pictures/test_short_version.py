@@ -15,11 +15,12 @@ from tests.pictures.test_explanations import FIGURE_8
 from tests.pictures.test_svg import SLUGS, arrows, run_of, tick_labels
 from tests.support.library.preset_runs import annotated_presets
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
-from tests.support.random_scenarios import random_scenario
+from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
 from tests.support.variants import sampled
 
 DECISIVE = DecisiveOptions()
 TITLE = "Short version"
+ATTEMPTS_MAX = 12
 
 
 def sends_among(run, numbers):
@@ -81,10 +82,32 @@ def test_it_reveals_nothing_after_its_last_event():
     assert len(both) == 1 and TITLE in both.pop()
 
 
+def has_short_version(run):
+    short = short_version_at(run, len(run.events))
+    return bool(short and short.events)
+
+
+def disturbed_run(slug):
+    """A random run, with a short version if a preset has one.
+
+    Random faults alone lead to a short version in one run of twenty, so they are added to a preset.
+    """
+    rng = Random(slug)
+    harmed = [run for run in annotated_presets(slug) if has_short_version(run)]
+    if not harmed:
+        return Run(random_scenario(slug, rng)).finish()
+    for _ in range(ATTEMPTS_MAX):
+        preset = rng.choice(harmed)
+        start = preset.scenario
+        scenario = edited(start, Occurring(start, preset, rng), makers(type(start.protocol)), 2)
+        if scenario != start and has_short_version(run := Run(scenario).finish()):
+            return run
+    pytest.fail(f"None of {ATTEMPTS_MAX} disturbed presets has a short version.")
+
+
 @pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_it_is_legible_wherever_there_is_one(slug):
-    disturbed = Run(random_scenario(slug, Random(slug))).finish()
-    for run in (*annotated_presets(slug), disturbed):
+    for run in (*annotated_presets(slug), disturbed_run(slug)):
         short = short_version_at(run, len(run.events))
         picture = pictures.svg(run, DECISIVE)
         assert (TITLE in picture) == bool(short and short.events), run.scenario.text

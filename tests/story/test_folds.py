@@ -69,11 +69,25 @@ def test_no_fold_holds_a_fault_a_request_an_outcome_or_a_violation(slug):
         assert_only_routine_is_folded(Run(scenario).finish())
 
 
-@pytest.mark.parametrize("seeds", [[1], pytest.param(range(2, 30), marks=pytest.mark.soak)])
-@pytest.mark.parametrize("slug", ["casper-ffg", "mysticeti", "nakamoto", "swim"])
-def test_folds_name_the_progress_after_random_faults(slug, seeds):
-    for seed in seeds:
-        assert_only_routine_is_folded(disturbed(slug, seed).run)
+def folded_decisions(run: Run) -> int:
+    inside = (seq for fold in folds_of(run) for seq in range(fold.start, fold.stop))
+    return sum(
+        one["state"] == "final" for seq in inside for one in run.beside(seq).get("marks", ())
+    )
+
+
+@pytest.mark.parametrize("runs", [1, pytest.param(30, marks=pytest.mark.soak)])
+@pytest.mark.parametrize(
+    ("slug", "first_seed"), [("casper-ffg", 4), ("mysticeti", 2), ("nakamoto", 3), ("swim", 24)]
+)
+def test_folds_name_the_progress_after_random_faults(slug, first_seed, runs):
+    """Most runs fold no decision, so the first seed is one that does."""
+    reached = 0
+    for seed in range(first_seed, first_seed + runs):
+        run = disturbed(slug, seed).run
+        assert_only_routine_is_folded(run)
+        reached += folded_decisions(run)
+    assert reached >= 1
 
 
 def test_a_band_names_its_heartbeats_and_retries():

@@ -1,5 +1,6 @@
 """With a twin, the word of the situation agrees with how the run goes on."""
 
+from collections import Counter
 from random import Random
 
 import pytest
@@ -31,22 +32,27 @@ def test_nodes_wait_only_if_a_repair_helps(faults, word):
     assert Player(f"{SIGN_UP}&do={faults}").word == word
 
 
-@pytest.mark.parametrize(
-    "slug", ["choreography", "durable-execution", "event-driven", "maekawa", "orders", "raft"]
-)
-@pytest.mark.parametrize("seed", range(4))
-def test_the_word_agrees_with_the_rest_of_a_random_run(slug, seed):
+def checked_word(slug, seed):
+    """Checks the word of a random run with a twin and `seed` crashes, and returns it."""
     rng, player = Random(f"{slug} {seed}"), Player(slug).wait(12)
     nodes = list(player.scenario.protocol.places)
     twin, *others = rng.sample(nodes, len(nodes))
     player.do(f"twin:{twin}:/{','.join(others[::2])}").request()
-    player.do(*[f"crash:{rng.choice(others)}"] * (seed % 2)).wait(60)
+    player.do(*(f"crash:{one}" for one in rng.sample(others, min(seed, len(others))))).wait(60)
     word = player.word
     if word == "":
         assert recovers(player), player
     elif word in ("Waiting", "Stuck"):
         player.repair()
         assert recovers(player) == (word == "Waiting"), player
+    return word
+
+
+@pytest.mark.slow
+def test_the_word_agrees_with_the_rest_of_a_random_run():
+    slugs = ("choreography", "durable-execution", "event-driven", "maekawa", "orders", "raft")
+    words = Counter(checked_word(slug, seed) for slug in slugs for seed in range(4))
+    assert words[""] >= 8 and words["Waiting"] >= 4 and words["Stuck"] >= 2, words
 
 
 def test_the_trial_has_the_timers_of_the_second_copy():

@@ -73,6 +73,7 @@ def test_larger_histories_agree_with_the_check_of_runs():
             return state, False
         return tuple((store | {key: value}).items()), True
 
+    compared = Counter()
     for seed in range(300):
         history = random_history(Random(seed), 14, clients="ABCDEFGH")
         if any(a.client == b.client and a.end == b.start for a, b in pairwise(history.operations)):
@@ -91,6 +92,8 @@ def test_larger_histories_agree_with_the_check_of_runs():
         specification = linearizability.Specification(tuple(history.initial.items()), apply)
         expected = "no" if linearizability.check(recorded, specification).conflict else "yes"
         assert check(history)["linearizable"].outcome == expected, seed
+        compared[expected] += 1
+    assert min(compared["yes"], compared["no"]) >= 30, compared
 
 
 @pytest.mark.parametrize("steps", [5, 12, 25])
