@@ -60,7 +60,7 @@ def measured(bug: Bug, seconds: float) -> Row:
         began = process_time()
         found = first(scenario, faults, bug.breaks, seed, seconds)
         seconds_taken = process_time() - began
-        if found and real(found, faults):
+        if found and real(found):
             took.append(seconds_taken)
             sizes.append((found.faults, found.steps))
     return Row(bug, took, sizes, *twin(bug, seconds))
@@ -80,10 +80,10 @@ def first(
     return last.found
 
 
-def real(found: Found, faults: dict[AnyFault, int]) -> bool:
+def real(found: Found) -> bool:
     """Whether the simulation confirms it."""
     end = process_time() + SOON
-    return explained(found, faults, lambda: process_time() > end) is not None
+    return explained(found, lambda: process_time() > end) is not None
 
 
 def twin(bug: Bug, seconds: float) -> tuple[str, bool]:
@@ -93,7 +93,7 @@ def twin(bug: Bug, seconds: float) -> tuple[str, bool]:
     end = process_time() + seconds
     came = explore(scenario, faults, properties=(bug.breaks,), stop=lambda: process_time() > end)
     if came.found:
-        alarm = real(came.found, faults)
+        alarm = real(came.found)
         return "FALSE ALARM" if alarm else "only without time", alarm
     said = "none of" if came.verdict == "none" else f"gave up ({came.bound}) at"
     return f"{said} {came.unique:,}", False

@@ -12,11 +12,12 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Final, Literal, NamedTuple
 
-from protocols.kernel.authoring.fault import AnyFault, Fault
+from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.authoring.property import Judge, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.garbage import uncollected
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.search.counterexample.allowed_faults import WIDENED_ONLY, is_allowed
 from protocols.search.counterexample.counterexample import (
     Fingerprint,
     Found,
@@ -42,8 +43,6 @@ WALKS_EACH: Final = 25
 """walks of one turn"""
 STEPS_MAX: Final = 10_000
 GUIDED_RUNS_MAX: Final = 1_000_000
-WIDENED_ONLY: Final = (Fault.PARTITION, Fault.PAUSE)
-"""the faults whose number only a widened search can bound"""
 
 
 @dataclass(frozen=True)
@@ -114,7 +113,8 @@ def find(
     """Searches for a run of the scenario that violates one of its properties; yields a `Finding`
     last.
 
-    `faults` bounds each kind (none by default), `fewer_than` all of them together. `unlike` are
+    `faults` bounds each kind (none by default), `fewer_than` all of them together. Where a protocol
+    relies on timing, an early timer or a late message is a fault too. `unlike` are
     runs found before: runs with the same fingerprint are skipped. Without `prove`, the search ends
     at the first violation. `shorten` removes from a run what its violation does not need, or
     returns None to skip it. The search ends when the generator is closed, or when `stop` returns
@@ -130,7 +130,8 @@ def find(
     names = tuple(
         scenario.protocol.properties[i].name for i in property_numbers(scenario, properties)
     )
-    wanted = Wanted(fewer_than, frozenset(_fingerprint_of(one, names) for one in unlike))
+    known = frozenset(_fingerprint_of(one, names) for one in unlike)
+    wanted = Wanted(scenario, None if widen and faults is None else faults or {}, fewer_than, known)
     if uses_twins(scenario, faults):
         bounds = faults_beside_twins(scenario.protocol) if widen and faults is None else faults
         numbers = property_numbers(scenario, names)
@@ -233,15 +234,24 @@ def _without_proof(finding: Finding, bound: str) -> Finding:
 
 
 class Wanted(NamedTuple):
-    """Which violations count: those with few enough faults and without a known fingerprint."""
+    """Which violations count: those with the allowed faults, and without a known fingerprint.
 
+    `faults` is None if a widened search chooses them itself.
+    """
+
+    given: Scenario
+    faults: Bounds | None
     fewer_than: int | None
     known: frozenset[Fingerprint]
 
     def accepts(self, found: Found) -> bool:
         """Whether this violation counts."""
         few = self.fewer_than is None or found.faults < self.fewer_than
-        return few and not (self.known and fingerprint(found.scenario) in self.known)
+        if not few or (self.known and fingerprint(found.scenario) in self.known):
+            return False
+        return self.faults is None or is_allowed(
+            found.scenario, found.name, self.given, self.faults
+        )
 
 
 class Query(NamedTuple):

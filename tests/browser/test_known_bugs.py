@@ -21,7 +21,7 @@ def test_known_bugs_are_red_on_the_stage(stride: int, person: Callable[..., Page
         faults = faults_of(bug.faults)
         bounds = {"properties": (bug.breaks,), "states_max": STATES, "prove": False}
         *_, came = find(parse(bug.text), faults, **bounds)
-        told = came.found and explained(came.found, faults, lambda: False)
+        told = came.found and explained(came.found, lambda: False)
         assert told, bug.name
         last = told["told"][-1]
         stage.open(f"/{told['scenario']}")

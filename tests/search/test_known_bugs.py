@@ -18,7 +18,7 @@ def test_the_smallest_run_is_as_the_table_says(bug):
     *_, came = find(scenario, faults, properties=(bug.breaks,), states_max=STATES, prove=False)
     size = came.found.faults, came.found.steps
     assert size == bug.fewest if came.minimal else size >= bug.fewest
-    assert real(came.found, faults)
+    assert real(came.found)
 
 
 @pytest.mark.slow
@@ -27,7 +27,7 @@ def test_without_the_bug_nothing_is_found(bug):
     scenario = parse(bug.twin) if bug.twin else parse(bug.text).mended()
     faults = faults_of(bug.faults if bug.bears is None else bug.bears)
     came = explore(scenario, faults, properties=(bug.breaks,), states_max=500)
-    assert not came.found or not real(came.found, faults)
+    assert not came.found
 
 
 def test_the_table_is_printed():

@@ -195,7 +195,7 @@ def _attack(search: Search, found: protocols.Found, stop: Callable[[], bool]) ->
     if search.has_twins:  # a simulation has found it, and it is shrunk as far as its twins allow
         counts = {"faults": found.faults, "steps": found.steps}
         return explanation(found.scenario, found.name) | counts
-    return explained(found, search.faults, stop)
+    return explained(found, stop)
 
 
 def _changed(search: Search, attack: Attack) -> str:

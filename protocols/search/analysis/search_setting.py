@@ -15,9 +15,9 @@ from protocols.kernel.authoring.fault import ALL_FAULTS, COUNTED
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.common.errors import Malformed, Refused
+from protocols.search.counterexample.allowed_faults import WIDENED_ONLY
 from protocols.search.counterexample.fault_bounds import faults_beside_twins, tolerated_faults
 from protocols.search.counterexample.twins import TWIN, Bounds, requests_and_twins, twins_of
-from protocols.search.find import WIDENED_ONLY
 from protocols.search.mutation_setting import Setting, without_faults
 from protocols.story.facts.free_play import first_scenario
 

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
 import protocols
 from protocols.kernel.common.errors import NotEnabled
-from protocols.run import report_without_premises
 from protocols.search.counterexample.counterexample import replayed
 from protocols.search.counterexample.shrink import violates
 from protocols.search.explain.violation import narrate
@@ -16,35 +15,18 @@ from protocols.story.words.events import intervention_sentence
 Stop = Callable[[], bool]
 
 
-def explained(
-    found: protocols.Found, faults: Mapping[protocols.AnyFault, int], stop: Stop
-) -> dict[str, Any] | None:
+def explained(found: protocols.Found, stop: Stop) -> dict[str, Any] | None:
     """A violation that was found, as JSON: the shrunk run with its explanation.
 
     `told` is the explanation: each sentence with the number of its event (-1: none). None if the
-    simulation does not show the violation, or only with other faults than these.
+    simulation does not show the violation.
     """
     if not violates(found.scenario, found.name):
         return None
     scenario = protocols.shrink(found.scenario, found.name, stop=stop, sparing=True)
     if scenario != found.scenario and not replayed(scenario, found.name):
         scenario = found.scenario
-    told = {**explanation(scenario, found.name), "faults": found.faults, "steps": found.steps}
-    return told if _fair(scenario, faults) else None
-
-
-def _fair(scenario: protocols.Scenario, faults: Mapping[protocols.AnyFault, int]) -> bool:
-    """Whether the run stays within the tolerated faults, if only these were to be searched.
-
-    A search without time lets any timer fire before any other and any message be slow. Without this
-    check, a protocol that relies on timing would be blamed for runs that cannot happen.
-    """
-    of_nodes = (protocols.Fault.CRASH, protocols.Fault.TRAITOR, *protocols.HardwareFault)
-    faulty = [""] * sum(faults.get(kind, 0) for kind in of_nodes)
-    asked = scenario.protocol.budget().broken(dict(faults), faulty)
-    if asked or scenario.network != type(scenario.protocol).network:
-        return True
-    return bool(report_without_premises(protocols.Run(scenario).finish())["budget"]["inside"])
+    return {**explanation(scenario, found.name), "faults": found.faults, "steps": found.steps}
 
 
 def explanation(scenario: protocols.Scenario, name: str) -> dict[str, Any]:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from protocols.kernel.authoring.property import Nature, Property
+from protocols.kernel.scenario.intervention import Deliver, Fire
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.search.counterexample.allowed_faults import is_allowed
 from protocols.search.counterexample.counterexample import (
     Found,
     property_numbers,
@@ -13,6 +15,7 @@ from protocols.search.counterexample.counterexample import (
     shortened,
 )
 from protocols.search.counterexample.shrink import Shorten, shrink_found, with_interventions
+from protocols.search.counterexample.twins import Bounds
 from protocols.search.exhaustive.configuration import Configuration, Path
 from protocols.search.exhaustive.liveness import LivenessCheck
 from protocols.search.exhaustive.state_space import StateSpace, Visible
@@ -34,12 +37,14 @@ class Goal:
     def __init__(
         self,
         scenario: Scenario,
+        faults: Bounds,
         space: StateSpace,
         names: tuple[str, ...] | None,
         shorten: Shorten = shrink_found,
     ) -> None:
         """`names` of the wanted properties, by default all. Raises Malformed for unknown names."""
         self.scenario = scenario
+        self.faults = faults
         self.space = space
         self.shorten = shorten
         declared = scenario.protocol.properties
@@ -72,16 +77,29 @@ class Goal:
     def found(self, broken: Property, one: Configuration, path: Path) -> Found | str:
         """The violation at the end of this path, as a scenario with only what it needs.
 
-        If the simulation does not show it, the reason: UNTIMED or UNREPEATABLE.
+        If no simulation with the allowed faults shows it, the reason: UNTIMED or UNREPEATABLE.
         """
         scenario = with_interventions(self.scenario, to_interventions(self.space, path))
         if self.due is not None:  # the simulation must wait as long to say that it never comes
             last = max((getattr(one, "at", 0) for one in scenario.do), default=0)
             scenario = scenario._replace(until=max(scenario.until, last + self.due))
-        short = shortened(scenario, broken.name, self.scenario.seed, self.shorten)
+        short = self._within_faults(scenario, broken.name)
         if short is None:
             return UNTIMED
         if (found := replayed(short, broken.name)) is None:
             return UNREPEATABLE
         steps = sum(move.kind != "start" for move in path)
         return found._replace(faults=self.space.faults(one), steps=steps)
+
+    def _within_faults(self, scenario: Scenario, name: str) -> Scenario | None:
+        """The shrunk run, if it has only allowed faults.
+
+        A path fixes the tick of every delivery and timer. Shrinking may keep such a change and drop
+        the allowed fault instead, so the run is also tried with the ticks that come by themselves.
+        """
+        for natural in ((), (Deliver, Fire), (Deliver,), (Fire,)):
+            kept = tuple(one for one in scenario.do if not isinstance(one, natural))
+            short = shortened(scenario._replace(do=kept), name, self.scenario.seed, self.shorten)
+            if short and is_allowed(short, name, self.scenario, self.faults):
+                return short
+        return None

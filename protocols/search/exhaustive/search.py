@@ -106,14 +106,14 @@ def exploring(
     Where timers can fire again and again, it starts anew with more and more timeouts.
 
     With `fewer_than` it ends before runs with so many faults. It skips violations that are not
-    `wanted`, and those that the simulation does not show; after such a violation the result is
-    never *none*.
+    `wanted`, and those that the simulation does not show with the allowed faults; after such a
+    violation the result is never *none*.
     """
     limits = steps_max, states_max, fewer_than or FAULTS_MAX
 
     def search(timeouts: int | None) -> _Search:
         space = StateSpace(scenario, faults or {}, timeouts)
-        return _Search(space, Goal(scenario, space, properties, shorten), wanted)
+        return _Search(space, Goal(scenario, faults or {}, space, properties, shorten), wanted)
 
     if timeouts_max is None and _endless(scenario):
         results = _deepening(search, limits)

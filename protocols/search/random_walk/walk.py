@@ -19,6 +19,7 @@ from protocols.kernel.scenario.intervention import Intervention, changed_fields
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event
 from protocols.kernel.simulation.simulation import Simulation
+from protocols.search.counterexample.allowed_faults import is_allowed
 from protocols.search.counterexample.counterexample import Found, confirmed, property_numbers
 from protocols.search.counterexample.shrink import Shorten, shrink_found, with_interventions
 from protocols.search.random_walk.biased_faults import (
@@ -85,6 +86,8 @@ def wandering(
         steps += len(walk.simulation.events)
         name = "" if broken is None else scenario.protocol.properties[broken].name
         found = confirmed(walk.as_scenario(), name, scenario.seed, shorten) if name else None
+        if found and not is_allowed(found.scenario, name, scenario, faults):
+            found = None
         yield Wandering(found, walks, steps)
 
 

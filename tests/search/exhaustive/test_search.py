@@ -156,7 +156,8 @@ CLASSICS = [
     ("byzantine-generals/?n=3&m=1", {"traitor": 1}, "ic2", 1),
     ("byzantine-generals/?n=4&m=1", {"traitor": 2}, "ic1", 2),
     ("two-generals/?", {"drop": 1}, "agreement", 1),
-    ("bully/?n=3&do=request:1:elect@1", {"timer": 1}, "all_follow", 1),
+    ("bully/?n=3&do=request:1:elect@1", {"drop": 2}, "one_leader", 2),
+    ("three-phase-commit/?n=2", {"timer": 1}, "agreement", 1),
     ("two-phase-commit/?n=2", {"crash": 1}, "everybody_learns", 1),
 ]
 
