@@ -9,11 +9,11 @@ from typing import Any
 import protocols
 from protocols.frontends.cli.text_pages import paragraph
 from protocols.kernel.authoring.mutation import NONE
+from protocols.kernel.scenario.timing_faults import at_will
 from protocols.operating_system.shell import quoted
 from protocols.pictures.text_canvas import Row
 from protocols.search.analysis.search import Attack, Line
 from protocols.search.guided.requests import declared_requests
-from protocols.story.report.run_report import at_will
 
 
 def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:

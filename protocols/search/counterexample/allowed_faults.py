@@ -7,12 +7,12 @@ from typing import Final
 from protocols.kernel.authoring.fault import AnyFault, Budget, Fault, counted_nodes
 from protocols.kernel.scenario.intervention import kind_of
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.timing_faults import at_will
 from protocols.kernel.scenario.validation import MENU
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.search.counterexample.counterexample import property_numbers
 from protocols.search.counterexample.shrink import AT_WILL
 from protocols.search.counterexample.twins import TWIN, Bounds
-from protocols.story.report.run_report import at_will
 
 WIDENED_ONLY: Final = (Fault.PARTITION, Fault.PAUSE)
 """the faults whose number only a widened search can bound"""

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
-from protocols.kernel.authoring.fault import AnyFault, Fault, counted_nodes, for_faulty
+from protocols.kernel.authoring.fault import Fault, counted_nodes, for_faulty
 from protocols.kernel.authoring.node import visible
 from protocols.kernel.authoring.property import Nature
 from protocols.kernel.authoring.seat import with_second_copies
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.values import plain
-from protocols.kernel.scenario.scenario import Scenario
+from protocols.kernel.scenario.timing_faults import at_will
 from protocols.kernel.simulation.live_run import LiveRun
 from protocols.kernel.simulation.property_check import global_state, is_idle, liars, twin_views
 from protocols.story.facts.periods import periods
@@ -31,7 +31,6 @@ from protocols.story.report.report_shapes import (
 from protocols.story.words.events import intervention_sentence
 from protocols.story.words.tolerance import traitor_warning
 
-TIMING: Final = (Fault.DELAY, Fault.PAUSE, Fault.TIMER)
 TYPES: Final[dict[Nature, PropertyType]] = {
     Nature.SAFETY: "safety",
     Nature.LIVENESS: "liveness",
@@ -215,15 +214,3 @@ def ineffective(live: LiveRun) -> list[Ineffective]:
     idle = [one for one in live.scenario.do if str(one) not in live.world.effective]
     protocol = live.scenario.protocol
     return [{"text": str(one), "sentence": intervention_sentence(one, protocol)} for one in idle]
-
-
-def at_will(scenario: Scenario) -> frozenset[AnyFault]:
-    """The faults that only change timing, where the protocol assumes nothing about timing.
-
-    They do not count: neither for a search nor in a challenge.
-    """
-    protocol = scenario.protocol
-    if protocol.rounds() or protocol.tolerates().patient:
-        return frozenset()
-    order = [] if scenario.network.fifo else [Fault.OVERTAKE]
-    return protocol.faults.intersection([*TIMING, *order])
