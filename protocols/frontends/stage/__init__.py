@@ -31,6 +31,7 @@ from protocols.frontends.stage.stream import (
 )
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
 from protocols.kernel.scenario.link_parser import parse_changed
+from protocols.run import caption_steps
 from protocols.story.words.title import title_of_link
 
 __all__ = [
@@ -51,6 +52,7 @@ __all__ = [
     "account_part",
     "borrowed_run",
     "branch_or_start",
+    "caption_steps",
     "fault_rows",
     "final_report",
     "have_same_settings",

@@ -24,11 +24,11 @@ from protocols.frontends.stage import (
     RunDiff,
     ShortPast,
     account_part,
+    caption_steps,
     fault_rows,
     final_report,
     is_tick_whole,
 )
-from protocols.run import caption_steps
 
 SKIPPED_MIN_EVENTS: Final = 1_024
 """a client that lacks no more events before the playhead gets them all"""
