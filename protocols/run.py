@@ -31,7 +31,13 @@ from protocols.story.replay.replays import Checkpoint
 from protocols.story.report.account import RunAccount
 from protocols.story.report.run_report import report
 from protocols.story.short_version.dependencies import Window
-from protocols.story.short_version.short_version import ShortVersion, short_version
+from protocols.story.short_version.short_version import (
+    BEFORE_CAUSE_EVENTS,
+    WINDOW_EVENTS,
+    ShortVersion,
+    short_version,
+    with_subjects,
+)
 from protocols.story.words.events import EventNarrator
 from protocols.views.view_state import ViewState
 
@@ -336,7 +342,20 @@ def short_version_at(run: Run, count: int) -> ShortVersion | None:
     if not count:
         return None
     began = account_of(run, count).harm_began(run.events[count - 1].at)
-    return short_version_of(run, began) if began and began.seq < count else None
+    return _short_version_until(run, began, count) if began and began.seq < count else None
+
+
+def _short_version_until(run: Run, began: Shown, count: int) -> ShortVersion:
+    """Adds what the harm's sentence has named since it began."""
+    short, known = short_version_of(run, began), run._account.short_versions
+    for named in run._account.named_in(began.at, run.events[count - 1].at):
+        if short.events and began.seq < named.seq < count:
+            if (key := (named.at, named.seq)) not in known:
+                start = max(min(short.events) - BEFORE_CAUSE_EVENTS, named.seq - WINDOW_EVENTS, 0)
+                window = run._window(start, named.seq + 1)
+                known[key] = with_subjects(short, window, named.subjects)
+            short = known[key]
+    return short
 
 
 def short_version_of(run: Run, began: Shown) -> ShortVersion:

@@ -173,10 +173,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A cell on a lifeline, at the event `seq`: a decisive moment, or part of a violation.
  *
  * A decisive moment without `text` is a dot. `plural` is the label after “all 4”, or empty if the
- * label does not begin with a verb.
+ * label does not begin with a verb. `wrote` is the step that wrote a violation's cell, if a later
+ * step has made it final.
  *
  * @typedef {object} CellMark
  * @property {number} seq
+ * @property {number} [wrote]
  * @property {string} text
  * @property {0|1|2|3|4|5|null} hue
  * @property {"held"|"final"|"missing"|"gone"} state
@@ -344,9 +346,11 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * What leads to the harm that begins after the event `seq`. All events are given by their seq.
  *
+ * If the harm's sentence names further subjects later, that tick has a new one with a later `seq`.
  * `harm` is the situation's word, then its first `broken` property or else its `kind`.
  * `events` are those to draw, with the send and the end of each message; a run with a twin has
- * none. `causes` has the number of each fault that causes the harm, with an event at which it
+ * none, nor has a harm whose story does not fit.
+ * `causes` has the number of each fault that causes the harm, with an event at which it
  * acts. `sides` are the steps in conflict. `bug` is the step at which the deliberate bug acts, if
  * that is certain, and `without_bug` says what the correct handler does there. The steps in
  * `quorums` get the label of their quorum.

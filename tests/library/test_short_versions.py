@@ -1,7 +1,5 @@
 """The short version of each harm in the library leads from its causes to its sides."""
 
-from random import Random
-
 import pytest
 
 import protocols
@@ -10,14 +8,21 @@ from protocols.frontends.stage import account_part
 from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.kernel.scenario.intervention import Twin
 from protocols.run import short_version_at
+from protocols.story.short_version import selection
 from protocols.story.short_version.short_version import ShortVersion
 from tests.support.library import lying
 from tests.support.library.preset_runs import annotated, annotated_presets, preset_run
-from tests.support.random_scenarios import random_scenario
+from tests.support.library.random_faults import disturbed
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 SENDS = ("message-sent", "message-withheld", "message-duplicated")
-RANDOM_EVENTS_MAX = 400
+RANDOM_PARTS, RANDOM_SEEDS = 2, 6
+RANDOM_HARMS_MIN = 5
+"""in each part of the library; about one run in twelve reaches a harm"""
+LATE_LIE = (
+    "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=79&do=drop:s5~s1.AppendEntries.11"
+    "&do=request:s5:submit:command=a@38&do=traitor:s5:other_command@37"
+)
 
 
 def first_harm(run: Run) -> int:
@@ -70,7 +75,6 @@ def checked(run: Run) -> ShortVersion | None:
     assert short, run.scenario.text
     assert short.sides, run.scenario.text
     if not short.events:
-        assert any(isinstance(part, Twin) for part in run.scenario.do)
         return short
     assert list(short.events) == sorted(set(short.events))
     assert short.events[-1] <= short.seq < count
@@ -94,6 +98,7 @@ def without_future(run: Run, short: ShortVersion) -> Run:
 def test_each_scenario_that_breaks_has_its_causes_and_sides(slug):
     for run in annotated_presets(slug):
         if short := checked(run):
+            assert short.events or any(isinstance(part, Twin) for part in run.scenario.do)
             assert short_version_at(without_future(run, short), short.seq + 1) == short
 
 
@@ -109,15 +114,20 @@ def test_each_named_lie_that_does_harm_is_shown_with_what_was_true(slug):
             assert all(run.beside(seq)["instead"] for seq in lies if run.events[seq].body)
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
-def test_random_faults_raise_nothing(slug, scale):
-    for number in range(2 * scale):
-        run = Run(random_scenario(slug, Random(f"{slug} short {number}")))
-        run.extend(RANDOM_EVENTS_MAX)
-        if count := first_harm(run):
-            short = short_version_at(run, count)
-            assert short, run.scenario.text
-            assert max(short.events, default=0) < count
+@pytest.mark.slow
+@pytest.mark.parametrize("first", range(RANDOM_PARTS))
+def test_random_harms_have_their_causes_and_sides(first, scale):
+    harms = drawn = 0
+    for slug in list(protocols.catalogue())[first::RANDOM_PARTS]:
+        for seed in range(RANDOM_SEEDS * scale):
+            run = disturbed(slug, seed).run
+            if short := checked(run):
+                harms, drawn = harms + 1, drawn + bool(short.events)
+                if last := short_version_at(run, len(run.events)):
+                    assert max(last.events, default=0) <= last.seq, run.scenario.text
+    print("COUNT", harms, drawn)
+    assert harms >= RANDOM_HARMS_MIN
+    assert drawn >= RANDOM_HARMS_MIN
 
 
 def words(run: Run, short: ShortVersion) -> list[str]:
@@ -136,6 +146,45 @@ def test_figure_8_needs_few_messages_and_marks_the_early_commit():
         "3 copies needed: S1, S2, S3",
         "3 votes needed: S2, S4, S5",
     ]
+
+
+def messages(run: Run, short: ShortVersion) -> set[str]:
+    return {run.events[seq].message for seq in short.events if run.events[seq].kind in SENDS}
+
+
+def test_a_verdict_that_names_another_node_later_gets_the_message_to_that_node():
+    run = Run(protocols.parse(LATE_LIE)).finish()
+    first, last = short_version_at(run, first_harm(run)), short_version_at(run, len(run.events))
+    assert "1z on S1" in run.situation_at(-1)["text"]
+    assert messages(run, last) - messages(run, first) >= {"s5~s1.AppendEntries.12"}
+    assert {*first.events} < {*last.events}
+    assert short_version_at(without_future(run, last), last.seq + 1) == last
+    changes = account_part(run, 0, len(run.events), 10**6).part["changes"]
+    sent = {change["tick"]: change["short"] for change in changes if "short" in change}
+    assert sent == {39: first._asdict(), 42: last._asdict()}
+
+
+def test_a_discard_is_shown_with_the_failed_attempts():
+    run = annotated(preset_run("event-driven", "thrown-away"))
+    short = checked(run)
+    assert words(run, short).count("cannot process it") == 3
+    assert run.beside(short.sides[-1])["note"] == "discards the event for null"
+    assert "broker~notes.Deliver.4" not in messages(run, short)  # it leaves with the discard
+
+
+def test_the_writing_of_both_conflicting_records_comes_before_all_context(monkeypatch):
+    monkeypatch.setattr(selection, "LINES_MAX", 11)
+    monkeypatch.setattr(selection, "LINES_FOR_CONTEXT", 0)
+    run = Run(protocols.preset("kafka", "kip-279")).finish()
+    assert {"Produce b", "Produce c"} < {*words(run, checked(run))}
+
+
+def test_there_are_no_events_if_what_the_verdict_names_does_not_fit(monkeypatch):
+    monkeypatch.setattr(selection, "LINES_MAX", 5)
+    run = Run(protocols.preset("kafka", "kip-279")).finish()
+    short = short_version_at(run, first_harm(run))
+    assert short.sides
+    assert not short.events
 
 
 def test_a_bug_that_acts_in_different_kinds_of_steps_is_not_marked():

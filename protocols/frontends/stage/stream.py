@@ -32,6 +32,7 @@ from protocols.run import (
     caption_steps,
     count_after_tick,
     omit_layouts,
+    short_version_at,
     short_version_of,
 )
 from protocols.story.captions.declared import captions_of
@@ -138,6 +139,10 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
         if began and began.at == change["tick"]:
             change["short"] = short_version_of(run, began)._asdict()
     by_tick = {change["tick"]: change for change in part["changes"]}
+    for tick in {named.at for named in account.named_in(explained, part["last"])}:
+        short = short_version_at(run, count_after_tick(run, tick))
+        if short and short.seq >= count_after_tick(run, tick - 1):
+            by_tick.setdefault(tick, account.unchanged_at(tick))["short"] = short._asdict()
     for step in caption_steps(run, range(explained, part["last"] + 1)):
         change = by_tick.setdefault(step.tick, account.unchanged_at(step.tick))
         change.setdefault("captions", []).append(asdict(step))

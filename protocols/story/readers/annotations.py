@@ -99,6 +99,7 @@ class Annotations:
         self._effective = {} if effective is None else effective
         self._moved = moved
         self.journal: list[journal.Entry] = []  # of the events that have been read
+        self.named: list[journal.Named] = []
         self.first_laid_out = 0
         self._replay = replay
         self._events = events
@@ -123,6 +124,8 @@ class Annotations:
             self._reader = reader
             if reader.entries:
                 self.journal += reader.entries
+            if reader.named and reader.named.seq == count:
+                self.named.append(reader.named)
         return news[number]
 
     def unjudged_after(self, count: int) -> Unjudged:
@@ -161,6 +164,7 @@ class Annotations:
         """Takes over what another run knows about the first `count` events, which both share."""
         self._news, self.first_laid_out = other._news[:count], other.first_laid_out
         self.journal = other.journal[: bisect_left(other.journal, count, key=lambda one: one.seq)]
+        self.named = [one for one in other.named if one.seq < count]
         self._checkpoints = {at: one for at, one in other._checkpoints.items() if at <= count}
 
     def checkpoint(self) -> None:
@@ -205,6 +209,8 @@ class _Reader:
         self._event_moments = EventMoments(protocol, is_live=is_live)
         self.entries: tuple[journal.Entry, ...] = ()  # of the last event
         self._shown: tuple[object, ...] = (None, None)  # the journal's question and button
+        self.named: journal.Named | None = None  # the latest
+        self._subjects: tuple[object, frozenset[str]] = (None, frozenset())  # of a problem, so far
         self._hit = frozenset[object]()  # the channels in the journal, since the latest fault
         self._in_flight: dict[str | None, Shown] = {}  # the arrows, by their messages
         self._moved: Container[str | None] = ()
@@ -442,6 +448,7 @@ class _Reader:
         if situation := self.situation.read(events, number):
             news["situation"] = situation
             self._note_situation(situation, number, event.at)
+            self._note_subjects(number, event.at)
         if self._tries:
             instance = self._noun and f"{self._noun} {self._instance}"
             if saved := self._tries.follow(self._effective, number, self.situation.shown):
@@ -455,6 +462,15 @@ class _Reader:
         if shown != self._shown:
             self._shown = shown
             self.entries += (journal.Shown(number, tick, question, situation["text"], way_out),)
+
+    def _note_subjects(self, number: int, tick: int) -> None:
+        problem, subjects = self.situation.problem, frozenset(self.situation.subjects)
+        name, known = self._subjects
+        if name != (problem and problem.name):
+            self._subjects = problem and problem.name, subjects
+        elif new := subjects - known:
+            self._subjects = name, known | new
+            self.named = journal.Named(number, tick, tuple(sorted(new)))
 
     def _add_views(self, news: Shown, events: Sequence[Event], number: int, *, omits: bool) -> None:
         if self._past.twins and events[number].kind == "node-started":
@@ -570,7 +586,9 @@ def _marks(cells: Sequence[MarkedCell], events: Sequence[Event], number: int) ->
             continue
         if seq is not None and cell.note and events[seq].node is not None:
             words = {"label": cell.note, "plural": in_plural(cell.note)}
-            yield {"seq": seq, **look, **words, "broken": cell.broken}
+            is_apart = cell.broken and not subject and cell.wrote not in (None, seq)
+            wrote = {"wrote": cell.wrote} if is_apart else {}
+            yield {"seq": seq, **look, **words, **wrote, "broken": cell.broken}
 
 
 def _number_of_last_change(

@@ -55,4 +55,15 @@ class Served(NamedTuple):
     unblocked_at: int
 
 
+class Named(NamedTuple):
+    """The sentence of a lasting problem names subjects that it has not named before.
+
+    Only short versions need it, so it is no Entry.
+    """
+
+    seq: int
+    at: int
+    subjects: tuple[str, ...]
+
+
 Entry = Shown | Hit | Saved | Erased | Served

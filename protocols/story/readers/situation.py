@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple, Self
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
-from protocols.kernel.authoring.property import Nature, Property
+from protocols.kernel.authoring.property import Nature, Property, Violation
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Problem, WayOut
 from protocols.kernel.authoring.state_warning import state_warning
@@ -119,8 +119,9 @@ class SituationReader:
     """After a mistake in the protocol's method it says so, and shows the general situation.
 
     `problem` is what is shown now. `question` asks for its causes: anew after each fault or repair,
-    and when the nodes come to rest. `covered` is the problem that would be shown if the violations
-    that are over gave way, as they do at the next request or repair.
+    and when the nodes come to rest. `subjects` are those of its sentence. `covered` is the problem
+    that would be shown if the violations that are over gave way, as they do at the next request or
+    repair.
     """
 
     def __init__(self, moments: Moments, *, is_live: bool) -> None:
@@ -128,6 +129,7 @@ class SituationReader:
         self.problem: ProblemKey | None = None
         self.covered: ProblemKey | None = None
         self.question: Question | None = None
+        self.subjects: tuple[str, ...] = ()
         self._questions: dict[ProblemKey, Question] = {}  # since the last fault or repair
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
@@ -198,6 +200,7 @@ class SituationReader:
             stated = self._unreported_violation(events, number) or stated
         self._ask(stated, broken, number, is_idle=view.idle)
         self.covered = self._covered_by(broken) if broken and self._is_live else None
+        self.subjects = self._subjects_of(stated, broken)
         shown = self._json(self._with_state_warning(stated)) | stopped
         if isinstance(stated, str) and view.traitors and view.idle:
             lies = self._protocol._collusion(view)
@@ -340,6 +343,16 @@ class SituationReader:
         explains = own.word in ("Waiting", "Stuck")
         reason = next(iter(self._never_reached.values()))
         return own._replace(word="Broken") if explains else Problem("Broken", reason)
+
+    def _subjects_of(self, stated: str | Problem, broken: dict[str, str]) -> tuple[str, ...]:
+        if isinstance(stated, str):
+            return ()
+        name = next(iter(broken), None)
+        if name is None or stated.sentence != broken[name]:  # the protocol has its own sentence
+            return stated.subjects
+        one = self._violated[name]
+        reason = one.first_reason if one.is_over else one.reason
+        return reason.subjects if isinstance(reason, Violation) else ()
 
     def _may_do_harm(self, view: NetworkView) -> bool:
         has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)

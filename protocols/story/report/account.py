@@ -23,7 +23,7 @@ from protocols.story.facts.account import BLOCKED, Account, Finding, Group
 from protocols.story.facts.fault_moments import fault_moments
 from protocols.story.facts.faults import RunFault, Setting, incidents, link_parts, settings, started
 from protocols.story.readers.annotations import Annotations
-from protocols.story.readers.journal import Shown
+from protocols.story.readers.journal import Named, Shown
 from protocols.story.readers.landmarks import Landmarks
 from protocols.story.replay.finder import Finder
 from protocols.story.replay.history import Source
@@ -122,6 +122,12 @@ class RunAccount:
                 break
             found = shown
         return found
+
+    def named_in(self, first: int, last: int) -> list[Named]:
+        """Lists where the sentence of a lasting problem names new subjects in these ticks."""
+        named = self._annotations.named
+        start, stop = (bisect_left(named, at, key=lambda one: one.at) for at in (first, last + 1))
+        return named[start:stop]
 
     def harm_onset(self, began: Shown) -> HarmOnset:
         """Adds the causes, as the account names them at the end of that tick."""

@@ -6,7 +6,7 @@ Steps are given by the number of the event that they handle, and messages by tha
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import heappop, heappush
 from typing import Any, Final, NamedTuple, cast
@@ -74,6 +74,7 @@ class Dependencies:
         self.end: dict[int, int] = {}  # the event that delivers or drops a message
         self.named: dict[str | None, int] = {}  # the steps, by the names of their events
         self.labelled: set[int] = set()  # the events that have a mark
+        self.cell_writers: dict[int, int] = {}  # of a violation's cells, by their marked steps
         self.instance_tick = 0  # at which the latest instance of the algorithm began
         self._timer_setter: dict[str | None, int] = {}
         self._writers: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
@@ -90,6 +91,8 @@ class Dependencies:
             if seq < self.window.start and not event.state:
                 continue
             if node is None:
+                marks = self.window.beside(seq).get("marks", ())
+                self.cell_writers |= {one["seq"]: one["wrote"] for one in marks if "wrote" in one}
                 continue
             state = states.get(node) or places[node].fresh()
             if seq >= self.window.start:
@@ -176,6 +179,65 @@ class Dependencies:
         if self.events[step].kind != "timer-fired" or self.window.beside(step).get("note") != "":
             return None
         return self._timer_setter.get(self.events[step].cause)
+
+    def last_changes(self, subjects: Iterable[str]) -> set[int]:
+        """Finds the steps of the window that last changed these nodes, or these `node.field`."""
+        changes = (self.last_change(*subject.split(".", 1)) for subject in subjects)
+        return {seq for seq in changes if seq is not None and self.has_acted(seq)}
+
+    def attempts_before(self, step: int) -> Iterator[int]:
+        """Lists the messages of the attempts that this timeout ends, and the replies to them.
+
+        An earlier timeout of the same timer counts if the next one reads what it wrote.
+        """
+        timer, setters = self._timer_of(step), []
+        while timer and self._timer_of(step) == timer:
+            setter = self._timer_setter.get(self.events[step].cause)
+            if setter is None:
+                break
+            if self._timer_of(setter) == timer and not self._builds_on(step, setter):
+                break
+            setters.append(step := setter)
+        if len(setters) < 2:
+            return
+        # The first attempt may leave together with messages to other nodes.
+        receivers = {self.events[sent].receiver for sent in self.sends[setters[0]]}
+        for sent in (sent for setter in setters for sent in self.sends[setter]):
+            if self.events[sent].receiver in receivers and not self.is_quiet(sent):
+                yield sent
+                answers = self.sends.get(self.receiving_step.get(sent, -1), ())
+                yield from (one for one in answers if self.question_of(one) == sent)
+
+    def _timer_of(self, step: int) -> str:
+        """Gives the name of the timer whose timeout the diagram shows at this step, or ""."""
+        stimulus = self.steps[step][1] if step in self.steps else None
+        if isinstance(stimulus, TimedOut) and self.window.beside(step).get("note") != "":
+            return stimulus[0]
+        return ""
+
+    def _builds_on(self, step: int, earlier: int) -> bool:
+        return not {name for name, _ in self.events[earlier].state}.isdisjoint(
+            self._fields_read(step)
+        )
+
+    def last_discard(self, step: int) -> int | None:
+        """Finds the last timeout that gives up a value of this step, after failed attempts."""
+        if step not in self.steps:
+            return None
+        known = set(_texts(self.steps[step][0]))
+        new = set(_texts(tuple(value for _, value in self.events[step].state))) - known
+        for later in reversed(self.steps):
+            if later <= step or not new:
+                break
+            if not self._timer_of(later):
+                continue
+            event = self.events[later]
+            role = self.window.machine.places[event.node or ""].seat.role
+            old = tuple(self.steps[later][0][role.field_numbers[name]] for name, _ in event.state)
+            before, after = Counter(_texts(old)), Counter(_texts(tuple(v for _, v in event.state)))
+            if not new.isdisjoint(before - after) and list(self.attempts_before(later)):
+                return later
+        return None
 
     def writers_read(self, step: int) -> list[int]:
         """Finds the steps that last wrote the fields that this one reads."""
@@ -323,3 +385,14 @@ class Dependencies:
             if is_alike and len(self.broadcast_of(other)) > 1:
                 senders.add(self.events[other].sender)
         return len(senders) > 2
+
+
+def _texts(value: object) -> Iterator[str]:
+    """Lists the strings in a value of a node's state."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, Mapping):
+        yield from _texts(tuple(value.items()))
+    elif isinstance(value, tuple | frozenset):
+        for part in value:
+            yield from _texts(part)

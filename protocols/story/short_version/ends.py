@@ -45,6 +45,8 @@ def harm_of(graph: Dependencies, violated: str) -> Harm:
             sides += others[-1:] if marked else others
     found = {seq for seq in sides if seq is not None and events[seq].kind != "node-started"}
     found.update(marked)
+    if len(marked) == len(found) == 1 and (discard := graph.last_discard(marked[0])) is not None:
+        found.add(discard)
     is_by_crash = violation is not None and _follows_crash(graph, violation)
     if (
         len(found) < 2

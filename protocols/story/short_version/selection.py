@@ -26,6 +26,7 @@ FOLLOWED_SIDES_MAX: Final = 3
 
 # Priorities.
 NEEDED: Final = 100
+NAMED: Final = 98
 COUNTED: Final = 96
 OTHER_FAULT: Final = 89
 TRIGGER: Final = 88
@@ -50,9 +51,13 @@ Wish = tuple[int, int]
 def selected_events(
     graph: Dependencies, causes: Sequence[int], sides: Sequence[int], to_harm: Mapping[int, Link]
 ) -> set[int]:
-    """Chooses the events to show. They always include the causes and the sides."""
+    """Chooses the causes, the sides, what the verdict names, and what else fits.
+
+    There are none if what the verdict names does not fit.
+    """
     followed = sorted({*sides[: FOLLOWED_SIDES_MAX - 1], *sides[-1:]})
-    wishes = [(NEEDED, seq) for seq in (*causes, *sides)]
+    named = _named_by_verdict(graph, followed)
+    wishes = [(NEEDED, seq) for seq in (*causes, *sides)] + [(NAMED, seq) for seq in named]
     for side in followed:
         wishes += _around_side(graph, side)
     ways = [graph.towards([side]) for side in followed]
@@ -64,7 +69,36 @@ def selected_events(
     if earlier := [step for step in requests if step <= first]:
         wishes.append((REQUEST, max(earlier)))
     wishes += _context(graph, first, to_harm)
-    return _with_whole_broadcasts(graph, _granted(graph, wishes))
+    kept = _granted(graph, wishes)
+    return _with_whole_broadcasts(graph, kept) if kept.issuperset(named) else set()
+
+
+def with_later_steps(graph: Dependencies, kept: set[int], steps: Iterable[int]) -> set[int]:
+    """Adds steps that a verdict has named since. Gives no events if they do not fit."""
+    named = [seq for step in steps for seq in _with_its_message(graph, step)]
+    more = _with_more(graph, kept, named, LINES_MAX)
+    return more if more.issuperset(named) else set()
+
+
+def _named_by_verdict(graph: Dependencies, sides: Sequence[int]) -> list[int]:
+    """Finds how the sides came about, and the values that the verdict names got to their nodes."""
+    window = graph.window
+    situation = window.beside(window.stop - 1).get("situation", {})
+    subjects = sorted(graph.last_changes(situation.get("subjects", ())))
+    steps = {*sides, *(graph.cell_writers.get(side) for side in sides)}
+    if len(subjects) <= FOLLOWED_SIDES_MAX:
+        steps.update(subjects)
+    named = [seq for step in steps if step is not None for seq in _with_its_message(graph, step)]
+    return named + [message for side in sides for message in graph.attempts_before(side)]
+
+
+def _with_its_message(graph: Dependencies, step: int) -> list[int]:
+    """Gives what shows where a step got its values: its message, or else the step if drawn."""
+    if not graph.has_acted(step):
+        return []
+    if graph.events[step].kind == "message-delivered":
+        return graph.inbox[step]
+    return [step] if has_words(graph, step) else []
 
 
 def _chain(graph: Dependencies, step: int | None) -> Iterator[Wish]:

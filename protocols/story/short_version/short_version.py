@@ -15,7 +15,7 @@ from protocols.story.readers.muted import muted
 from protocols.story.readers.situation import ProblemKey
 from protocols.story.short_version.dependencies import Dependencies, Link, Window
 from protocols.story.short_version.ends import harm_of, where_it_acts
-from protocols.story.short_version.selection import round_starts, selected_events
+from protocols.story.short_version.selection import round_starts, selected_events, with_later_steps
 
 WINDOW_EVENTS: Final = 2_000
 """before the harm, at most; a cause before them is shown only by its own event"""
@@ -42,10 +42,10 @@ class ShortVersion(NamedTuple):
     """Events are given by their numbers, and none comes after `seq`.
 
     `harm` is the `name` of the problem. `events` are those to draw, with the send and the end of
-    each message; a run with a twin has none. `causes` has the number of each fault that causes the
-    harm, with an event at which it acts. `bug` is the step at which the deliberate bug acts, if
-    that is certain, and `without_bug` says what the correct handler does there. The steps in
-    `quorums` get the label of their quorum.
+    each message; a run with a twin has none, nor has a harm whose story does not fit. `causes` has
+    the number of each fault that causes the harm, with an event at which it acts. `bug` is the step
+    at which the deliberate bug acts, if that is certain, and `without_bug` says what the correct
+    handler does there. The steps in `quorums` get the label of their quorum.
     """
 
     seq: int
@@ -79,12 +79,25 @@ def short_version(scenario: Scenario, window: Window, onset: HarmOnset) -> Short
                     made = made._replace(without_bug=step.without_bug)
             causes += [(number, seq) for seq in found if seq <= onset.seq]
         kept = selected_events(graph, [seq for _, seq in causes], sides, to_harm)
+    if not kept and (causes or sides):
+        quorums = _with_quorum(graph, [*([] if bug is None else [bug]), *sides])
+        return made._replace(causes=tuple(causes), bug=bug, quorums=quorums)
     kept |= _marks_at_sides(graph, sides) | _equal_marks(graph, kept) | round_starts(graph, kept)
     if violation is not None:
         kept.add(violation)
     deciding = [*([] if bug is None else [bug]), *sides, *_counting_lies(graph, causes, to_harm)]
     quorums = _with_quorum(graph, [step for step in deciding if step in kept])
     return made._replace(events=tuple(sorted(kept)), causes=tuple(causes), bug=bug, quorums=quorums)
+
+
+def with_subjects(short: ShortVersion, window: Window, subjects: Sequence[str]) -> ShortVersion:
+    """Adds the last changes of the subjects that the verdict begins to name as the window ends."""
+    graph = Dependencies(window)
+    kept = with_later_steps(graph, set(short.events), graph.last_changes(subjects))
+    if kept == set(short.events):
+        return short
+    kept |= round_starts(graph, kept)
+    return short._replace(seq=window.stop - 1, events=tuple(sorted(kept)))
 
 
 def _with_quorum(graph: Dependencies, steps: Sequence[int]) -> tuple[int, ...]:
