@@ -17,8 +17,8 @@ from tests.support.library.random_faults import disturbed
 HARMS = ("Broken", "Lost", "Inconsistent")
 SENDS = ("message-sent", "message-withheld", "message-duplicated")
 RANDOM_PARTS, RANDOM_SEEDS = 2, 6
-RANDOM_HARMS_MIN = 5
-"""in each part of the library; about one run in twelve reaches a harm"""
+RANDOM_HARMS_MIN = 8
+"""with a short version, in each part of the library; about one run in thirteen reaches a harm"""
 LATE_LIE = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=79&do=drop:s5~s1.AppendEntries.11"
     "&do=request:s5:submit:command=a@38&do=traitor:s5:other_command@37"
@@ -117,17 +117,15 @@ def test_each_named_lie_that_does_harm_is_shown_with_what_was_true(slug):
 @pytest.mark.slow
 @pytest.mark.parametrize("first", range(RANDOM_PARTS))
 def test_random_harms_have_their_causes_and_sides(first, scale):
-    harms = drawn = 0
+    harms = 0
     for slug in list(protocols.catalogue())[first::RANDOM_PARTS]:
         for seed in range(RANDOM_SEEDS * scale):
             run = disturbed(slug, seed).run
             if short := checked(run):
-                harms, drawn = harms + 1, drawn + bool(short.events)
+                harms += bool(short.events)
                 if last := short_version_at(run, len(run.events)):
                     assert max(last.events, default=0) <= last.seq, run.scenario.text
-    print("COUNT", harms, drawn)
     assert harms >= RANDOM_HARMS_MIN
-    assert drawn >= RANDOM_HARMS_MIN
 
 
 def words(run: Run, short: ShortVersion) -> list[str]:
