@@ -160,7 +160,10 @@ def test_a_label_says_how_the_nodes_go_on_after_a_fault(link, label):
     [
         (LOST_PROPOSAL, "unlike in the paper"),
         (MISSED_SLOT, "Grey: learned from a Commit"),
-        ("casper-ffg/?endless=1&live=1&until=24&do=traitor:v1:double_vote@16", "no block in that epoch"),
+        (
+            "casper-ffg/?endless=1&live=1&until=24&do=traitor:v1:double_vote@16",
+            "no block in that epoch",
+        ),
         ("mysticeti/?endless=1&live=1&until=40&do=traitor:b:equivocate@13", "as an ancestor"),
     ],
 )

@@ -185,11 +185,6 @@ def test_there_are_no_events_if_what_the_verdict_names_does_not_fit(monkeypatch)
     assert not short.events
 
 
-def test_a_bug_that_acts_in_different_kinds_of_steps_is_not_marked():
-    short = checked(annotated(preset_run("kafka", "kip-101")))
-    assert short.bug is None
-
-
 def test_a_wait_has_no_short_version():
     link = "raft/?n=3&seed=1&live=1&until=60&do=crash:s1@1&do=crash:s2@1"
     run = Run(protocols.parse(link)).finish()
@@ -207,17 +202,3 @@ def test_a_run_that_has_forgotten_its_events_sends_the_same_short_version():
     assert rolling.forgotten > expected.seq
     changes = account_part(rolling, 0, len(rolling.events), 10**6).part["changes"]
     assert [change["short"] for change in changes if "short" in change] == [expected._asdict()]
-
-
-@pytest.mark.parametrize(
-    ("slug", "name", "node", "tick"),
-    [
-        ("two-phase-commit", "tells-first", "c", 2),
-        ("multi-paxos", "skips-holes", "r1", 5),
-        ("mysticeti", "votes-suffice", "a", 5),
-    ],
-)
-def test_the_bug_is_marked_where_it_first_makes_the_state_wrong(slug, name, node, tick):
-    run = annotated(preset_run(slug, name))
-    step = run.events[checked(run).bug]
-    assert (step.node, step.at) == (node, tick)

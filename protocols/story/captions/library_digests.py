@@ -19,7 +19,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "eea351c21ee4": "8709f56c166a",  # chain-replication carries-out-twice
     "031001f6bec7": "379a17297b4c",  # coffee-shop cancel-late
     "0eaa8a64a582": "8888bfca359a",  # coffee-shop nobody-comes
-    "41e90ab91f68": "8dff323c479c",  # crdt forgets-tombstones
+    "64d143e6c5d5": "8dff323c479c",  # crdt forgets-tombstones
     "71a7fb0f3b43": "805df84ddb40",  # dynamo stale-read
     "e164dea748c4": "3ea8bc406fce",  # dynamo item-returns
     "e34dd7ba251c": "572dc1f2ec74",  # event-driven orphan
@@ -57,7 +57,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "2571614bd237": "98473ffe6ceb",  # raft-membership snapshot-loop
     "79941c22c64d": "7b24be86da2e",  # raft-membership retry-after-snapshot
     "07ab32826c11": "ae1ddd32735b",  # reliable-broadcast small-quorum
-    "543de82237f0": "a26a683669c8",  # ricart-agrawala deaf-clock
+    "314ae5c9f9f8": "a26a683669c8",  # ricart-agrawala deaf-clock
     "419306dec4b2": "52f5b85e9148",  # sentinel lost-write
     "99b2a480c8a0": "e475b3b68ab5",  # sentinel split-brain
     "51ce6ba97bd5": "52acb7083fe5",  # sentinel min-replicas
