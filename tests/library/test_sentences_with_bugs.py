@@ -12,7 +12,7 @@ def texts_of(scenario: Scenario) -> str:
     run, lines = Run(scenario).finish(), []
     for number, event in enumerate(run.events):
         shown = run.beside(number)
-        texts = [run.tell(number), event.why, shown.get("instead")]
+        texts = [run.tell(number), event.why, shown.get("instead"), shown.get("note")]
         texts += [mark.get("label") for mark in shown.get("marks", ())]
         texts += [(shown.get(key) or {}).get("text") for key in ("situation", "quorum")]
         lines += [f"{event.at} {text}" for text in texts if text]
@@ -98,3 +98,53 @@ def test_a_violation_does_not_point_at_the_service_that_did_its_part(slug):
     sides = [run.beside(number).get("between", ()) for number in range(len(run.events))]
     assert any(sides)
     assert not [one for side in sides for one in side if "~payment." in one]
+
+
+@pytest.mark.parametrize(
+    ("link", "false", "true"),
+    [
+        ("byzantine-generals/?net=3&do=traitor:0:mislead@6", "a loyal commander", "his own order"),
+        ("signed-generals/?net=3&do=traitor:0:split@6", "a loyal commander", "his own order"),
+        ("byzantine-generals/?seed=1&net=1-3", "1 The lieutenants relay", "end of the round"),
+        ("chandy-lamport/?do=request:0:next_snapshot@1&do=request:0:next_snapshot@7",
+         "8 Bank 1 has received its first Marker,", "its first Marker of snapshot 2,"),
+        (("nakamoto/?attack=none&easy=0&interval=10&blocks=3&fetch=1&seed=743&net=1-3&live=1"
+         "&until=54&do=crash:b@9&do=request:shop:pay@7"),
+         "the payment has 2", "payment 1 has 2 confirmations"),
+        ("zab/?start=empty&seed=1&until=8", "3 Z3 looks for a leader. Z2 follows",
+         "Z1 and Z2 follow Z3."),
+        ("streamlet/?epoch_ticks=4&endless=1&seed=1&live=1&until=40&do=pause:v2@4-34",
+         "36 ends epoch 9 without", "notarises 9a"),
+        ("suzuki-kasami/?mutation=looks-not-back&until=9&do=request:1:want@0&do=request:2:want@3",
+         "no other node waits", "does not look for open requests"),
+        (("total-order-broadcast/?ordering=isis&mutation=skips-queue&until=6"
+         "&do=request:p1:submit:operation=deposit@0&do=request:p2:submit:operation=interest@0"),
+         "3 the deliberate bug", "2 the deliberate bug lets A pass B"),
+        (("lease/?mutation=no-fencing&until=40&do=request:c1:change:value=a@0"
+         "&do=request:c2:change:value=b@22"), "no fencing token higher", "compares no fencing"),
+        (("hotstuff/?n=6&patience=4&endless=1&backoff=1&seed=1&live=1&until=44"
+         "&do=request:0:submit:command=b@22&do=traitor:1:equivocate@24"),
+         "pending. Replica 3 leads view 9", "33 Replica 3 leads view 9"),
+        (("chain-replication/?beat=10&patience=13&rejoin=1&mutation=hands-on-once&live=1&until=40"
+         "&do=cut:c1,s2/m,s1,s3@16&do=request:c1:update:value=b@14"),
+         "cannot learn the new chain", "never gets update b: S1 does not send it again"),
+        (("lamport-mutex/?cs=3&live=1&until=36&do=cut:0,1/2@9&do=hold:0/1,2@12"
+         "&do=request:0:want@7&do=request:1:want@0&do=request:1:want@16&do=request:2:want@1"),
+         "holds back messages", "without a Release"),
+    ],
+)  # fmt: skip
+def test_free_play_says_nothing_that_its_run_contradicts(link, false, true):
+    texts = texts_of(protocols.parse(link))
+    assert false not in texts
+    assert true in texts
+
+
+def test_a_number_that_opens_an_election_beats_no_other():
+    run = Run(protocols.parse("peterson-ring/?n=4&order=alternating&do=request:4:elect_again@7"))
+    events = run.finish().events
+    sends = (seq for seq, one in enumerate(events) if one.kind == "message-sent" and one.at > 7)
+    opening = {}
+    for seq in sends:
+        if events[seq].body.kind == "Number" and events[seq].body.instance == 2:
+            opening.setdefault(events[seq].sender, run.beside(seq)["arrow"]["label"])
+    assert opening["3"] == "Own number 3"

@@ -166,7 +166,7 @@ def test_a_discard_is_shown_with_the_failed_attempts():
     run = annotated(preset_run("event-driven", "thrown-away"))
     short = checked(run)
     assert words(run, short).count("cannot process it") == 3
-    assert run.beside(short.sides[-1])["note"] == "discards the event for null"
+    assert run.beside(short.sides[-1])["note"] == "discards “null”"
     assert "broker~notes.Deliver.4" not in messages(run, short)  # it leaves with the discard
 
 

@@ -30,7 +30,7 @@ def why_send_nothing(me: Commander, number: int) -> Explanation:
 
 
 def why_obey_own_order(me: Commander) -> Explanation:
-    return Explanation(f"a loyal commander obeys his own order, which is {me.order}")
+    return Explanation(f"the commander decides by his own order, which is {me.order}")
 
 
 def why_store(me: Lieutenant, sender: str, order: Order) -> Explanation:

@@ -10,7 +10,7 @@ from protocols.services.generals_situation import situation_of_generals
 
 from .._shared.timely_delivery import with_assumption
 from .narration import values_and_majority
-from .rules import Lieutenant
+from .rules import Lieutenant, Order
 
 if TYPE_CHECKING:
     from . import ByzantineGenerals
@@ -23,10 +23,12 @@ VIOLATION_MAX_CHARS = 102  # leaves room for “Broken: ”
 
 @situation
 def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Problem:
+    paths = [one.message.path for one in view.in_flight(Order)]
+    paths += [path for one in view.each(Lieutenant) for path in one.heard]
     said = situation_of_generals(
         protocol,
         view,
-        is_relaying=protocol.m > 0,
+        is_relaying=any(len(path) > 1 for path in paths),
         generals_for=lambda traitors: 3 * traitors + 1 if traitors <= TRAITORS_MAX else None,
         lacks_order=lambda one: not one.decision and (COMMANDER,) not in one.heard,
     )

@@ -46,6 +46,7 @@ def how_things_stand(protocol: ChainReplication, view: NetworkView) -> str | Pro
     return (
         invented_update(serving, "history", "update")
         or _unnoticed(protocol, view, master, chain)
+        or _never_resent(protocol, view, chain)
         or _blocked(protocol, view, master, chain)
         or _running(protocol, view, serving)
         or _settled(protocol, view, master, chain)
@@ -88,6 +89,21 @@ def _unnoticed(
         said = f"The Master gets no heartbeats from {listed(names)}"
         return f"{said}, and has not changed the chain yet."
     return ""
+
+
+def _never_resent(
+    protocol: ChainReplication, view: NetworkView, chain: list[Server]
+) -> Problem | None:
+    """With the bug, no repair brings a successor the update that it has missed."""
+    if not protocol.mutated("hands-on-once"):
+        return None
+    on_the_way = {(one.receiver, one.message.entry) for one in view.in_flight(Update)}
+    for one, after in pairwise(chain):
+        for entry in one.sent if after.chain and not view.in_flight(State) else ():
+            if entry not in after.history and (after.id, entry) not in on_the_way:
+                said = f"{after.title} never gets update {value_of(entry)}: {one.title} "
+                return Problem("Stuck", f"{said}does not send it again.", kind="no update")
+    return None
 
 
 def _blocked(

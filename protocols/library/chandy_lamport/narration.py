@@ -53,10 +53,11 @@ def why_send_markers(me: Bank) -> Explanation:
 
 
 def why_first_marker(me: Bank, sender: str) -> Explanation:
-    first = f"{me.title} has received its first Marker, from {me.name_of(sender)}"
+    marker = "its first Marker" + (f" of snapshot {me.instance}" if me.instance > 1 else "")
+    first = f"{me.title} has received {marker}, from {me.name_of(sender)}"
     why = f"{first}, and its account holds {in_coins(me.recorded)}"
     records = f"records {in_coins(me.recorded)} in its account"
-    return Explanation(why, ACCOUNT, f"{me.title} receives its first Marker and {records}.")
+    return Explanation(why, ACCOUNT, f"{me.title} receives {marker} and {records}.")
 
 
 def why_stop_recording(me: Bank, sender: str) -> Explanation:

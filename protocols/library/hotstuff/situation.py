@@ -63,7 +63,7 @@ def _progress(protocol: HotStuff, view: NetworkView) -> str | Problem:
 
 def _while_ordering(protocol: HotStuff, view: NetworkView, ahead: Replica, commands: str) -> str:
     """A leader enters the next view as it proposes, so both leaders are named."""
-    newest = max(one.now_in for one in view.each(Replica))
+    newest = max(one.now_in for one in view.honest(Replica) or view.each(Replica))
     leader, previous = (view.get(protocol.leader(at), Replica) for at in (newest, newest - 1))
     leads = f"{leader.title} leads view {newest}"
     if leader.id in view.down | view.paused:

@@ -130,7 +130,7 @@ def why_reject_write(me: Storage, client: str, write: Write) -> Explanation:
 def why_accept_write(me: Storage, write: Write) -> Explanation:
     if not me.newest:
         return Explanation(f"this write is the first that {me.title} receives", FENCE)
-    if write.token < me.newest:
+    if write.token < me.newest or me.mutated("no-fencing"):
         return Explanation(f"{me.title} accepts every write and compares no fencing tokens")
     return Explanation(f"{me.title} has seen no fencing token higher than {write.token}", FENCE)
 

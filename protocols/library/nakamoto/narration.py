@@ -61,8 +61,9 @@ def why_deliver_goods(me: Shop) -> Explanation:
     need = f"and the shop requires {me.protocol.z}"
     if me.mutated("counts-from-0"):
         need = f"but the shop counts {me.confirmations + 1}"
-    narration = f"{me.title} delivers the goods after {confirmations} of the payment."
-    return Explanation(f"the payment has {confirmations}, {need}", WAIT, narration)
+    payment = "payment 1" if me.payments > 1 else "the payment"
+    narration = f"{me.title} delivers the goods after {confirmations} of {payment}."
+    return Explanation(f"{payment} has {confirmations}, {need}", WAIT, narration)
 
 
 def why_deliver_order(me: Shop) -> Explanation:

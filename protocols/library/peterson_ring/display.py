@@ -44,9 +44,12 @@ COMPARISONS_MAX_NODES = 8  # more nodes need so many columns that a cell has roo
 def number_drawn_as(message: Number, sending: Sending) -> Arrow:
     """Says whether the number replaces a lower one."""
     arrow, cause = Message.drawn_as(message, sending), sending.cause
-    if isinstance(cause, Number) and cause.number < message.number:
+    is_own = str(message.number) == sending.sender
+    # A node joins a later election when a number arrives, and sends its own without comparing.
+    may_open = is_own and message.instance > 1
+    if isinstance(cause, Number) and cause.number < message.number and not may_open:
         return arrow._replace(label=f"{message.number} beats {cause.number}")
-    if str(message.number) == sending.sender:
+    if is_own:
         return arrow._replace(label=f"Own number {message.number}")
     return arrow
 

@@ -109,7 +109,11 @@ def quorums(protocol: Streamlet, step: Step) -> Quorum | None:
 
 
 def _had_no_proposal(me: Validator) -> bool:
-    return me.answered < me.epoch and me.protocol.leader(me.epoch) != me.id
+    """A proposal that arrives before its epoch gets no answer, but counts as a vote."""
+    leader = me.protocol.leader(me.epoch)
+    proposed = [block for (block, _), voters in me.votes.items() if leader in voters]
+    has_block = any(epoch_of(block) == me.epoch for block in (*proposed, *me.notarised))
+    return me.answered < me.epoch and leader != me.id and not has_block
 
 
 @display_of(Validator).shown_as

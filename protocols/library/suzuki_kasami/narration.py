@@ -51,4 +51,7 @@ def why_serve_queue(me: Peer, head: str) -> Explanation:
 
 def why_keep_token(me: Peer) -> Explanation:
     narration = f"{me.title} leaves the critical section and keeps the token."
+    if me.mutated("looks-not-back"):
+        why = f"with the deliberate bug, {me.title} does not look for open requests"
+        return Explanation(why, narration=narration)
     return Explanation("no other node waits for the token", SERVE, narration)

@@ -69,7 +69,17 @@ def why_agree(
     agreed = priority_text(proposals[-1])
     why = f"{agreed} is the largest of the proposals {listed(map(priority_text, proposals))}"
     said = f"{me.title} picks {agreed} as the agreed priority of {name}"
-    return Explanation(why, AGREE, f"{said}, {_outcome(me, name, delivered)}")
+    said = f"{said}, {_outcome(me, name, delivered)}"
+    if skips := _skips(me, name, proposals[-1]):
+        return Explanation(skips, narration=said)
+    return Explanation(why, AGREE, said)
+
+
+def _skips(me: IsisMember, name: str, agreed: Priority) -> str:
+    """Names the head of the queue that the bug has passed over; empty if there is none."""
+    if me.mutated("skips-queue") and me.queue and me.priority_of(me.queue[0]) < agreed:
+        return f"the deliberate bug lets {name} pass {me.queue[0]}, which is ahead in the queue"
+    return ""
 
 
 def why_mark_deliverable(
@@ -77,8 +87,8 @@ def why_mark_deliverable(
 ) -> Explanation:
     marks = f"{me.title} marks {name} as deliverable with priority {priority_text(agreed)}"
     said = f"{marks}, {_outcome(me, name, delivered)}"
-    if me.mutated("skips-queue"):
-        return Explanation("the deliberate bug ignores the order of the queue", narration=said)
+    if skips := _skips(me, name, agreed):
+        return Explanation(skips, narration=said)
     if name in delivered:
         return Explanation(f"no undeliverable broadcast is ahead of {name}", DELIVER, said)
     head = f"{me.queue[0]} is undeliverable at {priority_text(me.priority_of(me.queue[0]))}"

@@ -143,10 +143,11 @@ def _last_read(view: NetworkView) -> str:
 
 def _election(view: NetworkView, able: list[Server]) -> str:
     if looking := [one.title for one in view.up(Server) if one.role == LOOKING]:
-        follower = next((one for one in able if one.role == FOLLOWER), None)
         rule = "A vote goes to the server with the newest history."
-        if follower:
-            rule = f"{follower.title} follows {view.name_of(follower.leader or '')}."
+        if followers := [one for one in able if one.role == FOLLOWER]:
+            leader = followers[0].leader or ""
+            names = [one.title for one in followers if one.leader == leader]
+            rule = f"{with_verb(names, 'follows', 'follow')} {view.name_of(leader)}."
         return f"{with_verb(looking, 'looks', 'look')} for a leader. {rule}"
     old = view.get(able[0].leader or "", Server)
     state = "is down" if old.id in view.down else "does not answer"

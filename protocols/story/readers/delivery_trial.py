@@ -17,7 +17,7 @@ from protocols.kernel.authoring.node import CancelTimer, Effect, Send, State, To
 from protocols.kernel.authoring.property import View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.seat import Place
-from protocols.kernel.authoring.situation import Describe
+from protocols.kernel.authoring.situation import Describe, Problem
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.handler_step import run_handler
@@ -42,6 +42,21 @@ def message_on_its_way(describe: Describe, protocol: Protocol, view: NetworkView
     except (Exception, SystemExit):
         return ""  # the run reports the mistake if it gets there
     return ""
+
+
+def is_stuck_after_heal(describe: Describe, protocol: Protocol, view: NetworkView) -> bool:
+    """Tells whether the nodes are still stuck, and at rest, once the held messages have arrived."""
+    if protocol.rounds() or view.traitors:
+        return False
+    try:
+        with muted(type(protocol)):
+            *_, (last, _) = _DeliveryTrial(view, is_healed=True).views()
+            stated = describe(protocol, last)
+    except Interrupted:
+        raise
+    except (Exception, SystemExit):
+        return False  # no message has an effect, or the run reports the mistake if it gets there
+    return last.idle and isinstance(stated, Problem) and stated.word == "Stuck"
 
 
 def with_all_repaired(view: NetworkView) -> NetworkView:
@@ -72,10 +87,11 @@ class _Flight(NamedTuple):
 class _DeliveryTrial:
     """The nodes and the network while messages arrive. It is the Traffic of its views."""
 
-    def __init__(self, view: NetworkView) -> None:
+    def __init__(self, view: NetworkView, *, is_healed: bool = False) -> None:
         """Delivers nothing yet."""
         self._view, self._real = view, view._traffic
-        self.blocked, self.delays = self._real.blocked, self._real.delays
+        self.blocked = frozenset() if is_healed else self._real.blocked
+        self.delays = self._real.delays
         self.former_liars = self._real.former_liars
         self._nodes = dict(view.nodes)
         self._queue: deque[_Flight] = deque()

@@ -26,7 +26,11 @@ from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
 from protocols.story.facts.periods import periods
 from protocols.story.facts.violations import violated_later_in_tick
-from protocols.story.readers.delivery_trial import message_on_its_way, with_all_repaired
+from protocols.story.readers.delivery_trial import (
+    is_stuck_after_heal,
+    message_on_its_way,
+    with_all_repaired,
+)
 from protocols.story.readers.display_mistakes import raised_in, stop_json
 from protocols.story.readers.general_situation import Verdict, general_situation
 from protocols.story.readers.muted import muted
@@ -216,7 +220,7 @@ class SituationReader:
         if view.broken and self._moments.past.liars:  # as in `_of_both_copies`
             return Problem("Broken")
         stated = _checked(self._declared.describe(self._protocol, view), self._protocol)
-        if _word(stated) == "Stuck" and view.idle and view.partitioned and view.in_flight(Message):
+        if _word(stated) == "Stuck" and self._waits_for_held_messages(view):
             held = "A partition holds back messages. Nothing more happens until it heals."
             stated = Problem("Waiting", held, view.repair(heal=True))
         if _word(stated) in ("Waiting", "Stuck") and self._suits_trial(stated, view):
@@ -224,6 +228,12 @@ class SituationReader:
         if view.paused and isinstance(stated, Problem) and _only_repairs(stated.way_out):
             stated = stated._replace(way_out=None)  # only the causes tell whether a pause must end
         return None if _word(stated) == "Broken" and not view.broken else stated
+
+    def _waits_for_held_messages(self, view: NetworkView) -> bool:
+        assert self._declared is not None
+        if not (view.idle and view.partitioned and view.in_flight(Message)):
+            return False
+        return not is_stuck_after_heal(self._declared.describe, self._protocol, view)
 
     def _covered_by(self, broken: Iterable[str]) -> ProblemKey | None:
         if self._moments.past.twins or not all(self._violated[name].is_over for name in broken):
