@@ -19,7 +19,7 @@ from protocols.services.leader_situation import (
     partition_around,
     without_majority,
 )
-from protocols.services.raft_core import CANDIDATE, LEADER, entries_in_words, term_of
+from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER, entries_in_words, term_of
 from protocols.services.raft_properties import newest_leader
 from protocols.services.shortened_lists import all_or_named
 from protocols.services.verb_agreement import with_verb
@@ -159,6 +159,8 @@ class RaftCluster(Generic[S]):
         if titles := [one.title for one in self._running if one.role == CANDIDATE]:
             stand = with_verb(titles, "is a candidate", "are candidates")
             return f"{stand}, so far without a majority."
+        if titles := [one.title for one in self._running if one.role not in (FOLLOWER, LEADER)]:
+            return f"{with_verb(titles, 'asks', 'ask')} for pre-votes."
         return f"{waiting} wait for an election timeout."
 
     def _without_majority(self, leader: S) -> str | Problem:

@@ -131,6 +131,13 @@ def test_a_violation_does_not_point_at_the_service_that_did_its_part(slug):
         (("lamport-mutex/?cs=3&live=1&until=36&do=cut:0,1/2@9&do=hold:0/1,2@12"
          "&do=request:0:want@7&do=request:1:want@0&do=request:1:want@16&do=request:2:want@1"),
          "holds back messages", "without a Release"),
+        (("primary-backup/?patience=10&rejoin=1&live=1&until=38&do=hold:b/p@16"
+         "&do=request:c1:update:value=a@0&do=request:c1:update:value=b@14&do=pause:p@18-218"),
+         "30 the log of S2", "30 S2 has got no Copy in time"),
+        ("raft-kv/?prevote=1&until=4&do=request:s1:campaign@1",
+         "3 There is no leader. The servers wait", "S1 asks for pre-votes."),
+        (("ricart-agrawala/?mutation=compares-clock&until=9&do=request:1:want@0"
+         "&do=request:2:want@1"), "own timestamp 1 < 2", "2 queues the request"),
     ],
 )  # fmt: skip
 def test_free_play_says_nothing_that_its_run_contradicts(link, false, true):

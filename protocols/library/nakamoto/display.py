@@ -108,14 +108,13 @@ def labels(protocol: Nakamoto, step: Step) -> str | Cell | None:
         note = "finds a secret block" if is_secret else f"finds a block{payment}"
         return Cell(named(block), _tip_colour(chain), FINAL, note)
     old, new = was.whole_chain(), me.whole_chain()
+    delivers = isinstance(me, Shop) and (was.goods, was.served) != (me.goods, me.served)
     if old and old[-1:] != new[len(old) - 1 : len(old)]:
         discarded = old[common_prefix(old, new) :]
         what = listed_or_counted([named(one) for one in discarded], "block")
         what = f"{len(discarded)} blocks" if discarded[2:] else what
-        return Cell(state=FINAL, note=f"discards {what}")
-    if isinstance(me, Shop) and (was.goods, was.served) != (me.goods, me.served):
-        return "delivers the goods"
-    return None
+        return Cell(state=FINAL, note=f"discards {what}{' and delivers' * delivers}")
+    return "delivers the goods" if delivers else None
 
 
 @display_of(Shop).shown_as

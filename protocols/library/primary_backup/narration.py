@@ -95,6 +95,12 @@ def why_set_copy_timer(me: Server) -> str:
     return f"{me.title} takes over if the primary sends no Copy of the forwarded update in time"
 
 
+def why_take_over(me: Server) -> Explanation:
+    why = f"{me.title} has got no Copy in time, and believes that the primary has crashed"
+    said = f"{me.title} has received no Copy from the primary and takes over."
+    return Explanation(why, narration=said)
+
+
 def why_reply_as_backup(me: Server) -> Explanation:
     return Explanation(f"the client has asked {me.title}, and both servers have the update", SAFE)
 

@@ -259,7 +259,7 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
     def on_copy_timeout(self) -> None:
         """{self} has received no Copy from the primary and takes over as the only server."""
         self.continue_alone()
-        self.narrate(f"{self.title} has received no Copy from the primary and takes over.")
+        self.because(narration.why_take_over(self))
 
     # State transfer. It relies on the invariant that the backup's log is a prefix of the primary's.
     # Links keep their order, so the Copy of each later update arrives after the transfer, also

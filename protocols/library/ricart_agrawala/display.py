@@ -55,6 +55,8 @@ def _priority(me: Peer, requester: str) -> str:
     theirs = me.deferred[requester]
     if me.section == INSIDE:
         return " while inside"
+    if me.mutated("compares-clock"):
+        return ""
     if me.stamp < theirs:
         return f": own timestamp {me.stamp} < {theirs}"
     wins_tie = me.stamp == theirs and requester in me.above

@@ -153,10 +153,11 @@ def _further(finding: Finding, word: str, named: Callable[[Sequence[int]], str])
         return f"{said} Also in the way: {named(finding.further)}."
     if finding.further:
         harm = HARMS[finding.remaining]
+        without = "Without the cause" if said and finding.causes else "Without that"
         if named is _numbers:
-            return f"{said} Without that, {named(finding.further)} would cause {harm}."
+            return f"{said} {without}, {named(finding.further)} would cause {harm}."
         others = "other faults" if finding.further[1:] else "another fault"
-        return f"{said} Without that, {others} ({named(finding.further)}) would lead to {harm}."
+        return f"{said} {without}, {others} ({named(finding.further)}) would lead to {harm}."
     return said
 
 
