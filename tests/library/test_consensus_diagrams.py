@@ -37,7 +37,7 @@ def marks(run):
         ("zab", ["Election", "Discovery", "Synchronisation"]),
         ("raft", ["Term 1 election"]),
         ("raft-kv", ["Term 1 pre-vote", "Term 1 election"]),
-        ("kafka", ["Epoch 1"]),
+        ("kafka", ["Replication"]),
     ],
 )
 def test_a_run_without_faults_has_each_phase_once(slug, names):

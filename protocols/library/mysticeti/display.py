@@ -296,7 +296,7 @@ def _decisions(me: Validator) -> dict[int, Cell]:
 
 @state_view(
     "What has each validator decided?", columns="slot", final="ordered",
-    held="not ordered yet", gone="skipped",
+    held="not ordered yet", gone="skipped slot",
 )  # fmt: skip
 def decisions(protocol: Mysticeti, view: Scene) -> Grid:
     slots = _shown_rounds(protocol, view)
