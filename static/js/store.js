@@ -62,6 +62,7 @@
  * @property {import("./interventions/shared-tick.js").LatestActions | null} [latestActions] an action on another node shares their tick
  * @property {boolean} [hidesTwins] a challenge, a task or a game does not allow them
  * @property {boolean} [hidesLies] the same for named lies
+ * @property {string[] | null} [allowedFaults] the kinds of faults that a challenge counts and allows
  * @property {string[] | null} [taskActions] during a tour's task, the only kinds of actions that a selection offers
  * @property {typeof import("./run/latest-annotation.js").explainedAt} [stepSituation] leaves out what a tour has not introduced
  * @property {string} stepView the name of the only state view to show, during a lesson's step; else empty

@@ -57,7 +57,7 @@ def compare(request: HttpRequest, left: str, right: str) -> HttpResponse:
 def pair(request: HttpRequest, left: str, right: str) -> HttpResponse:
     """The part of the page beside the runs, for htmx. A refusal is shown there and changes nothing.
 
-    The status is always 200, because htmx ignores other answers.
+    The status is always 200, because the page takes any other for a failed request.
     """
     for slug in (left, right):
         if slug not in catalogue():

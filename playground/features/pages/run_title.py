@@ -47,6 +47,9 @@ def _own_name(scenario: Scenario) -> str:
     presets = [str(one["title"]) for one in about["presets"] if one["query"] == text]
     if presets and text != about["free_play"]:
         return presets[0]
+    for preset in about["presets"]:
+        if (action := preset["action"]) and action["query"] == text:
+            return f"“{preset['title']}”, after “{action['label']}”"
     is_free = text == about["free_play"] or (scenario.live and not title_of_link(scenario))
     return "Free play" if is_free else ""
 

@@ -78,7 +78,7 @@ def on_stage(scenario: Scenario) -> dict[str, Any]:
 def parameters(request: HttpRequest, slug: str) -> HttpResponse:
     """The parameter form for htmx: its errors, or the scenario that it stands for.
 
-    The status is always 200, because htmx ignores other answers.
+    The status is always 200, because the page takes any other for a failed request.
     """
     if slug not in slugs_with_runs():
         raise Http404(slug)

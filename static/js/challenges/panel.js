@@ -6,7 +6,7 @@ import { button, byId, el, fill, icon, set, setText, show } from "../ui/dom.js";
 /** @typedef {import("./check-solution.js").Standing} Standing */
 /** @typedef {{text: string}} Step */
 /** @typedef {{head: string, title: string, text: string, asks: boolean, locked: boolean}} Task */
-/** @typedef {"hint" | "solution" | "impossible" | "again" | "handIn" | "leave"} Act */
+/** @typedef {"hint" | "solution" | "impossible" | "again" | "handIn" | "leave" | "open"} Act */
 
 const LABELS = /** @type {const} */ ({
   hint: "Hint", solution: "Show the solution", impossible: "It cannot be done", again: "Start again",
@@ -15,6 +15,10 @@ const LABELS = /** @type {const} */ ({
 /** @param {{[act in Act]: () => void}} acts */
 export function createChallengePanel(acts) {
   const root = byId("challenge");
+  /** Stands in the bottom bar where the panel is a sheet. */
+  const goal = { title: el("b"), budget: el("span", { class: "muted" }) };
+  const reminder = button({ id: "challenge-goal", hidden: true }, acts.open, goal.title, goal.budget);
+  byId("transport").firstElementChild?.after(reminder);
   const parts = {
     head: el("p", { class: "over" }),
     title: el("h2", { id: "challenge-title" }),
@@ -48,6 +52,7 @@ export function createChallengePanel(acts) {
     fill(parts.budget, ...(lines.length ? lines : [el("li", { class: "chip" }, "no faults")]),
       free.includes("delay") && el("li", { class: "chip" },
         free.includes("timer") ? "any delays and timeouts" : "any delays"));
+    setText(goal.budget, `Allowed: ${[...parts.budget.children].map((chip) => chip.textContent).join(", ")}`);
   }
 
   /** Removes the hints, and shows the card as solved or not. @param {boolean} on */
@@ -65,6 +70,8 @@ export function createChallengePanel(acts) {
     begin: ({ head, title, text, asks, locked }) => {
       setText(parts.head, head);
       setText(parts.title, title);
+      setText(goal.title, `Challenge: ${title}`);
+      show(reminder, true);
       setText(parts.text, text);
       for (const part of [parts.budget, parts.explanation]) fill(part);
       setText(parts.status, "");
@@ -77,7 +84,10 @@ export function createChallengePanel(acts) {
       set(root, { "data-bad": null });
       show(root, true);
     },
-    end: () => show(root, false),
+    end: () => {
+      show(root, false);
+      show(reminder, false);
+    },
     count,
     say: (/** @type {string} */ sentence, bad = false) => {
       set(root, { "data-bad": bad });

@@ -57,7 +57,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
   let judged = "";
   /** The count at which the run on the stage solves the challenge, while the playhead is before it. */
   let awaitedCount = Infinity;
-  const panel = createChallengePanel({ hint, solution, impossible, again, handIn, leave });
+  const panel = createChallengePanel({ hint, solution, impossible, again, handIn, leave, open: () => openTab("tab-why") });
   const lab = createLabSocket(connect, "c", {
     line: ({ finding }) => finding && learn(finding),
     said: (sentence) => held?.done || panel.say(sentence),
@@ -74,7 +74,7 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     held = then = null;
     set(body, { "data-locked": null });
     diagram.update({ faults: null });
-    store.set({ hidesTwins: false, hidesLies: false });
+    store.set({ hidesTwins: false, hidesLies: false, allowedFaults: null });
     markCurrent(byId("challenges"), `${scenario}#${aim}`);
     if (!aim) return panel.end();
     openTab("tab-why");
@@ -92,8 +92,9 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
       answer: null, steps: null, hints: 0, shown: "", watched: "", done: false,
     };
     set(body, { "data-locked": locked });
-    diagram.update({ faults: Object.keys(challenge.allowed).filter((kind) => challenge.allowed[kind] > 0) });
-    store.set({ hidesTwins: !challenge.allowed.twin, hidesLies: !challenge.allowed.traitor });
+    const allowedFaults = Object.keys(challenge.allowed).filter((kind) => challenge.allowed[kind] > 0);
+    diagram.update({ faults: allowedFaults });
+    store.set({ hidesTwins: !challenge.allowed.twin, hidesLies: !challenge.allowed.traitor, allowedFaults });
     panel.begin({
       head: `Challenge${known ? ` · ${known.level}` : ""}${isSolved(held.link) ? " · solved before" : ""}`,
       title: known?.title ?? goalText(challenge.goal, description.properties), text: known?.text ?? "",

@@ -1,6 +1,6 @@
 // Loads a whole state view from the server, or from what stands in for it.
-import { addressOfPath } from "../ui/site.js";
 import { localSource } from "./local-source.js";
+import { request } from "./request.js";
 
 /** @param {string} scenario @param {{event: number, view: string, theme: string}} options
  * @returns {Promise<string>} the text of an SVG file */
@@ -9,10 +9,5 @@ export async function fetchView(scenario, { event, view, theme }) {
   if (call) return call("view", { scenario, event, view, theme });
   const [path, query] = scenario.split("?");
   const options = new URLSearchParams({ event: String(event), view, theme });
-  const response = await fetch(addressOfPath(`/${path.split("/")[0]}/view.svg?${query ? `${query}&` : ""}${options}`));
-  if (!response.ok)
-    throw new Error(
-      response.status === 400 ? await response.text() : `The server answered with status ${response.status}.`,
-    );
-  return response.text();
+  return (await request(`/${path.split("/")[0]}/view.svg?${query ? `${query}&` : ""}${options}`)).text();
 }

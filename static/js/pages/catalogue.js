@@ -1,6 +1,7 @@
 // The front page: shows the server's search results while the visitor types, and keeps the address
 // up to date. Without this script, the form and the links load the same addresses as whole pages.
 // In a published folder, the script ranks the results itself.
+import { onHtmxFailure } from "../connection/htmx-failures.js";
 import { listenForImports } from "../import/drop-and-paste.js";
 import { linkToHostedRoom } from "../room/hosted-room.js";
 import { offeredTour, progressOf } from "../tour/progress.js";
@@ -96,6 +97,7 @@ async function requestResults(address) {
   if (!htmx) location.reload(); // the address already has the search
   // Each answer gets an element of its own, so that a late answer cannot replace a newer one.
   const target = document.body.appendChild(el("div", { hidden: true }));
+  onHtmxFailure(target, () => target.replaceChildren());
   await htmx?.ajax("GET", address, { source: target, target });
   target.remove();
   return [...target.children];

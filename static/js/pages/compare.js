@@ -1,4 +1,5 @@
 // The compare page: two runs, one time axis, one playhead, one link.
+import { onHtmxFailure } from "../connection/htmx-failures.js";
 import { drawDifferences } from "../compare/differences.js";
 import { showExcerpts } from "../compare/excerpts.js";
 import {
@@ -188,11 +189,8 @@ async function ask(text, fresh = true) {
   const mine = asked;
   joint.hold();
   const { htmx } = /** @type {any} */ (window);
-  try {
-    await htmx.ajax("GET", descriptionAddress(text), { target: "#pair", swap: "outerMorph" });
-  } catch {
-    toast("The server does not answer. Try again in a moment.", { bad: true });
-  }
+  if (htmx) await htmx.ajax("GET", descriptionAddress(text), { target: "#pair", swap: "outerMorph" });
+  else toast("A part of this page could not be loaded. Reload the page.", { bad: true });
   if (mine !== asked) return;
   asked = 0;
   answered(fresh);
@@ -232,6 +230,7 @@ function returnTo(state) {
   }
 }
 
+onHtmxFailure(document, (sentence) => toast(sentence, { bad: true }));
 window.addEventListener("popstate", ({ state }) => returnTo(state));
 byId("notices").addEventListener("click", ({ target }) => {
   const close = /** @type {Element} */ (target).closest("[data-dismiss]");

@@ -56,5 +56,5 @@ export function createDrawer(opened) {
     const left = at.closest("#diagram, #map")?.getBoundingClientRect().left ?? 0;
     if (Math.ceil(left) < Math.floor(root.getBoundingClientRect().right)) close();
   });
-  return { close };
+  return { close, isOpen: () => !root.hidden };
 }

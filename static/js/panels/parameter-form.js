@@ -1,7 +1,9 @@
 // The parameter form in the drawer.
+import { onHtmxFailure } from "../connection/htmx-failures.js";
+import { OFFLINE } from "../connection/request.js";
 import { afterPaint } from "../ui/draw-order.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
-import { byId, el, set } from "../ui/dom.js";
+import { button, byId, el, set } from "../ui/dom.js";
 import { submit } from "../ui/submit.js";
 
 /** @typedef {import("../store.js").Store} Store */
@@ -12,6 +14,9 @@ import { submit } from "../ui/submit.js";
 /** @param {Store} store @param {Open} change */
 export function createParameterForm(store, change) {
   byId("setup").addEventListener("htmx:after:swap", () => answered(store, change));
+  onHtmxFailure(byId("setup"), (sentence) =>
+    showFailure(sentence, () => submit(/** @type {HTMLFormElement} */ (byId("parameters")))));
+  byId("setup").addEventListener("htmx:before:request", removeFailure);
   store.watch(["trace"], afterPaint(drawForm));
   takeOffers();
   loadHtmxWithDrawer();
@@ -44,10 +49,28 @@ export const showOffer = () => byId("parameters").querySelector(".row-offer")?.s
 
 /** Only this form needs htmx, and the form is disabled until htmx has loaded. */
 function loadHtmxWithDrawer() {
-  const script = byId("htmx");
-  byId("setup").addEventListener("focusin", () => set(script, { src: script.dataset.src }), { once: true });
+  byId("setup").addEventListener("focusin", loadHtmx, { once: true });
+}
+
+/** A script element loads only once, so each attempt has its own. */
+function loadHtmx() {
+  removeFailure();
+  const script = el("script", { src: byId("htmx").dataset.src });
   // htmx starts in a timer of its own, and would miss a change that is made before that.
   script.addEventListener("load", () => setTimeout(() => set(byId("drawer-parameters"), { disabled: false })));
+  script.addEventListener("error", () => showFailure(OFFLINE, loadHtmx));
+  byId("htmx").after(script);
+}
+
+const removeFailure = () => byId("setup").querySelector("#parameters-failure")?.remove();
+
+/** Stands outside the form, which may be disabled. @param {string} sentence @param {() => void} retry */
+function showFailure(sentence, retry) {
+  removeFailure();
+  byId("drawer-parameters").before(
+    el("p", { id: "parameters-failure", class: "error", role: "alert" }, `${sentence} `,
+      button({ class: "button button-small" }, retry, "Try again")),
+  );
 }
 
 /** The form carries the changes along, and shows the run that is on the stage.

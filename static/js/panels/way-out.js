@@ -8,7 +8,10 @@ import { explainedAt, troubleSince } from "../run/latest-annotation.js";
 import { isSameChange, suggestionOf } from "../run/original.js";
 import { isFreePlay, PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { joinUntil } from "../text/live-text.js";
-import { byId, focused, setText, show } from "../ui/dom.js";
+import { byId, focused, set, setText, show } from "../ui/dom.js";
+
+/** A longer label would take three lines in a phone's usual button. */
+const SHORT_LABEL_MAX_CHARS = 24;
 
 /**
  * @typedef {object} Hands
@@ -78,6 +81,9 @@ export function createWayOut(store, { act, replay, open, noteRepair }) {
     const label = (sameSuggestion() ?? offerOf(store))?.label;
     if (label === undefined && focused() === element) byId("play").focus({ preventScroll: true });
     show(element, label !== undefined);
-    if (label !== undefined) setText(element, label);
+    if (label !== undefined) {
+      setText(element, label);
+      set(element, { "data-long": label.length > SHORT_LABEL_MAX_CHARS });
+    }
   });
 }

@@ -151,6 +151,7 @@ export function createHistory(browser, text, stepped, address = addressOf) {
     canUndo: () => here.at > 0 || index > 0,
     canRedo: () => hasLaterStep() || index < last,
     current: () => shown().text,
+    index: () => index,
   };
 }
 

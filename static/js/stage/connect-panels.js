@@ -6,6 +6,7 @@ import { createHelp } from "../panels/help.js";
 import { followAccount } from "../panels/account/follow.js";
 import { createNarration } from "../panels/narration.js";
 import { createRunSwitch } from "../panels/original-or-changed.js";
+import { pauseBehindSheets } from "../panels/pause-behind-sheets.js";
 import { createPlaybackControls } from "../panels/playback-controls.js";
 import { createPresenting } from "../panels/presenting.js";
 import { createReplay } from "../panels/replay-and-clear.js";
@@ -20,6 +21,8 @@ import { createAxisOption, createCausalityOptions, createFoldOption } from "../p
 import { createWayOut } from "../panels/way-out.js";
 import { isLive } from "../player/live.js";
 import { ALL_FOLDS } from "../run/folds.js";
+import { entryOf } from "../player/undo-history.js";
+import { letBackClose, NARROW } from "../ui/back-closes.js";
 import { byId, set } from "../ui/dom.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { withToolStyles } from "../ui/style-sheet.js";
@@ -35,6 +38,7 @@ const SELECTED_IN_DIAGRAM = '.dg-arrow[data-chosen="true"] .dg-line, .dg-node[da
  * @param {import("../panels/shortcuts.js").Binding[]} [options.shortcuts] replace those with the same first key
  * @param {string[]} [options.withoutKeys] the first keys of shortcuts to leave out
  * @param {import("../panels/shortcuts.js").ChangeKeys} [options.changeKeys]
+ * @param {object} [options.history] if Undo has a history of its own
  * @param {(tab: string) => void} options.onFirstOpen of a tab of the side panel, except the log
  */
 export function connectPanels(parts, selection, options) {
@@ -67,7 +71,13 @@ export function connectPanels(parts, selection, options) {
     set(byId("show-all"), { "aria-pressed": String(unfolded.has(ALL_FOLDS)) }),
   );
   sidePanel.explain(false);
-  createDropDowns(document.body);
+  const menus = createDropDowns(document.body);
+  letBackClose(window, {
+    closerOfTopmost,
+    isPrevious: (state) => entryOf(state)?.index === history.index() - 1,
+    isOnlyEntry: () => Boolean(options.history) || (history.index() === 0 && !history.canRedo()),
+  });
+  if (!inRoom.code) pauseBehindSheets(store, session.toggle);
   createPlaybackControls(store, player);
   createNarration(store, startNewRun);
   createWayOut(store, { act: session.act, replay, open: openers.openChanged, noteRepair });
@@ -84,7 +94,7 @@ export function connectPanels(parts, selection, options) {
     hasSender: (text) => !inRoom.code && shared.hasWords && shared.isShown(text),
   });
   createRunSwitch(store, branches);
-  createUndoButtons(store, { undo: history.undo, redo: history.redo });
+  createUndoButtons(store, { undo, redo: history.redo });
   createCausalityOptions(store, diagram.update);
 
   const actions = {
@@ -101,7 +111,7 @@ export function connectPanels(parts, selection, options) {
       byKey: selection.byKey,
       request: createRequestButton(store, session.act),
       wayOut: () => byId("way-out").offsetParent && !store.get().sees && byId("way-out").click(),
-      undo: history.undo,
+      undo,
       redo: history.redo,
       present: presenting.toggle,
       future: createFutureOption(store, diagram.update),
@@ -141,6 +151,23 @@ export function connectPanels(parts, selection, options) {
   function explain(hasSelection) {
     sidePanel.explain(hasSelection);
     if (hasSelection) sidePanel.uncover(byId("diagram").querySelector(SELECTED_IN_DIAGRAM));
+  }
+
+  function closerOfTopmost() {
+    const dialog = [...document.querySelectorAll("dialog")].findLast(({ open }) => open);
+    if (dialog) return () => dialog.close();
+    if (menus.isOpen()) return () => menus.close(true);
+    if (drawer.isOpen()) return () => drawer.close(true);
+    return byId("sheet-close").offsetParent === null ? null : sidePanel.close;
+  }
+
+  /** Undo goes back in the browser's history, which would only close an open sheet. */
+  function undo() {
+    if (matchMedia(NARROW).matches && history.canUndo()) {
+      drawer.close();
+      sidePanel.close();
+    }
+    history.undo();
   }
 
   function closeAll() {

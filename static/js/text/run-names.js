@@ -101,6 +101,14 @@ export function differences(text, root, titles) {
   return [...more, ...less];
 }
 
+/** The name of a run that is the suggested change of a scenario, and no scenario itself; else empty.
+ * @param {string} text @param {{title: string, query: string, action?: {label: string, query: string} | null}[]} presets */
+export function suggestedRunName(text, presets) {
+  const preset = presets.find(({ action }) => action?.query === text);
+  if (!preset || presets.some(({ query }) => query === text)) return "";
+  return `“${preset.title}”, after “${preset.action?.label}”`;
+}
+
 /** How many changes a page's title names; it counts the others. */
 const TITLE_CHANGES_MAX = 4;
 
@@ -110,6 +118,8 @@ const TITLE_CHANGES_MAX = 4;
  * @param {Titles & {presets: {title: string, query: string}[], parameters: {name: string, default: unknown}[]}} description */
 export function runTitle(text, root, { presets, parameters, ...titles }) {
   const preset = presets.find(({ query }) => query === text) ?? presets.find(({ query }) => query === root);
+  const suggested = suggestedRunName(text, presets);
+  if (suggested && !preset) return suggested;
   const defaults = parameters.map(({ name, default: value }) =>
     `${name}=${typeof value === "boolean" ? Number(value) : value}`);
   const base = preset?.query ?? `?${defaults.join("&")}&seed=1`;

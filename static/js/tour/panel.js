@@ -43,6 +43,7 @@ export function drawStep(steps, number, { go, detour, showMessage }) {
   fill(byId("tour-steps"), ...steps.map((step, index) => el("li", {}, button(
     { class: "drop-item", dir: "auto", "data-key": index, "aria-current": index + 1 === number && "step" },
     () => go(index + 1), `${index + 1}. ${step.title}`))));
+  if (byId("tour-heading").textContent !== title) unfoldText(true);
   setText(byId("tour-heading"), title);
   fill(byId("tour-text"), ...drawParagraphs(paragraphs, detour, showMessage));
   markPlayLinks(steps[number - 1]);
@@ -200,3 +201,6 @@ function verdict({ options, right }, choice) {
   // A long explanation scrolls the chosen option out of sight.
   return `${choice === null ? "" : `${quoted(choice)} is not correct. `}The answer is ${quoted(right)}.`;
 }
+
+/** A phone can give the room of the step's text to the diagram. @param {boolean} isOpen */
+export const unfoldText = (isOpen) => set(byId("tour-fold"), { "aria-expanded": String(isOpen) });

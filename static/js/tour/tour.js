@@ -15,7 +15,7 @@ import { addressOfPath, currentPath } from "../ui/site.js";
 import { answeredByHand, continuesRun, isOpen, momentOf, ownMoment, UNTRIED } from "./attempt.js";
 import { createLook } from "./look.js";
 import { createMoments } from "./moments.js";
-import { drawAttempt, drawStep, followingLink, markHiddenOptions, namesShown, scrollToHint, scrollToLatest } from "./panel.js";
+import { drawAttempt, drawStep, followingLink, markHiddenOptions, namesShown, scrollToHint, scrollToLatest, unfoldText } from "./panel.js";
 import { rememberStep } from "./progress.js";
 
 /** `fragment` carries an own lesson, and the options of an embed.
@@ -242,6 +242,7 @@ export function createTour(stage, tour, tab) {
   new ResizeObserver(markHiddenOptions).observe(byId("tour-scroll"));
   byId("tour-scroll").addEventListener("scroll", markHiddenOptions, { passive: true });
   byId("tour-next").addEventListener("click", next);
+  byId("tour-fold").addEventListener("click", () => unfoldText(byId("tour-fold").matches('[aria-expanded="false"]')));
   byId("tour-back").addEventListener("click", () => go(number - 1));
   byId("tour-restart").addEventListener("click", () => {
     attempts = {};

@@ -62,7 +62,7 @@ export function createDropDowns(body) {
   body.addEventListener("focusin", ({ target }) =>
     open?.parentElement?.contains(/** @type {Node} */ (target)) || close());
   body.addEventListener("keydown", key, true);
-  return { close };
+  return { close, isOpen: () => open !== null };
 }
 
 /** @param {HTMLElement} menu @param {number} by */

@@ -1,4 +1,5 @@
 // The contents of a link's first screen, and of the card at each stop of “Play from the start”.
+import { suggestedRunName } from "../text/run-names.js";
 import { drawAccount, wordAndText } from "../panels/account/list.js";
 import { withFaultNumbers } from "../panels/account/number.js";
 import { writeSentence } from "../panels/situation.js";
@@ -37,7 +38,15 @@ export function titleAndEnding(state, { end, origin }) {
     ending.prepend(el("small", {}, `At the end, tick ${tickAt(state, end)}`));
   const preset = description.presets.find(({ query }) => query === state.scenario);
   return [
-    el("h2", { dir: "auto" }, title || preset?.title || accountAt(trace, end).title || description.title),
+    el(
+      "h2",
+      { dir: "auto" },
+      title ||
+        preset?.title ||
+        suggestedRunName(trace.header?.text ?? "", description.presets) ||
+        accountAt(trace, end).title ||
+        description.title,
+    ),
     ending,
   ];
 }

@@ -51,10 +51,24 @@ export function boxParts(lines) {
 
 /** The newest fault, all lines of its group, and the line that sums up what the group did.
  * The user's own faults come before a scenario's later ones. @param {Line[]} lines */
-export function newestOf(lines) {
-  const [row] = lines
-    .filter(isFault)
-    .sort((a, b) => Number(b.isOwn ?? 0) - Number(a.isOwn ?? 0) || b.number - a.number);
+export const newestOf = (lines) => withGroup(lines, newestFirst(lines)[0]);
+
+/** The same for a place with room for one fault: a cause of the present problem, or else a fault that is
+ * still in effect and exceeds what the protocol tolerates, or else the newest. @param {Line[]} lines */
+export function mostImportantOf(lines) {
+  const faults = newestFirst(lines);
+  const problem = lines.findLast((line) => line.parts && !line.is_over);
+  const cause = faults.find(({ number }) => problem?.parts?.includes(number));
+  if (cause && cause !== faults[0]) return { row: cause, group: [cause], result: problem };
+  return withGroup(lines, cause ?? faults.find(({ warning, repair }) => warning && repair) ?? faults[0]);
+}
+
+/** @param {Line[]} lines */
+const newestFirst = (lines) =>
+  lines.filter(isFault).sort((a, b) => Number(b.isOwn ?? 0) - Number(a.isOwn ?? 0) || b.number - a.number);
+
+/** @param {Line[]} lines @param {Line} row */
+function withGroup(lines, row) {
   const found = groupsOf(lines).find(({ faults }) => faults.includes(lines.indexOf(row)));
   if (!found) return null;
   const places = [...found.faults, ...found.shared];

@@ -8,7 +8,7 @@ import { PERMISSION_KEYS, permissions } from "../../run/permissions.js";
 import { isRequest } from "../../text/intervention-text.js";
 import { hasEnd } from "../../text/live-text.js";
 import { plural } from "../../text/format.js";
-import { interventionsOf } from "../../text/run-names.js";
+import { interventionsOf, suggestedRunName } from "../../text/run-names.js";
 import { button, byId, el, icon, set, setText, show } from "../../ui/dom.js";
 import { reconcile } from "../../ui/svg.js";
 import { drawAccount } from "./list.js";
@@ -96,8 +96,13 @@ export function createAccountSection(store, hands) {
   );
   markPendingAccount(store, list);
   store.watch(["addedRequest"], () => frameAfter(showNewest, 0));
-  store.watch(["title", "account"], ({ title, account }) => {
-    setText(byId("account-title"), title || account.title);
+  store.watch(["title", "account"], (state) => {
+    const { title, account, branches, description } = state;
+    const isReceived = isOriginal(state) && !state.hidesSituation;
+    setText(
+      byId("account-title"),
+      title || (isReceived && suggestedRunName(branches.root, description.presets)) || account.title,
+    );
     set(byId("account-title"), { "data-by-sender": title !== "" });
   });
 }

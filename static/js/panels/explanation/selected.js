@@ -33,6 +33,9 @@ import { nodeDetails } from "../node-state.js";
  * @property {(selection: Selection) => void} back gives the focus back to the diagram
  */
 
+/** The kinds of faults that differ from the ids of their actions. @type {{[action: string]: string}} */
+const FAULT_OF_ACTION = { fire: "timer", cut: "partition" };
+
 /** @param {Store} store @param {Hands} hands */
 export function createSelectedPanel(store, hands) {
   const root = byId("selected");
@@ -70,7 +73,11 @@ export function createSelectedPanel(store, hands) {
 
   /** The controls for which a narrow head has no room. A phone shows only them at first. @param {string} id */
   function nodeButtons(id) {
-    const possible = actions().filter(({ reason }) => !reason);
+    const { allowedFaults, trace } = store.get();
+    const allowed = allowedFaults && [...allowedFaults, ...trace.report?.budget.at_will ?? []];
+    const isAllowed = (/** @type {Action} */ { id }) => !allowed || allowed.includes(FAULT_OF_ACTION[id.split("-")[0]] ?? id);
+    const possible = actions().filter((action) => !action.reason && isAllowed(action));
+    const timeouts = allowed ? possible.filter((one) => one.id.startsWith("fire-")) : [];
     const [power, cut] = [/^(crash|recover)$/, /^cut$/].map((ids) => possible.find((one) => ids.test(one.id)));
     const traitor = () => (possible.length > 0 ? traitorSwitch(identity(id), viewOf(store)) : null);
     const turn = (change = traitor()?.change({})) => change && hands.act(change);
@@ -79,6 +86,7 @@ export function createSelectedPanel(store, hands) {
       byId("selected-title").focus();
     };
     return [
+      ...timeouts.map((one) => button({ class: "button node-timeout", "data-key": one.id }, () => choose(one, {}), one.label)),
       power && button({ class: "button", "data-key": power.id }, () => choose(power, {}), power.label),
       traitor() && button({ class: "button node-switch", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
       cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
