@@ -1,6 +1,6 @@
 // The page of a run that the server simulates, or in a published folder Python in the browser.
 import { localSource } from "../connection/local-source.js";
-import { createParameterForm } from "../panels/parameter-form.js";
+import { connectParameterForm } from "../stage/connect-parameter-form.js";
 import { offerWatchOnStage } from "../stage/connect-watch.js";
 import { createStage } from "../stage/create-stage.js";
 import { addServerFeatures } from "../stage/server-features.js";
@@ -12,6 +12,6 @@ if (callPython) {
   void import("../own-protocol/parameter-form.js").then(({ createDescribedForm }) =>
     createDescribedForm(stage, (scenario) => callPython("nearest", { scenario })),
   );
-} else createParameterForm(stage.store, stage.openWithParameters);
+} else connectParameterForm(stage.store, stage.openWithParameters);
 addServerFeatures(stage);
 offerWatchOnStage(stage, fragmentOf(location));

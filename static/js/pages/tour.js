@@ -1,7 +1,7 @@
 // A guided tour, or a teacher's own lesson, on the stage or in another site's frame.
 import { markdownIn, protocolOf, readPath, stepAddress } from "../lesson/link.js";
 import { problemsOf, readLesson, solveTask } from "../lesson/load.js";
-import { createParameterForm } from "../panels/parameter-form.js";
+import { connectParameterForm } from "../stage/connect-parameter-form.js";
 import { followEmbedOptions, showUnopened, startTour } from "../tour/start-tour.js";
 import { byId, el, isEmbedded } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
@@ -41,5 +41,5 @@ function showMistake(error) {
 /** @param {import("../wire.js").Lesson} lesson @param {string} fragment */
 function start(lesson, fragment) {
   startTour({ lesson, fragment, solve: solveTask },
-    (stage) => createParameterForm(stage.store, (text) => stage.openChanged(text, false)), window);
+    (stage) => connectParameterForm(stage.store, (text) => stage.openChanged(text, false)), window);
 }

@@ -51,7 +51,7 @@ export function boxParts(lines) {
 
 /** The newest fault, all lines of its group, and the line that sums up what the group did.
  * The user's own faults come before a scenario's later ones. @param {Line[]} lines */
-export const newestOf = (lines) => withGroup(lines, newestFirst(lines)[0]);
+const newestOf = (lines) => withGroup(lines, newestFirst(lines)[0]);
 
 /** The same for a place with room for one fault: a cause of the present problem, or else a fault that is
  * still in effect and exceeds what the protocol tolerates, or else the newest. @param {Line[]} lines */
