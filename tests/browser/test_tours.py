@@ -300,6 +300,7 @@ def test_a_phone_shows_what_a_step_refers_to(person: Callable[..., Page]) -> Non
     scroller.evaluate("(element) => element.scrollTo(0, element.scrollHeight)")
     expect(scroller).not_to_have_attribute("data-more-options", "")
 
+    page.set_viewport_size({"width": 390, "height": 640})  # too low for the whole run
     stage.open("/learn/event-driven/6")
     expect(page.locator("#diagram")).to_have_attribute("aria-busy", "false")
     link = page.locator("#tour-text").get_by_role("link", name="Ack")
@@ -308,6 +309,7 @@ def test_a_phone_shows_what_a_step_refers_to(person: Callable[..., Page]) -> Non
     link.click()
     expect(arrow).to_be_in_viewport(ratio=0.99)
 
+    page.set_viewport_size({"width": 390, "height": 780})
     stage.open("/learn/gossip/2")
     press(page, "Show a hint")
     intervene(stage, "request:0:call:to=2@3")
