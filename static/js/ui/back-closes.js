@@ -1,5 +1,6 @@
 // In a narrow window, the browser's Back closes an open dialog, menu or sheet before it does anything else.
 // An entry for each sheet would erase what Redo returns to. So Back does move, and the page goes forward again.
+import { currentPath } from "./site.js";
 
 export const NARROW = "(max-width: 54rem)";
 
@@ -12,16 +13,16 @@ export const NARROW = "(max-width: 54rem)";
  */
 export function letBackClose(page, { closerOfTopmost, isPrevious, isOnlyEntry }) {
   if (page.top !== page) return;
-  const { history, location } = page;
+  const { history } = page;
   const narrow = page.matchMedia(NARROW);
   /** A page cannot stop a Back that leaves it, so its first entry gets a spare one before it. */
   let pathWithSpare = "";
-  let shownPath = location.pathname;
+  let shownPath = currentPath(page.location);
   /** @type {(() => void) | null} */
   let closeOnReturn = null;
 
   function addSpareEntry() {
-    shownPath = location.pathname;
+    shownPath = currentPath(page.location);
     if (!narrow.matches || pathWithSpare === shownPath || !isOnlyEntry() || !closerOfTopmost()) return;
     const { state } = history;
     pathWithSpare = shownPath;
@@ -37,8 +38,8 @@ export function letBackClose(page, { closerOfTopmost, isPrevious, isOnlyEntry })
   /** @param {PopStateEvent} event */
   function moved(event) {
     // Forward to the next step of a tour also meets a spare entry.
-    const isSpare = Boolean(event.state?.isSpare) && shownPath === location.pathname;
-    shownPath = location.pathname;
+    const isSpare = Boolean(event.state?.isSpare) && shownPath === currentPath(page.location);
+    shownPath = currentPath(page.location);
     const close = narrow.matches && (isSpare || isPrevious(event.state)) && closerOfTopmost();
     if (closeOnReturn) {
       closeOnReturn();
