@@ -8,6 +8,11 @@ RUN python -m venv /opt/parley \
 
 FROM python:3.11-slim-trixie
 ENV PATH=/opt/parley/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 PARLEY_STATIC_ROOT=/srv/static
+# Without these, a PNG or GIF has empty boxes for all letters but Latin, Greek and Cyrillic ones.
+# hadolint ignore=DL3008
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends fonts-dejavu-core fonts-noto-core fonts-wqy-microhei \
+    && rm -rf /var/lib/apt/lists/*
 COPY --from=packages /opt/parley /opt/parley
 WORKDIR /srv/parley
 COPY manage.py ./
@@ -25,6 +30,7 @@ RUN PARLEY_SECRET_KEY=only-to-collect DATABASE_URL=sqlite:////tmp/none \
 USER 10001:10001
 EXPOSE 8000
 STOPSIGNAL SIGTERM
+# Without a proxy: Docker's client puts its http_proxy into every container.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD \
-    ["python", "-c", "import os, urllib.request as r; r.urlopen('http://localhost:%d/readyz' % int(os.getenv('PORT') or 8000), timeout=2)"]
+    ["python", "-c", "import os, urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://localhost:%d/readyz' % int(os.getenv('PORT') or 8000), timeout=2)"]
 CMD ["python", "-m", "playground.server", "--migrate", "--listen", "0.0.0.0"]

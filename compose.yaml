@@ -29,10 +29,12 @@ x-parley: &parley
     PARLEY_PROXY: 172.30.77.10
     PARLEY_METRICS_TOKEN: ${PARLEY_METRICS_TOKEN:-}
     PARLEY_ROOM_HOURS: ${PARLEY_ROOM_HOURS:-24}
+    PARLEY_RESULTS_DAYS: ${PARLEY_RESULTS_DAYS:-180}
     PARLEY_LOG: json
     PARLEY_LAB: workers
     PARLEY_STATIC_ARCHIVE: /srv/static-archive
-    DATABASE_URL: postgres://parley:${POSTGRES_PASSWORD:?openssl rand -hex 32}@postgres/parley
+    DATABASE_URL: postgres://parley@postgres/parley
+    PGPASSWORD: ${POSTGRES_PASSWORD:?openssl rand -hex 32}  # in the address it would need escapes
     REDIS_URL: redis://redis:6379/0
 
 x-worker: &worker
@@ -95,11 +97,12 @@ services:
     ports: ["${PARLEY_PORT:-8080}:8080"]
     healthcheck:
       # The port speaks https if nginx has a certificate, and that does not name 127.0.0.1.
+      # -Y off ignores http_proxy, which Docker's client puts into every container.
       test:
         - CMD-SHELL
         - >-
-          wget -q -O /dev/null http://127.0.0.1:8080/readyz
-          || wget -q -O /dev/null --no-check-certificate https://127.0.0.1:8080/readyz
+          wget -q -Y off -O /dev/null http://127.0.0.1:8080/readyz
+          || wget -q -Y off -O /dev/null --no-check-certificate https://127.0.0.1:8080/readyz
       interval: 5s
       timeout: 3s
       start_period: 20s
@@ -148,4 +151,5 @@ networks:
     ipam: {config: [{subnet: 172.30.78.0/24}]}
   back:
     internal: true  # no way out: nothing here needs the internet
-    ipam: {config: [{subnet: 172.30.77.0/24}]}
+    # Containers without a fixed address get theirs from ip_range, so they cannot take a fixed one.
+    ipam: {config: [{subnet: 172.30.77.0/24, ip_range: 172.30.77.128/25}]}

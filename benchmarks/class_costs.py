@@ -30,8 +30,7 @@ from pathlib import Path
 from statistics import median
 from typing import Any, Final, NamedTuple
 
-from benchmarks.long_links import free_play
-from benchmarks.support.baseline import checkouts, servers_of
+from benchmarks.support.baseline import checkouts, free_play, servers_of
 from benchmarks.support.metered_phone import Cost, MeteredPhone, metered_phone
 from benchmarks.support.school import Measure
 from tests.support.library.hour_of_play import MINUTE_TICKS

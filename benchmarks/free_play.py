@@ -26,7 +26,7 @@ from websockets.asyncio.client import ClientConnection, connect
 
 from benchmarks.clicks import CLICK
 from benchmarks.support.baseline import both_checkouts
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 from tests.support.chromium import launched
 from tests.support.library.hour_of_play import HourOfPlay
 from tests.support.serving import Site

@@ -56,7 +56,7 @@ class Bug(NamedTuple):
 EXAM_QUESTION: Final = Bug(
     "exam",
     Change(
-        "protocols.services.paxos_acceptors:Acceptor.come_back",
+        "protocols.library._shared.paxos.paxos_acceptors:Acceptor.come_back",
         "pass",
         "self.accepted = self.accepted and (self.promised, self.accepted[1])",
     ),

@@ -19,7 +19,8 @@ from time import process_time
 from typing import Final, NamedTuple
 
 from benchmarks.support.bugs import BUGS, Bug
-from protocols import AnyFault, Fault, Finding, Found, Scenario, explore, find, parse
+from protocols import Fault, Finding, Found, Scenario, explore, find, parse
+from protocols.kernel.authoring.fault import AnyFault
 from protocols.search.analysis.shortest_violation import explained
 
 SEEDS: Final = range(1, 6)

@@ -12,8 +12,8 @@ from __future__ import annotations
 from time import process_time
 from typing import Final
 
-from benchmarks.long_links import cpu_s, peak_mb
 from benchmarks.support.school import Measure, judge, number, one_worker, percentile
+from benchmarks.support.server_usage import cpu_s, peak_mb
 from tests.support.rooms.lecture import MINUTES, PHONES, Lecture, give_lecture
 
 REVEAL_MAX_S: Final = 1

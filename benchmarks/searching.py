@@ -60,7 +60,7 @@ async def main() -> list[Measure]:
 def is_search(pid: int) -> bool:
     """A worker also has child processes that render pictures."""
     try:
-        return b"playground.lab.child" in Path(f"/proc/{pid}/cmdline").read_bytes()
+        return b"playground.features.lab.child" in Path(f"/proc/{pid}/cmdline").read_bytes()
     except OSError:
         return False
 

@@ -11,12 +11,13 @@ from time import process_time
 from typing import Final
 
 import protocols
-from benchmarks.account import MINUTE_TICKS, REQUEST_TICKS
 from protocols.run import Run, account_of, short_version_of
 from tests.support.library import lying
 from tests.support.library.player import Player
 
 LECTURE_MINUTES: Final = 45
+MINUTE_TICKS: Final = 240
+REQUEST_TICKS: Final = 60
 
 
 def milliseconds(run: Run) -> float | None:

@@ -24,9 +24,15 @@ PROGRAM: Final = "parley"
 SERVE: Final = "serve"
 PUBLISH: Final = "publish"
 DELETE_SHORT_LINK: Final = "delete-short-link"
+BACKUPS: Final = {
+    "backup": Command("FILE", "backs up the database in DATABASE_URL"),
+    "backup-links": Command("FILE", "backs up only the short links of PostgreSQL"),
+    "restore": Command("FILE", "restores a backup into the database in DATABASE_URL"),
+}
 OTHER_COMMANDS: Final = COMMANDS | {
     PUBLISH: Command("FOLDER [FILE …]", "writes Parley as a static site"),
     DELETE_SHORT_LINK: Command("ID", "deletes a short link"),
+    **BACKUPS,
 }
 
 
@@ -40,6 +46,10 @@ def main(argv: Sequence[str] | None = None) -> int:
         return publishing.main(words[1:], PROGRAM)
     if words and words[0] == DELETE_SHORT_LINK:
         return _delete_short_link(words[1:])
+    if words and words[0] in BACKUPS:
+        from playground.cli import backup_command  # noqa: PLC0415 - it imports a part of Django
+
+        backup_command.main(words[0], BACKUPS[words[0]].purpose, words[1:], PROGRAM)
     has_file = any(names_file(word) or names_folder(word) for word in words)
     if has_file and words[0] not in (SERVE, "help"):
         words.insert(0, SERVE)
@@ -49,7 +59,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         os.environ["DJANGO_SETTINGS_MODULE"] = "playground.features.watched_file.settings"
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "playground.settings")
     # Only now: the other commands do not need Django, which takes most of a second to import.
-    from playground.serve_command import serve  # noqa: PLC0415
+    from playground.cli.serve_command import serve  # noqa: PLC0415
 
     try:
         serve(options.port, browser=options.browser, file=options.file)
@@ -108,7 +118,7 @@ def parser() -> ArgumentParser:
 def _set_addresses(options: Namespace) -> None:
     """Hands the options about addresses to the settings. Raises SystemExit if they cannot work."""
     # Only now: the other commands do not need the network adapters.
-    from playground.class_option import class_command, class_variables  # noqa: PLC0415
+    from playground.cli.class_option import class_command, class_variables  # noqa: PLC0415
 
     os.environ["PARLEY_CLASS_COMMAND"] = class_command(options)
     if options.listen:

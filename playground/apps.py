@@ -13,5 +13,6 @@ class Playground(AppConfig):
     name = "playground"
 
     def ready(self) -> None:
-        """Import the module whose system check Django shall run before it migrates."""
+        """Import the modules that register a system check or a signal's receiver."""
+        import_module("playground.infrastructure.database.server_timeouts")
         import_module("playground.infrastructure.database.single_process")

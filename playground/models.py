@@ -1,4 +1,5 @@
-"""The database tables: rooms with their changes, seats, votes and lessons, and short links.
+"""The database tables: rooms with their changes, seats, votes, lessons and steps; the results of
+expired rooms; and short links.
 
 They hold nothing about a person: no address, no chosen name, no time at which somebody came. A
 room's changes are the only truth about it; every process derives the room's state from them
@@ -14,7 +15,7 @@ class Room(models.Model):
     """One classroom. Who is host is known by hashes of secrets; the secrets stand in links.
 
     Handing over voids `host_hash`, never `creator_hash`: so who created the room can take the role
-    back. Empty: an earlier version wrote the room.
+    back. Empty: an earlier version has voided it.
     """
 
     code = models.CharField(max_length=8, unique=True)
@@ -26,6 +27,8 @@ class Room(models.Model):
     seats = models.PositiveIntegerField(default=0)  # how many were ever given out
     created = models.BigIntegerField()  # seconds since 1970
     touched = models.BigIntegerField(db_index=True)  # last use, to the nearest minutes
+    # False in rooms of earlier versions, which promised to delete everything.
+    keeps_results = models.BooleanField(db_default=False)
 
 
 class Change(models.Model):
@@ -104,6 +107,15 @@ class Lesson(models.Model):
     body = models.TextField()  # a LessonFile as JSON
 
 
+class StepList(models.Model):
+    """A host's own steps for a run, stored when the host shows them. A row never changes."""
+
+    pk = models.CompositePrimaryKey("room_id", "key")
+    room = models.ForeignKey(Room, on_delete=models.CASCADE, db_index=False)
+    key = models.CharField(max_length=16)  # a keyed hash of the body
+    body = models.TextField()  # OwnSteps as JSON
+
+
 class Solution(models.Model):
     """A seat's first solution of the task in a lesson's step."""
 
@@ -114,6 +126,18 @@ class Solution(models.Model):
     seat = models.PositiveIntegerField()
     scenario = models.TextField()  # empty for an exercise
     count = models.PositiveIntegerField()  # the events that show the result
+
+
+class KeptResults(models.Model):
+    """The CSV table of a room that has expired, and the hashes of the secrets that open it."""
+
+    code = models.CharField(max_length=8, db_index=True)
+    creator_hash = models.CharField(max_length=64)
+    cohost_hash = models.CharField(max_length=64)
+    created = models.BigIntegerField()  # the room's, in seconds since 1970
+    expired = models.BigIntegerField(db_index=True)  # when the room was due for deletion
+    title = models.TextField()  # the first question or task
+    table = models.TextField()
 
 
 class ShortLink(models.Model):

@@ -6,6 +6,7 @@ ends. The limits of each socket are in `infrastructure/transport/guarded_socket.
 
 from __future__ import annotations
 
+import asyncio
 import gc
 import os
 import signal
@@ -31,6 +32,7 @@ from playground.asgi import application, long_polling
 from playground.features.pages.tour_list import tour_cards
 from playground.features.rooms.live.process_hub import the_hub
 from playground.features.rooms.model import room_limits
+from playground.features.rooms.storage.expiry import delete_expired_rooms
 from playground.infrastructure.config.environment import assigned_port
 from playground.infrastructure.database.database_threads import the_database
 from playground.infrastructure.database.single_process import lock_database
@@ -41,18 +43,18 @@ from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.static_files import static_archive
 from playground.infrastructure.static_files.collecting import require_collected_files
-from playground.infrastructure.transport import open_files
+from playground.infrastructure.transport import open_files, socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 from playground.infrastructure.transport.guarded_socket import GuardedSocket
 from playground.infrastructure.transport.http_connection import HttpConnection
 from playground.infrastructure.transport.listener import Listener
 from playground.infrastructure.transport.listening import FIRST, listen_at
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
 from protocols.operating_system.processes import STOP_SIGNALS
 
 gc.freeze()
 # Runs make many small objects and hardly any cycles, so frequent collections would find nothing.
-gc.set_threshold(20_000)
+# A collection stops every thread. With the default of 10, a middle one would take 0.15 s.
+gc.set_threshold(20_000, 1, 40)
 gc.enable()
 FINISH_S: Final = 3.0
 """seconds at most to finish answers and database writes after the signal to stop"""
@@ -93,9 +95,14 @@ class ParleyServer(Server):
                 signal.signal(number, lambda *_: reactor.callFromThread(self.drain))
         if settings.REDIS_URL:  # the hub logs an outage of Redis, also before the first visitor
             reactor.callLater(0, the_hub)
+        reactor.callLater(0, self.start_expiry)
         reactor.callLater(render_limits.warm_up_after_seconds, RENDERER.warm_up)
         for kind in ("room", "stage"):
             metrics.SOCKETS.labels(kind).set_function(partial(self.open, kind))
+
+    def start_expiry(self) -> None:
+        """Classes are deleted in time even if nobody uses one."""
+        self.expiry = asyncio.ensure_future(delete_expired_rooms(the_database()))
 
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> Any:
         """A request has come. Close its connection after the answer if this process is stopping or

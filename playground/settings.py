@@ -71,6 +71,7 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 LAB_WORKERS = ENVIRONMENT.lab_workers
 METRICS_TOKEN = ENVIRONMENT.metrics_token
 ROOM_HOURS = ENVIRONMENT.room_hours
+RESULTS_DAYS = ENVIRONMENT.results_days
 
 TEMPLATES = [
     {

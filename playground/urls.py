@@ -28,7 +28,7 @@ from playground.features.pages import (
 )
 from playground.features.pages.catalogue.view import catalogue
 from playground.features.pictures import views as picture_views
-from playground.features.rooms import lesson_upload
+from playground.features.rooms import results_views, uploads
 from playground.features.rooms import views as room_views
 from playground.features.rooms.consumer import RoomSocket
 from playground.features.sandbox import views as sandbox_views
@@ -39,8 +39,8 @@ from playground.infrastructure.database.tables import Tables
 from playground.infrastructure.monitoring import health
 from playground.infrastructure.monitoring.metrics import metrics
 from playground.infrastructure.static_files.static_archive import archived_file
-from playground.infrastructure.wire.consumer import refuse
-from playground.infrastructure.wire.run_shapes import WIRE_VERSION
+from playground.runs.wire.consumer import refuse
+from playground.runs.wire.run_shapes import WIRE_VERSION
 
 register_converter(typed_address.MistypedPath, "mistyped")
 
@@ -77,7 +77,11 @@ urlpatterns = [
     path("learn/<slug:name>.md", tours.tour_file, name="tour_file"),
     path("learn/<slug:name>/", tours.tour),
     path("learn/<slug:name>/<int:step>", tours.tour, name="tour"),
-    path("room/<str:code>/lesson", lesson_upload.upload, name="room_lesson"),
+    path("room/results/list", results_views.listing),
+    path("room/results/table", results_views.table),
+    path("room/results/delete", results_views.delete),
+    path("room/<str:code>/lesson", uploads.upload_lesson, name="room_lesson"),
+    path("room/<str:code>/steps", uploads.upload_steps, name="room_steps"),
     path("challenges/", challenges.challenges, name="challenges"),
     path("glossary/", glossary.glossary_page, name="glossary"),
     path("history/", history_views.history_page, name="history"),

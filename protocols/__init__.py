@@ -1,4 +1,4 @@
-"""The public interface of the simulation. docs/compatibility.md names the other public modules.
+"""The public interface of the simulation. docs/command-line.md lists its names.
 
     >>> import protocols
     >>> run = protocols.Run(protocols.parse("byzantine-generals/?do=traitor:2:flip")).finish()
@@ -13,50 +13,40 @@ from __future__ import annotations
 
 from typing import Any
 
-from protocols import cards, glossary, playing
-from protocols.kernel.authoring.challenge import Challenge
-from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
+from protocols.kernel.authoring.challenge import Challenge as Challenge
+from protocols.kernel.authoring.fault import Fault, HardwareFault
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.common import errors, limits
+from protocols.kernel.common import errors as errors
+from protocols.kernel.common import limits as limits
 from protocols.kernel.common.errors import Malformed, Refused
-from protocols.kernel.scenario import link_text
+from protocols.kernel.scenario import link_text as link_text
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_parser import salvage as _salvage
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.kernel.simulation.event import KINDS, Event
-from protocols.kernel.simulation.simulation import Simulation, simulate
-from protocols.loader import (
-    catalogue,
-    challenges_of,
-    describe,
-    forget_source,
-    get,
-    mistakes,
-    own_slugs,
-    own_warnings,
-    use_source,
-)
-from protocols.measures import Measure, measure
+from protocols.kernel.simulation.event import KINDS as KINDS
+from protocols.kernel.simulation.event import Event
+from protocols.kernel.simulation.simulation import Simulation as Simulation
+from protocols.kernel.simulation.simulation import simulate as simulate
+from protocols.loader import catalogue, describe, forget_source, get, use_source
+from protocols.loader import challenges_of as challenges_of
+from protocols.loader import mistakes as mistakes
+from protocols.loader import own_slugs as own_slugs
+from protocols.loader import own_warnings as own_warnings
 from protocols.run import Run
 from protocols.search.counterexample.counterexample import Found
 from protocols.search.counterexample.shrink import shrink
 from protocols.search.exhaustive.search import Exploration, explore
-from protocols.search.explain.violation import Moment, narrate
 from protocols.search.find import Finding, Progress, find
+from protocols.search.measures import Measure, measure
 from protocols.search.mutation_setting import Setting
 from protocols.search.mutation_setting import setting as _setting
 from protocols.search.random_walk.walk import Wandering, wander
 from protocols.story.facts.clocks import clocks, happened_before, lamport
 from protocols.story.facts.indistinguishability import SameView, same_view
-from protocols.story.report import report_shapes
-from protocols.story.report.protocol_json import header
-from protocols.teaching.classroom.masked_run import Sight, masked
-from protocols.teaching.classroom.quiz import Question, questions
+from protocols.story.report import report_shapes as report_shapes
+from protocols.story.report.protocol_json import header as header
 
 __all__ = [
-    "KINDS",
-    "AnyFault",
-    "Challenge",
     "Event",
     "Exploration",
     "Fault",
@@ -64,55 +54,33 @@ __all__ = [
     "Found",
     "HardwareFault",
     "Measure",
-    "Moment",
     "Progress",
     "Protocol",
-    "Question",
     "Refused",
     "Run",
     "SameView",
     "Scenario",
-    "Setting",
-    "Sight",
-    "Simulation",
     "Wandering",
-    "cards",
     "catalogue",
-    "challenges_of",
     "clocks",
     "describe",
-    "errors",
     "explore",
     "find",
     "forget_source",
     "get",
-    "glossary",
     "happened_before",
-    "header",
     "lamport",
-    "limits",
-    "link_text",
-    "masked",
     "measure",
-    "mistakes",
-    "narrate",
-    "own_slugs",
-    "own_warnings",
     "parse",
-    "playing",
     "preset",
-    "questions",
-    "report_shapes",
-    "salvage",
     "same_view",
-    "setting",
     "shrink",
-    "simulate",
     "use_source",
     "wander",
 ]
+"""The public names. The others here are for Parley's server, and change freely."""
 
-__version__ = "1.3.0"
+__version__ = "2.0.0"
 """The version of Parley. pyproject.toml, `parley --version` and the catalogue read it here."""
 
 

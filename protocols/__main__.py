@@ -1,7 +1,8 @@
 """The commands of `parley` that need no Django. `python -m protocols` runs them too.
 
 Exit status: 0; 1 if a safety property was violated or a search found a violation; 2 with one line
-if the request is not possible; 3 if a search gave up; 4 if a protocol or the kernel has a bug.
+if the request is not possible; 3 if a search gave up, or a limit cut a run short before any
+violation; 4 if a protocol or the kernel has a bug.
 `list` names the protocols that it leaves out because of a mistake, and still returns 0.
 `lesson` returns 1 if a lesson has a mistake. `check` returns 0 however many links are wrong, and 3
 if it could not decide a row.
@@ -14,7 +15,8 @@ import io
 import json
 import sys
 import traceback
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from time import monotonic
 from typing import Any, Final
 
@@ -46,9 +48,9 @@ from protocols.operating_system.shell import (
 from protocols.own_file.commands import create_files, run_command, with_file_loaded
 from protocols.own_file.loading import names_file, names_folder
 from protocols.own_file.prints import own_prints_on_standard_error
-from protocols.pictures.text_canvas import LETTERS, Row, plain_letters
-from protocols.pictures.text_diagram import draw, title_rows
-from protocols.search.jobs import Job, run_job
+from protocols.pictures.plain_text.text_canvas import LETTERS, Row, plain_letters
+from protocols.pictures.plain_text.text_diagram import draw, title_rows
+from protocols.search.jobs import run_job
 
 PROGRAM: Final = "python -m protocols"
 COLOURS: Final = {"bad": "1;31", "good": "32", "warn": "33", "faint": "2", "head": "1"}
@@ -81,11 +83,6 @@ def main(
         return 130
 
 
-def job_of_words(words: list[str]) -> Job:
-    """The job of a command line that begins with `measure`, `find` or `shrink`. Raises Refused."""
-    return job_of_options(*read(words[0], words[1:], "parley"))
-
-
 def _printable(sentence: str) -> str:
     return "".join(c if c.isprintable() else "?" for c in " ".join(sentence.split()))
 
@@ -115,8 +112,9 @@ def _obey(words: list[str], program: str, save: SaveWebPage | None) -> int:
     options.run_command = run_command(program, plain)
     plain = with_file_loaded(plain, needs_protocol=command != "list")
     if command == "export":
-        _write([Row(_printable(line))] if (line := export(options, plain, save)) else [])
-        return 0
+        line, status = export(options, plain, save)
+        _write([Row(_printable(line))] if line else [])
+        return status if status == run_output.CUT_SHORT else 0
     doers = {"list": _list, "show": _show, "run": _run, "measure": _measure, "find": _find}
     doers["shrink"] = _shrink
     return doers[command](options, plain)
@@ -138,14 +136,21 @@ def _new(plain: list[str], program: str) -> int:
     return 0
 
 
+@contextmanager
+def _needing(task: str, *packages: str) -> Iterator[None]:
+    """Surrounds an import that needs packages, so that the other commands run without them."""
+    try:
+        yield
+    except ModuleNotFoundError as error:
+        hint = f"Type: pip install {' '.join(packages)}"
+        raise protocols.Refused(f"{task} needs {' and '.join(packages)}.", hint) from error
+
+
 def _lesson(files: list[str]) -> int:
     if not files:
         raise protocols.Refused("Which file?", how_to_write("lesson"))
-    try:  # the other commands need only the standard library
+    with _needing("Checking a lesson", "markdown-it-py", "webencodings"):
         from protocols.teaching.lessons.checker import check_file  # noqa: PLC0415
-    except ModuleNotFoundError as error:
-        hint = "Install it: pip install markdown-it-py."
-        raise protocols.Refused("Checking a lesson needs markdown-it-py.", hint) from error
     status = 0
     for file in files:
         warnings: list[Any] = []
@@ -158,7 +163,8 @@ def _lesson(files: list[str]) -> int:
 
 
 def _check(options: argparse.Namespace, plain: list[str], program: str) -> int:
-    from protocols.frontends.cli.check_command import check_answers  # noqa: PLC0415 (only for this command)
+    with _needing("Marking answers", "webencodings"):
+        from protocols.frontends.cli.check_command import check_answers  # noqa: PLC0415
 
     if len(plain) < 2:
         hint = f"{how_to_write('check')} Put a link in quotes: a shell cuts it at the &."
@@ -218,7 +224,7 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
         return 0
     check_writable(options.output)
     run = run_output.prepared_run(scenario, options.format, picture)
-    is_violated = run_output.violates_safety(run, picture)
+    status = run_output.check_to_end(run)
     if options.output != STANDARD_OUTPUT or options.format not in ("text", "json"):
         content = run_output.exported(run, options.format, picture, options.width)
         write_output(content, options.output)
@@ -232,7 +238,7 @@ def _run(options: argparse.Namespace, plain: list[str]) -> int:
     if scenario.slug in protocols.own_slugs():
         for sentence in run_output.display_mistakes(run):
             _complain(sentence, 0)
-    return int(is_violated)
+    return status
 
 
 def _measure(options: argparse.Namespace, plain: list[str]) -> int:
@@ -270,7 +276,7 @@ def _find(options: argparse.Namespace, plain: list[str]) -> int:
     if options.format == "json":
         _print_as(options, asked | line, ())
     elif options.format == "url":
-        _write([_link(finding["found"]["scenario"])] if finding["found"] else [])
+        _write([_link(finding["found"])] if finding["found"] else [])
     elif options.format == "text":
         _write(search_output.page(asked["asked"], finding, options.width, options.run_command))
     return {"found": 1, "none": 0, "gave up": 3}[str(finding["verdict"])]
@@ -279,15 +285,15 @@ def _find(options: argparse.Namespace, plain: list[str]) -> int:
 def _shrink(options: argparse.Namespace, plain: list[str]) -> int:
     short = next(run_job(job_of_options(options, plain), monotonic))["shrunk"]
     if options.format == "url":
-        _write([_link(short["scenario"])])
+        _write([_link(short)])
     else:
         told = search_output.short_page(short, options.width, options.run_command)
         _print_as(options, {"shrunk": short}, told)
     return 0
 
 
-def _link(text: str) -> Row:
-    return Row(f"/{escape_markup(text)}")
+def _link(found: dict[str, Any]) -> Row:
+    return Row(escape_markup(search_output.link_to_violation(found)))
 
 
 def _knows_letters(stream: Any) -> bool:

@@ -16,6 +16,7 @@ from types import ModuleType
 from typing import Any, Final, NamedTuple
 
 from protocols import library
+from protocols.exams.diagram import OwnDiagram
 from protocols.kernel.authoring.challenge import Challenge
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import mistake_in, shown, source
@@ -28,12 +29,12 @@ from protocols.kernel.common.errors import (
 )
 from protocols.kernel.common.source_modules import SHARED, SourceModules, folder_of
 from protocols.kernel.declaration_checks import check, check_links, protocol_in
-from protocols.kernel.own_protocols import own_protocols_in
+from protocols.kernel.own_protocols import mark_own, own_protocols_in
+from protocols.own_file.migration import migrated
 from protocols.own_file.shared_files import with_shared_files
 from protocols.run import Run
 from protocols.story.facts.free_play import first_scenario
 from protocols.story.report.protocol_json import describe as _describe
-from protocols.tools.diagram import OwnDiagram
 
 NEAR_MAX = 4  # names of protocols in an answer to somebody who has mistyped one
 PREPARED_MAX: Final = 8
@@ -75,7 +76,8 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     `files` has the text of each new or edited file by its path, such as `library/lock.py` or
     `services/quorums.py`. If it lacks `main`, `library/raft.py` stands for the package
     `library/raft/`: the one in `files`, which must then be complete, or else the library's.
-    The library supplies each file of `library/_shared/` that the package imports and `files` lacks.
+    The library supplies each file of `library/_shared/` that they import and `files` lacks.
+    Code that an earlier release stored is migrated first.
     Returns the slug of the first protocol. A later call replaces them all.
     Raises ProtocolMistake with such a path and a line; the protocols from before then stay.
     With `trial_run`, a mistake in the run of each protocol's first scenario counts too.
@@ -83,6 +85,7 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     if not (files or trial_run) and main in _prepared:
         _activate(_prepared.pop(main))  # only once, because runs may change its modules
         return own_slugs()[0]
+    files = migrated(main, files)
     texts = with_shared_files(main, _with_main(main, files))
     main_file = main if main in texts else f"{folder_of(main)}__init__.py"
     if main_file not in texts:
@@ -91,6 +94,9 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
     _activate(before._replace(modules=modules))
     try:
         found = own_protocols_in(import_module(modules.main))
+        if main_file not in files:
+            _require_imported(files, modules)
+        mark_own(found, _files())
         for one in found:
             check(one, [*_files(), *(other.slug() for other in found)])
         loaded = {one.slug(): _described(one) for one in found}
@@ -102,6 +108,15 @@ def use_source(main: str, files: Mapping[str, str], *, trial_run: bool = False) 
         raise mistake from error
     _activate(_Own(modules, loaded, (main, with_shared_files(main, files))))
     return found[0].slug()
+
+
+def _require_imported(edited: Mapping[str, str], modules: SourceModules) -> None:
+    """The library's protocol may have stopped using a file that a stored link has edited."""
+    imported = {module.__file__ for module in modules.imported()}
+    for path, text in edited.items():
+        if text and path not in imported:
+            said = "The protocol does not import this file, so its edit would have no effect."
+            raise ProtocolMistake(f"{said} Copy the edit into the protocol's own files.", path, 1)
 
 
 def prepare_source(main: str) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from array import array
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator, Mapping
 from functools import partial
 from hashlib import sha256
 from typing import Any, Final, Self
@@ -17,19 +17,24 @@ from protocols.kernel.authoring.preset import Caption
 from protocols.kernel.common.event_kinds import ARRIVALS, PROPERTY_EVENTS, SENT_OR_WITHHELD
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.kernel.common.limits import snapshots_max, ticks_max
+from protocols.kernel.common.pauses import pause
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario import intervention as do
+from protocols.kernel.scenario.link_notes import Declared, is_tick_key
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.event import Event, canonical_with_end, honest_name
 from protocols.kernel.simulation.simulation import Simulation, simulate
 from protocols.kernel.simulation.world_state import World
 from protocols.story.captions.declared import captions_of, describes
-from protocols.story.captions.steps import CaptionStep, count_of, step_of, within_run
+from protocols.story.captions.extent import extent_of
+from protocols.story.captions.notes import Part, declares_pictures, merged, steps_of_notes
+from protocols.story.captions.steps import CaptionStep, step_of, within_run
 from protocols.story.facts.violations import is_only_pending
 from protocols.story.readers.annotations import Annotations
-from protocols.story.readers.journal import Shown
+from protocols.story.readers.journal import Named, Shown
 from protocols.story.replay.replays import Checkpoint
 from protocols.story.report.account import RunAccount
+from protocols.story.report.cut import cut_sentence, is_cut
 from protocols.story.report.run_report import report
 from protocols.story.short_version.dependencies import Window
 from protocols.story.short_version.short_version import (
@@ -40,6 +45,7 @@ from protocols.story.short_version.short_version import (
     with_subjects,
 )
 from protocols.story.words.events import EventNarrator
+from protocols.story.words.lies import depends_on_status
 from protocols.views.view_state import ViewState
 
 SNAPSHOT_EVERY: Final = 64
@@ -133,6 +139,7 @@ class Run:
         for line, end in map(canonical_with_end, self.events[len(self._lines) :]):
             self._lines.append(line)
             self._ends.append(end)
+            pause()
         return self._lines
 
     def deeds(self, start: int, stop: int | None) -> bytes:
@@ -145,10 +152,14 @@ class Run:
     def tell(self, number: int) -> str:
         """A sentence for the event with that number."""
         event, scenario = self.events[number], self.scenario
+        if event.kind == "node-turned" and (lie := substitute_lie(self, number)) is not None:
+            return self._narrator.turn_with_other_lie(event, lie)
         if event.node:
             return self._narrator.tell(event, scenario.do)
         if event.kind in PROPERTY_EVENTS:
             return "".join(_verdict(self, number))
+        if event.kind == "run-ended" and is_cut(self.world):
+            return cut_sentence(scenario, self.world)
         if event.kind == "run-ended" and dict(event.more)["reason"] == "goal":
             violated = (_of(one) for one in self.events if one.kind == "property-violated")
             if name := next(violated, ""):
@@ -260,6 +271,14 @@ class Run:
         """Gives these events with their annotations, also if the run has forgotten them."""
         return Window(self.machine, self.events, self.beside, start, stop)
 
+    def _part(self, first: int, last: int, copy: list[Any]) -> Generator[None, None, Part]:  # noqa: ARG002
+        """Gives these ticks and more before them. A run that has forgotten them takes turns, and
+        leaves in `copy` the run that has them, with which the next part may go on.
+        """
+        yield from ()
+        window = Run._window(self, self.forgotten, count_after_tick(self, last))
+        return Part(window, self.views_at, partial(short_version_at, self))
+
     def _is_snapshot_due(self) -> bool:
         return len(self.events) >= self._snapshot_due
 
@@ -340,14 +359,28 @@ def short_version_at(run: Run, count: int) -> ShortVersion | None:
     if not count:
         return None
     began = account_of(run, count).harm_began(run.events[count - 1].at)
-    return _short_version_until(run, began, count) if began and began.seq < count else None
+    if began is None or began.seq >= count:
+        return None
+    named = run._account.named_in(began.at, run.events[count - 1].at)
+    return _with_named(run, began, [one for one in named if one.seq < count])
 
 
-def _short_version_until(run: Run, began: Shown, count: int) -> ShortVersion:
+def short_version_in_tick(run: Run, tick: int) -> ShortVersion | None:
+    """Gives that of the harm at the end of an annotated tick, if it begins or grows there."""
+    began = run._account.harm_began(tick)
+    if began is None:
+        return None
+    named = run._account.named_in(began.at, tick)
+    short = _with_named(run, began, named)
+    is_new = began.at == tick or any((one.at, one.seq) == (tick, short.seq) for one in named)
+    return short if is_new else None
+
+
+def _with_named(run: Run, began: Shown, all_named: list[Named]) -> ShortVersion:
     """Adds what the harm's sentence has named since it began."""
     short, known = short_version_of(run, began), run._account.short_versions
-    for named in run._account.named_in(began.at, run.events[count - 1].at):
-        if short.events and began.seq < named.seq < count:
+    for named in all_named:
+        if short.events and began.seq < named.seq:
             if (key := (named.at, named.seq)) not in known:
                 start = max(min(short.events) - BEFORE_CAUSE_EVENTS, named.seq - WINDOW_EVENTS, 0)
                 window = run._window(start, named.seq + 1)
@@ -373,12 +406,36 @@ def caption_steps(run: Run, ticks: range | None = None) -> list[CaptionStep]:
     """
     captions, known = _fitting_captions(run), run._account.caption_steps
     places = [at for at, caption in enumerate(captions) if ticks is None or caption.tick in ticks]
-    for place in places:
-        if place not in known:
-            count = count_of(captions, place, run.events)
-            short = short_version_at(run, count) if place == len(captions) - 1 else None
-            known[place], _ = step_of(captions, place, run._window(0, count), run.views_at, short)
+    for place in range(len(known), max(places, default=-1) + 1):
+        count = extent_of(captions, place, run.events).count
+        short = short_version_at(run, count) if place == len(captions) - 1 else None
+        known.append(step_of(captions, known, run._window(0, count), run.views_at, short)[0])
     return [known[place] for place in places]
+
+
+def note_steps(run: Run, notes: Mapping[str, Declared]) -> list[CaptionStep]:
+    """Gives the steps of the run with a link's notes. A note's step has its key and no text.
+
+    Unless the notes declare pictures, the scenario's captions are among the steps.
+    """
+    work = note_steps_in_turns(run, notes)
+    while True:
+        try:
+            next(work)
+        except StopIteration as end:
+            return list(end.value)
+
+
+def note_steps_in_turns(
+    run: Run, notes: Mapping[str, Declared]
+) -> Generator[None, None, list[CaptionStep]]:
+    """Does the same, and pauses often enough for others to use the thread."""
+    last = run.events[-1].at
+    names_faults = not all(map(is_tick_key, notes))
+    lines = account_of(run, len(run.events)).at(last).lines if names_faults else []
+    reached = max(last, run.scenario.until) if run.scenario.live and run.done else last
+    made = yield from steps_of_notes(notes, lines, reached, partial(run._part, copy=[]))
+    return merged(made, [] if declares_pictures(notes) else caption_steps(run))
 
 
 def _fitting_captions(run: Run) -> tuple[Caption, ...]:
@@ -402,6 +459,18 @@ def why_unjudged(run: Run, number: int) -> str:
     if event.kind != "property-satisfied":
         return ""
     return run._unjudged_after(number % len(run.events) + 1).get(_of(event), "")
+
+
+def substitute_lie(run: Run, number: int) -> str | None:
+    """The lie of the node that this event turns, if the chosen one does not fit its status.
+
+    It is empty if no lie fits.
+    """
+    chosen = dict(run.events[number].more)["strategy"]
+    if not depends_on_status(run.scenario.protocol, chosen):
+        return None
+    fitting = run.beside(number).get("fitting_lie", chosen)
+    return None if fitting == chosen else str(fitting)
 
 
 def _verdict(run: Run, number: int) -> tuple[str, str]:

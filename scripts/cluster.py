@@ -32,6 +32,8 @@ START_S = 60.0
 """seconds to come up in"""
 PATIENCE_S = 10.0
 """seconds to end in, when told to"""
+LAST_LINES_S = 2.0
+"""seconds to wait for the output of children that have left the process group"""
 WIDTH = 9  # of the names before the lines of a log
 
 
@@ -57,22 +59,33 @@ class Part:
 
     async def live(self) -> int:
         """Run it once; its exit status."""
-        self.process = await asyncio.create_subprocess_exec(
-            *bound(self.command, self.end, self.owner),
-            cwd="/" if self.owner else ROOT,
-            env={**os.environ, **self.env},
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            start_new_session=True,  # Ctrl+C is for us alone: we say who ends when
+        # Not asyncio's pipe: with it, `wait` also waits for the children that hold it open.
+        reading, writing = os.pipe()
+        lines = asyncio.StreamReader()
+        pipe, _ = await asyncio.get_running_loop().connect_read_pipe(
+            lambda: asyncio.StreamReaderProtocol(lines),
+            os.fdopen(reading, "rb"),
         )
+        relaying = asyncio.create_task(relay(self.name, lines))
+        with os.fdopen(writing, "wb") as output:
+            self.process = await asyncio.create_subprocess_exec(
+                *bound(self.command, self.end, self.owner),
+                cwd="/" if self.owner else ROOT,
+                env={**os.environ, **self.env},
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=subprocess.STDOUT,
+                start_new_session=True,  # Ctrl+C is for us alone: we say who ends when
+            )
         say(self.name, f"process {self.process.pid}")
         if self.stopping:  # told so while it was being started
             self.process.send_signal(self.end)
-        assert self.process.stdout
-        async for line in self.process.stdout:
-            say(self.name, line.decode(errors="replace").rstrip())
-        return await self.process.wait()
+        code = await self.process.wait()
+        kill_group(self.process.pid)  # its children would keep its port
+        await asyncio.wait([relaying], timeout=LAST_LINES_S)
+        pipe.close()
+        await relaying
+        return code
 
     async def stop(self) -> None:
         """Tell it to end, and kill it if it does not."""
@@ -85,7 +98,19 @@ class Part:
                 await self.process.wait()
         except TimeoutError:
             say(self.name, "does not end; it is killed")
-            os.killpg(self.process.pid, signal.SIGKILL)
+            kill_group(self.process.pid)
+
+
+async def relay(name: str, lines: asyncio.StreamReader) -> None:
+    """Print a program's output until it ends."""
+    async for line in lines:
+        say(name, line.decode(errors="replace").rstrip())
+
+
+def kill_group(leader: int) -> None:
+    """Kill what is left of a process group."""
+    with suppress(ProcessLookupError, PermissionError):  # macOS refuses a group of zombies
+        os.killpg(leader, signal.SIGKILL)
 
 
 def bound(command: list[str], end: signal.Signals, owner: bool) -> list[str]:

@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 from string import Template
+from urllib.parse import quote
 
 NGINX = Path(__file__).resolve().parent.parent / "deploy" / "nginx.conf.template"
 OWNER = "postgres"  # who PostgreSQL runs as where we are root, which it refuses
@@ -64,7 +65,7 @@ def postgres(folder: Path, data: Path) -> list[str]:
 
 def postgres_url(folder: Path, name: str = OWNER) -> str:
     """DATABASE_URL of one of its databases."""
-    return f"postgres://{OWNER}@/{name}?host={folder}"
+    return f"postgres://{OWNER}@/{name}?host={quote(str(folder))}"
 
 
 def give(*folders: Path) -> None:

@@ -1,4 +1,4 @@
-"""Writes the fonts and the table of character widths in protocols/graphics/fonts/.
+"""Writes the fonts and the table of character widths in protocols/views/graphics/fonts/.
 
     apt-get install fonts-dejavu-core  # 2.37
     pip install fonttools==4.69.1
@@ -13,7 +13,7 @@ from pathlib import Path
 
 from fontTools import subset, ttLib  # type: ignore[import-not-found, import-untyped, unused-ignore]
 
-TARGET = Path(__file__).resolve().parent.parent / "protocols/graphics/fonts"
+TARGET = Path(__file__).resolve().parent.parent / "protocols/views/graphics/fonts"
 FILES = {"regular": "DejaVuSans.ttf", "bold": "DejaVuSans-Bold.ttf"}
 RANGES = (
     (0x20, 0x7E),  # ASCII

@@ -1,50 +1,42 @@
-"""Records the README's animation: Raft repairs a dropped message, and then its leader lies."""
+"""Records the README's animations."""
 
 from __future__ import annotations
 
-from base64 import b64decode
-from io import BytesIO
-from itertools import pairwise
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
-from PIL import Image
 from playwright.sync_api import Browser, Locator, Page, expect
+from screencast import record
 
-from protocols import describe
+from protocols import describe, preset
 
-BYTES_MAX: Final = 1_500_000
-FRAME_MIN_MS: Final = 100
-LAST_FRAME_MS: Final = 3_500
 PLAYING_MS: Final = 40_000
 READING_MS: Final = 1_500
+STEP_MS: Final = 9_000
+"""long enough to watch a step and to read its caption"""
 
 
-def record_animation(browser: Browser, url: str, target: Path) -> None:
-    """Writes an animated WebP with as many frames as fit into `BYTES_MAX`."""
+def record_free_play(browser: Browser, url: str, target: Path) -> None:
+    """Raft repairs a dropped message, and then its leader lies."""
     page = browser.new_page(viewport={"width": 1280, "height": 720})
     page.goto(url + describe("raft")["free_play"])
-    devtools = page.context.new_cdp_session(page)
-    frames: dict[int, bytes] = {}
+    record(page, _play, target)
 
-    def keep(frame: dict[str, Any]) -> None:
-        time_ms = round(frame["metadata"]["timestamp"] * 1000)
-        if time_ms - max(frames, default=0) >= FRAME_MIN_MS:
-            frames[time_ms] = b64decode(frame["data"])
-        devtools.send("Page.screencastFrameAck", {"sessionId": frame["sessionId"]})
 
-    devtools.on("Page.screencastFrame", keep)
-    devtools.send("Page.startScreencast", {"format": "png"})
-    _play(page)
-    devtools.remove_listener("Page.screencastFrame", keep)
-    devtools.send("Page.stopScreencast")
-    animation = _encode(frames)
-    while len(animation) > BYTES_MAX:
-        step = len(animation) // BYTES_MAX + 1
-        frames = {time_ms: frames[time_ms] for time_ms in reversed(list(frames)[::-step])}
-        animation = _encode(frames)
-    target.write_bytes(animation)
-    print(f"{target}: {len(frames)} frames, {len(animation)} bytes")
+def record_steps(browser: Browser, url: str, target: Path) -> None:
+    """Each step of Raft's Figure 8 plays."""
+    page = browser.new_page(viewport={"width": 1366, "height": 768})
+    page.goto(url + preset("raft", "figure-8-broken").text)
+    page.get_by_role("button", name="Explain step by step").click()
+    page.locator(".watch-caption").wait_for()
+    page.mouse.move(1, 1)
+    record(page, _go_through_steps, target)
+
+
+def _go_through_steps(page: Page) -> None:
+    for _ in page.get_by_role("list", name="Steps").get_by_role("listitem").all():
+        page.wait_for_timeout(STEP_MS)
+        page.keyboard.press("ArrowRight")
 
 
 def _play(page: Page) -> None:
@@ -69,15 +61,3 @@ def _click(button: Locator) -> None:
     """The recording has no pointer, so an outline shows which button is pressed."""
     button.evaluate("(one) => one.animate({ outline: Array(2).fill('4px solid orange') }, 1500)")
     button.click(delay=800)
-
-
-def _encode(frames: dict[int, bytes]) -> bytes:
-    """`frames` maps times in milliseconds to PNG files."""
-    first, *others = (Image.open(BytesIO(png)).convert("RGB") for png in frames.values())
-    durations = [end - start for start, end in pairwise(frames)] + [LAST_FRAME_MS]
-    file = BytesIO()
-    # kmax=0: no key frames, so each frame stores only what has changed.
-    first.save(
-        file, "WEBP", save_all=True, append_images=others, duration=durations, quality=65, kmax=0
-    )
-    return file.getvalue()

@@ -1,7 +1,7 @@
 """Pictures of the stage: ./dev screenshots [--all | --readme | --manual]
 
 Ten protocols that differ most, light and dark, in four windows, into var/screenshots/. With
---all: every page and panel besides. With --readme: the README's animation, into static/img/.
+--all: every page and panel besides. With --readme: the README's animations.
 With --manual: the pictures of the tutorials, into docs/img/.
 """
 
@@ -23,7 +23,7 @@ from playwright.sync_api import (  # noqa: E402
     expect,
     sync_playwright,
 )
-from readme_animation import record_animation  # noqa: E402
+from readme_animation import record_free_play, record_steps  # noqa: E402
 from tutorial_pictures import take_tutorial_pictures  # noqa: E402
 
 from protocols import preset  # noqa: E402
@@ -118,7 +118,8 @@ def main(arguments: list[str]) -> None:
         browser = launched(playwright)
         try:
             if arguments == ["--readme"]:
-                record_animation(browser, site.url, ROOT / "static" / "img" / "free-play.webp")
+                record_free_play(browser, site.url, ROOT / "static" / "img" / "free-play.webp")
+                record_steps(browser, site.url, ROOT / "docs" / "img" / "figure-8-steps.webp")
             elif arguments == ["--manual"]:
                 take_tutorial_pictures(browser, site.url, ROOT / "docs" / "img")
             else:

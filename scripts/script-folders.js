@@ -41,8 +41,8 @@ export const FOLDERS = {
   watch: ["ui", "interventions", "player", "panels", "diagram/layout", ...READING],
   share: ["ui", "connection", "editor", "player", "panels", "standalone", "watch", "text", "run"],
   exercises: ["ui", "editor", "text"],
-  lesson: ["ui", "connection", "editor", "text"],
-  "lesson-editor": ["ui", "lesson", "player", "panels", "state-view", "text", "run"],
+  lesson: ["ui", "connection", "editor", "watch", "text"],
+  "lesson-editor": ["ui", "lesson", "player", "panels", "state-view", "watch", "text", "run"],
   import: ["ui", "connection", "editor", "exercises", "lesson"],
   room: [
     "present",
@@ -57,6 +57,7 @@ export const FOLDERS = {
     "editor",
     "exercises",
     "lesson",
+    "watch",
     ...READING,
   ],
   stage: [
@@ -84,7 +85,7 @@ export const FOLDERS = {
     "state-view",
     ...READING,
   ],
-  "own-diagram": ["ui", "panels", "stage"],
+  "own-diagram": ["text", "ui", "player", "panels", "stage"],
   "watched-file": ["ui", "connection"],
   guide: ["ui", "editor", "sandbox"],
   "own-protocol": [

@@ -1,4 +1,4 @@
-"""Saves the pictures of the manual's tutorials, and the README's Figure 8."""
+"""Saves the pictures of the manual's tutorials."""
 
 from __future__ import annotations
 
@@ -9,16 +9,12 @@ from pathlib import Path
 from typing import Final
 
 from PIL import Image
-from playwright.sync_api import Browser, Page, ViewportSize
+from playwright.sync_api import Browser, Page
 
-import protocols
 from tests.support.browser.tutorials import TUTORIALS, Reader
 
 GAP_PX: Final = 24
 SETTLING_MS: Final = 1_500
-STEP_MS: Final = 9_000
-"""long enough to read a caption"""
-LAPTOP: Final[ViewportSize] = {"width": 1366, "height": 768}
 
 
 def take_tutorial_pictures(browser: Browser, url: str, folder: Path) -> None:
@@ -34,23 +30,6 @@ def take_tutorial_pictures(browser: Browser, url: str, folder: Path) -> None:
     folder.mkdir(exist_ok=True)
     for tutorial, follow in TUTORIALS.items():
         follow(Reader(tutorial, partial(browser.new_page, base_url=url), save))
-    page = browser.new_page(base_url=url, viewport=LAPTOP)
-    page.goto(f"/{protocols.preset('raft', 'figure-8-broken').text}")
-    _save_steps(page, folder / "figure-8-steps.webp")
-
-
-def _save_steps(page: Page, path: Path) -> None:
-    """Writes an animation with one frame for each step of the scenario."""
-    page.get_by_role("button", name="Explain step by step").click()
-    page.locator(".watch-caption").wait_for()
-    page.mouse.move(1, 1)
-    frames = []
-    for _ in page.get_by_role("list", name="Steps").get_by_role("listitem").all():
-        page.wait_for_timeout(SETTLING_MS)
-        frames.append(Image.open(BytesIO(page.screenshot())))
-        page.keyboard.press("ArrowRight")
-    frames[0].save(path, save_all=True, append_images=frames[1:], duration=STEP_MS, quality=85)
-    print(path)
 
 
 def _side_by_side(shots: Sequence[Image.Image]) -> Image.Image:

@@ -4,6 +4,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -46,7 +47,10 @@ class Operator:
 
     def command(self, action: str) -> str:
         """Return the line of the manual for this action and this kind of database."""
-        [line] = re.findall(rf"(?m)^deploy/database.sh {action} \S*{self.kind}.*", MANUAL)
+        start = rf"deploy/database.sh {action} \S*{self.kind}"
+        if self.kind == "DATABASE_URL":
+            start = f"parley {action} "
+        [line] = re.findall(rf"(?m)^{start}[^#\n]*", MANUAL)
         return str(line)
 
     def succeeds(self, action: str) -> bool:
@@ -63,7 +67,7 @@ class Operator:
 
     @property
     def backup(self) -> Path:
-        return self.folder / self.command("backup").split()[3]
+        return self.folder / self.command("backup").split()[-1]
 
 
 @pytest.fixture(scope="module")
@@ -84,7 +88,8 @@ def operator(request: pytest.FixtureRequest, server: PostgresServer, tmp_path: P
     (tmp_path / "docker").write_text(DOCKER, "utf-8")
     (tmp_path / "docker").chmod(0o755)
     variables = {
-        "PATH": f"{tmp_path}:{os.environ['PATH']}",
+        "PATH": f"{tmp_path}:{Path(sys.executable).parent}:{os.environ['PATH']}",
+        "PYTHONPATH": str(ROOT),
         "PGHOST": str(server.folder),
         "PGUSER": "parley",
         "DATABASE_URL": "postgres:///parley",

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.database_script import Account, PasswordServer, script, succeed
+from tests.support.database_script import PASSWORD, Account, PasswordServer, parley, script, succeed
 
 pytestmark = pytest.mark.real_server
 
@@ -56,18 +56,25 @@ def dump(account: Account, file: Path, *options: str) -> None:
     subprocess.run(["pg_dump", "--clean", "--if-exists", "-f", file, *options, *place], check=True)
 
 
-@pytest.mark.parametrize("query", ["", "&options=-c+statement_timeout%3D9000", "&sslpassword=a b"])
+@pytest.mark.parametrize(
+    "query", ["", "&options=-c%20statement_timeout%3D9000", "&sslpassword=a%20b"]
+)
 def test_a_backup_of_one_role_is_restored_under_another(alice, bob, tmp_path: Path, query: str):
     succeed("backup", alice.url + query, "file", folder=tmp_path)
     assert alice.role not in (tmp_path / "file").read_text("utf-8")
-    succeed("restore", "DATABASE_URL", "file", folder=tmp_path, DATABASE_URL=bob.url + query)
+    succeed("restore", bob.url + query, "file", folder=tmp_path)
     assert (bob.sql(LINKS), bob.sql(OWNERS)) == ([("first",)], [(bob.role,)])
 
 
 def test_a_wrong_password_is_refused_and_not_printed(alice: Account, tmp_path: Path):
-    done = script("backup", alice.url.replace(" 4711", " 4712"), "file", folder=tmp_path)
+    done = parley("backup", alice.url.replace("4711@", "4712@"), "file", folder=tmp_path)
     assert done.returncode and "password authentication failed" in done.stderr
     assert "Sec" not in done.stderr and "4712" not in done.stderr
+
+
+def test_the_password_may_be_in_the_variable_of_libpq(alice: Account, tmp_path: Path):
+    url = f"postgres://{alice.role}@/{alice.name}?host={alice.socket}"
+    succeed("backup", url, "file", folder=tmp_path, PGPASSWORD=PASSWORD)
 
 
 @pytest.mark.parametrize("options", [[], ["--inserts"], ["--use-set-session-authorization"]])
@@ -122,22 +129,22 @@ def test_an_administrator_restores_the_tables_for_parleys_role(server, alice, bo
         assert (account.sql(LINKS), account.sql(OWNERS)) == ([("first",)], [(account.role,)])
 
 
-def test_the_assumed_role_reads_and_owns_the_tables(server, alice, bob, tmp_path: Path):
+def test_the_role_in_the_options_reads_and_owns_the_tables(server, alice, bob, tmp_path: Path):
     login = server.account("login")
     server.administrator().sql(
         f"ALTER ROLE {login.role} NOINHERIT; GRANT {alice.role}, {bob.role} TO {login.role}"
     )
     for action, account in (("backup", alice), ("restore", bob)):
-        url = f"{replace(account, role=login.role).url}&assume_role={account.role}"
+        url = f"{replace(account, role=login.role).url}&options=-c%20role%3D{account.role}"
         succeed(action, url, "file", folder=tmp_path)
     assert (bob.sql(LINKS), bob.sql(OWNERS)) == ([("first",)], [(bob.role,)])
 
 
 def test_tables_are_restored_only_where_parley_finds_them(alice, bob, tmp_path: Path):
-    in_school = f"{bob.url}&options=-c+search_path=school"
+    in_school = f"{bob.url}&options=-c%20search_path%3Dschool"
     bob.sql(f"CREATE SCHEMA school; SET search_path = school; {TABLES}")
     succeed("backup", alice.url, "file", folder=tmp_path)
-    assert "search_path" in script("restore", in_school, "file", folder=tmp_path).stderr
+    assert "search_path" in parley("restore", in_school, "file", folder=tmp_path).stderr
     assert bob.sql(OWNERS) == []
     succeed("backup", in_school, "file", folder=tmp_path)
     bob.sql("DELETE FROM school.playground_shortlink")
@@ -149,14 +156,15 @@ def test_tables_are_restored_only_where_parley_finds_them(alice, bob, tmp_path: 
 def test_a_restore_says_when_it_has_created_a_file(tmp_path: Path, path: str):
     with closing(sqlite3.connect(tmp_path / "file")) as backup:
         backup.executescript(TABLES)
-    said = succeed("restore", path, "file", folder=tmp_path)
+    said = script("restore", path, "file", folder=tmp_path).stdout
     assert f"Created a new database: {tmp_path / path}\n" in said
     with closing(sqlite3.connect(tmp_path / path)) as restored:
         assert restored.execute(LINKS).fetchall() == [("first",)]
-    assert "Created" not in succeed("restore", path, "file", folder=tmp_path)
+    assert script("restore", path, "file", folder=tmp_path).stdout.startswith("Restored ")
 
 
 def test_a_refused_restore_creates_nothing(tmp_path: Path):
     (tmp_path / "file").write_text("no database", "ascii")
     assert script("restore", "var/parley.sqlite3", "file", folder=tmp_path).returncode
+    assert parley("restore", "sqlite:///var/parley.sqlite3", "file", folder=tmp_path).returncode
     assert [one.name for one in tmp_path.iterdir()] == ["file"]

@@ -12,6 +12,7 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -101,16 +102,37 @@ async def test_a_room_outlives_its_workers_and_nothing_outlives_the_cluster(clus
     assert len(everything) > 8
     cluster.stop()
     assert cluster.process.returncode == 0
-    assert not alive(everything)
+    assert not any(alive(everything))  # a zombie has no command line
+
+
+def test_a_killed_nginx_is_replaced_and_ctrl_c_ends_all(cluster: Cluster):
+    def masters() -> list[str]:
+        return cluster.told(r"nginx +\| process (\d+)")
+
+    front, master = cluster.addresses()[0], int(masters()[0])
+    local_servers.wait_for(lambda: up(front), "nginx")
+    orphans = set(children_of(master))
+    assert orphans
+    os.kill(master, signal.SIGKILL)
+    try:
+        local_servers.wait_for(lambda: len(masters()) > 1 and up(front), "a second nginx")
+        assert not any(alive(orphans))
+    finally:
+        with suppress(ProcessLookupError):
+            os.killpg(master, signal.SIGKILL)
+    everything = cluster.descendants()
+    cluster.process.send_signal(signal.SIGINT)
+    assert cluster.process.wait(60) == 0
+    assert not any(alive(everything))
 
 
 def restores_by_the_manual(cluster: Cluster, code: str) -> None:
     manual = (ROOT / "docs/deployment.md").read_text("utf-8")
-    back_up, restore = re.findall(r"(?m)^deploy/database.sh \w+ DATABASE_URL .*", manual)
-    (cluster.folder / "deploy").symlink_to(ROOT / "deploy")
+    back_up, restore = re.findall(r"(?m)^parley (?:backup|restore) .*", manual)
+    parley = f'parley() {{ PYTHONPATH="{ROOT}" "{sys.executable}" -m playground "$@"; }}'
     sql = 'psql -At "$DATABASE_URL" -c'
     lose, look = f"{sql} 'truncate playground_room cascade'", f"{sql} 'table playground_room'"
-    script = "\n".join([*cluster.told("export .*"), back_up, lose, restore, look])
+    script = "\n".join([parley, *cluster.told("export .*"), back_up, lose, restore, look])
     assert code in subprocess.check_output(["sh", "-ec", script], cwd=cluster.folder, text=True)
 
 

@@ -6,6 +6,7 @@ import shutil
 import socket
 import subprocess
 import sys
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 from string import Template
 from typing import Any
@@ -15,6 +16,7 @@ from ruamel.yaml import YAML
 
 from scripts import local_servers
 from tests.support.serving import ROOT, environment
+from tests.support.tunnel import free_port
 
 COMPOSE: dict[str, Any] = YAML(typ="safe").load(ROOT / "compose.yaml")
 SERVICES: dict[str, Any] = COMPOSE["services"]
@@ -94,12 +96,14 @@ def test_the_health_check_of_the_proxy_passes_only_if_it_is_ready(scheme: str, t
     form, *words = SERVICES["proxy"]["healthcheck"]["test"]
     assert form == "CMD-SHELL"
     check = ["sh", "-c", " ".join(words).replace("127.0.0.1:8080", listen)]
+    env = {"PATH": os.environ["PATH"]}
+    env |= dict.fromkeys(("http_proxy", "https_proxy"), f"http://127.0.0.1:{free_port()}")
     with subprocess.Popen(command) as proxy:
         try:
             local_servers.wait_for((tmp_path / "nginx.pid").exists, "nginx")
-            assert subprocess.call(check, env={"PATH": os.environ["PATH"]}) != 0
+            assert subprocess.call(check, env=env) != 0
             (tmp_path / "readyz").touch()
-            assert subprocess.call(check, env={"PATH": os.environ["PATH"]}) == 0
+            assert subprocess.call(check, env=env) == 0
         finally:
             proxy.terminate()
 
@@ -131,6 +135,16 @@ def test_the_proxy_is_the_one_that_is_believed_and_knows_the_workers():
         assert proxy["environment"][f"WORKER_{number}"] == f"{address(worker)}:8000"
     assert all(f"$${name}" in proxy["command"][0] for name in proxy["environment"])
     assert COMPOSE["networks"]["back"]["internal"]
+
+
+def test_docker_gives_no_fixed_address_to_another_container():
+    [config] = COMPOSE["networks"]["back"]["ipam"]["config"]
+    subnet = ip_network(config["subnet"])
+    dynamic = ip_network(config.get("ip_range", subnet))
+    assert dynamic.subnet_of(subnet)
+    for service in (*WORKERS, "proxy"):
+        fixed = ip_address(address(service))
+        assert fixed in subnet and fixed not in dynamic
 
 
 @pytest.mark.parametrize("name", SERVICES)

@@ -185,8 +185,12 @@ LINES = sorted(
 )
 SERVING = [line for line in LINES if line.startswith("parley serve")]
 PUBLISHING = [line for line in LINES if line.startswith("parley publish")]
+# tests/test_backups.py runs these with a database.
+BACKUPS = [line for line in LINES if line.startswith(("parley backup", "parley restore"))]
 OTHER_EXAMPLES = [
-    line for line in LINES if line.startswith("parley ") and line not in SERVING + PUBLISHING
+    line
+    for line in LINES
+    if line.startswith("parley ") and line not in SERVING + PUBLISHING + BACKUPS
 ]
 
 
@@ -195,7 +199,8 @@ def words(line: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
     """The arguments of an example, in a folder with the files that the manual's reader has."""
     monkeypatch.chdir(tmp_path)
     Path("week-1.md").write_text(blocks("docs/lessons.md", "markdown")[0], "utf-8")
-    Path("answers.csv").write_text("two-generals/?r=3&do=drop:a~b.Ack\n")
+    answer = "two-generals/?r=3&do=drop:a~b.Ack#goal=agreement&with=drop.1&locked"
+    Path("answers.csv").write_text(f"{answer}\n")
     if "my_lock.py" in line:
         main(["new", "my_lock"])
         own = Path("my_lock.py")  # with the bug that its comment suggests

@@ -139,6 +139,13 @@ def test_the_command_deletes_a_short_link(server: str, installed: InstalledParle
 
 
 @pytest.mark.real_server
+def test_the_command_backs_up_the_database(server: str, installed: InstalledParley, tmp_path: Path):
+    url = f"sqlite:///{installed.home}/.local/share/parley/parley.sqlite3"
+    said = run(installed.folder / "bin/parley", "backup", "file", cwd=tmp_path, DATABASE_URL=url)
+    assert said.startswith("Wrote ")
+
+
+@pytest.mark.real_server
 def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path, tmp_path: Path):
     run(program("git"), "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     source = f"git+file://{tmp_path}/clone"
@@ -157,7 +164,9 @@ def test_the_sdist_holds_all_that_a_wheel_is_built_from(builds: Path, tmp_path: 
     build(tmp_path, "sdist")
     with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as sdist:
         sources = {name.partition("/")[2] for name in sdist.getnames()}
-    mapped = {re.sub(r"^playground/(?=docs/|static/|templates/)", "", name) for name in packed}
+    mapped = {
+        re.sub(r"^playground/(?=deploy/|docs/|static/|templates/)", "", name) for name in packed
+    }
     assert {"pyproject.toml", "README.md", "LICENSE"} < sources
     assert mapped - sources == set()
 

@@ -41,7 +41,7 @@ TREE = {
     "tests/playground/test_server.py": "",
     "tests/playground/features/rooms/test_votes.py": "from protocols.teaching import cells",
     "tests/playground/features/rooms/live/test_cache.py": "",
-    "tests/tools/diagram/test_answers.py": "",
+    "tests/exams/diagram/test_answers.py": "",
     "tests/test_docs.py": "",
     "tests/library/test_short_versions.py": "",
     "tests/search/test_undecided.py": "",
@@ -79,7 +79,7 @@ def test_shared_code_affects_the_protocols_that_use_it_even_indirectly(changed, 
     ("changed", "added"),
     [
         ("protocols/pictures/svg.py", {"test_svg"}),
-        ("protocols/tools/__init__.py", {"test_answers"}),
+        ("protocols/exams/__init__.py", {"test_answers"}),
         ("playground/features/rooms/live/cache.py", {"test_cache"}),
         ("playground/features/rooms/storage/votes.py", {"test_votes"}),
         ("playground/settings.py", {"test_server"}),
@@ -258,10 +258,10 @@ def test_the_core_has_the_scenarios_of_every_protocol_and_a_real_server(tmp_path
 @pytest.mark.parametrize(
     ("line", "has_slow_tests"),
     [
-        ("tests/tools/history", False),
-        ("tests/tools/history --slow", True),
-        ("tests/tools/history -k refutes", True),
-        ("tests/tools/history/test_against_brute_force.py", True),
+        ("tests/exams/history", False),
+        ("tests/exams/history --slow", True),
+        ("tests/exams/history -k refutes", True),
+        ("tests/exams/history/test_against_brute_force.py", True),
     ],
 )
 def test_a_folder_gives_only_its_short_tests(line: str, has_slow_tests: bool):

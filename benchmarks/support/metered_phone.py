@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from playwright.async_api import Page, ViewportSize, async_playwright
 
-from benchmarks.long_links import cpu_s
+from benchmarks.support.server_usage import cpu_s
 from tests.support.chromium import ARGUMENTS, FONTS, chromium_path
 from tests.support.relay import LOOPBACK, Relay, relay_to
 from tests.support.serving import Site

@@ -1,1 +1,1 @@
-"""The entry points of lab processes, whose names are released. The lab is in `features/lab/`."""
+"""The entry point of a lab worker, which the manual names. The lab is in `features/lab/`."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 import protocols
 from protocols.exercises.exercise import Exercise, Search, exercise_of
@@ -93,7 +93,9 @@ def _run_preset(title: str, scenario: protocols.Scenario) -> Result:
         for one in report["properties"]
         if one["type"] == "liveness" and one["status"] != "holds"
     ]
-    if report["result"]["broken"]:
+    if violation := _first_violation(run):
+        explanation = violation["reason"]
+    elif report["result"]["broken"]:
         explanation = report["result"]["text"]
     elif not run.done or (report["end"]["reason"] == "horizon" and report["counts"]["in_flight"]):
         explanation = f"The nodes have sent {report['counts']['sent']} messages and do not stop."
@@ -114,11 +116,17 @@ def _search(search: Search, scenario: protocols.Scenario) -> Result:
     if step.found is None:
         return Result(search.title, passed=True, complete=step.verdict == "none")
     run = protocols.Run(step.found.scenario).finish()
-    story = story_of(run, step.found.name)
+    violation = _first_violation(run)
+    story = story_of(run, violation["property"] if violation else step.found.name)
     cause = story.cause_with_verb("breaks", "break")
     headline = f"{cause} it" if cause else "It breaks without any fault"
     explanation = " ".join(moment.text for moment in story.moments)
     return _failure(search.title, headline, explanation, run.scenario)
+
+
+def _first_violation(run: protocols.Run) -> dict[str, Any] | None:
+    """Its `property` and `reason`. The diagram opens there, so the verdict names no later one."""
+    return next((dict(one.more) for one in run.events if one.kind == "property-violated"), None)
 
 
 def _failure(title: str, headline: str, explanation: str, scenario: protocols.Scenario) -> Result:

@@ -1,4 +1,4 @@
-"""Lists the authoring interface with its signatures and docstrings, for the editor and the guide.
+"""Lists the authoring interface with its signatures and docstrings, for the editor's help.
 
 It reads the source files, so annotations and defaults appear as they are written there.
 """
@@ -55,7 +55,6 @@ def definitions() -> tuple[Definition, ...]:
         in_file = _declared(_tree(getattr(kernel, name).__module__).body, kernel.__name__)
         hidden = INTERNAL.get(name, ())
         found += [d for d in in_file if (d.owner or d.name) == name and d.name not in hidden]
-    found += _declared(_tree(kernel.__name__).body, kernel.__name__)  # older names
     for service in pkgutil.iter_modules(services.__path__, f"{services.__name__}."):
         found += [_module(service.name), *_declared(_tree(service.name).body, service.name)]
     return tuple(found)

@@ -25,7 +25,7 @@ from protocols.kernel.authoring.recorder import Recorder
 from protocols.kernel.authoring.repeating import Repeating
 from protocols.kernel.authoring.scene import Scene
 from protocols.kernel.authoring.seat import Seat
-from protocols.kernel.authoring.situation import Problem, WayOut, situation
+from protocols.kernel.authoring.situation import Problem, Prompt, WayOut, situation
 from protocols.kernel.authoring.state_view import (
     FINAL,
     GONE,
@@ -43,10 +43,8 @@ from protocols.kernel.authoring.state_view import (
 )
 from protocols.kernel.authoring.strategy import Lie, Strategy, strategy
 from protocols.kernel.authoring.try_this import try_this
+from protocols.kernel.common.sentences import as_far_as_fits, sentence_parts
 from protocols.kernel.common.wording import listed, quantity
-
-Moment = NetworkView
-"""The older name of NetworkView. `protocols.Moment` is another class."""
 
 __all__ = [
     "FINAL",
@@ -75,7 +73,6 @@ __all__ = [
     "Level",
     "Lie",
     "Message",
-    "Moment",
     "Mutation",
     "Network",
     "NetworkView",
@@ -85,6 +82,7 @@ __all__ = [
     "Phase",
     "Preset",
     "Problem",
+    "Prompt",
     "Protocol",
     "Quorum",
     "Reason",
@@ -105,6 +103,7 @@ __all__ = [
     "Waits",
     "WayOut",
     "among",
+    "as_far_as_fits",
     "buffered",
     "choice",
     "decimal",
@@ -125,6 +124,7 @@ __all__ = [
     "recovered",
     "request",
     "safety",
+    "sentence_parts",
     "signed",
     "situation",
     "started",

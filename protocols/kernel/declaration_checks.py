@@ -32,6 +32,7 @@ from protocols.kernel.authoring.seat import Seat
 from protocols.kernel.authoring.strategy import Strategy, person
 from protocols.kernel.common.author_lines import place_of, source
 from protocols.kernel.common.errors import Misdeclared, ProtocolMistake, Refused
+from protocols.kernel.common.names import written_name
 from protocols.kernel.common.source_modules import modules_with
 from protocols.kernel.scenario.intervention import NOTHING
 from protocols.kernel.scenario.intervention_grammar import ID, NODE
@@ -287,7 +288,7 @@ def _message(kind: type[Message]) -> Wrong:
             said = f"`{field}` of the message {name} has no type, so it is no field."
             yield Misdeclared(f"{said} Write `{field}: str = …`.", kind, field)
     own_words = kind.in_words is not Message.in_words
-    templates = [("label", kind.label)] + ([] if own_words else [("says", kind._says)])
+    templates = [("label", kind.label)] + ([] if own_words else [("says", kind.says_template)])
     for what, template in templates:
         said = f"`{what}` of the message {name}"
         yield from _template(said, template, fields, (kind, template))
@@ -446,7 +447,8 @@ CALLS: Final = re.compile(
 
 def _calls(protocol: Kind) -> Wrong:
     """Timers without a handler, and mutations that are not declared."""
-    timers = {name for role in _classes(protocol, Node) for name in role.handlers.timers}
+    roles = _classes(protocol, Node)
+    timers = {written_name(name) for role in roles for name in role.handlers.timers}
     mutations = {name for one in _in_same_file(protocol) for name in one.mutations}
     calls = (
         (module, *found)

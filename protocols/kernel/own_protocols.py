@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Container
 from types import ModuleType
 from typing import Final
 
@@ -30,6 +31,12 @@ def own_protocols_in(module: ModuleType) -> list[type[Protocol]]:
     return found
 
 
+def mark_own(found: list[type[Protocol]], library_slugs: Container[str]) -> None:
+    """Sets `is_own`. A copy of a library protocol has that one's slug, and names its family."""
+    for one in found:
+        one._is_own = one.family == FAMILY or one.slug() not in library_slugs
+
+
 def complete_class(protocol: type[Protocol]) -> None:
     """Does the same for a class without a file. Its slug comes from its name."""
     if "_slug" in vars(protocol):
@@ -40,6 +47,7 @@ def complete_class(protocol: type[Protocol]) -> None:
     _inherit_properties(protocol)
     _add_family(protocol)
     protocol._slug = _class_slug(protocol)
+    protocol._is_own = True
 
 
 def _class_slug(protocol: type[Protocol]) -> str:

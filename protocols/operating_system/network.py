@@ -1,4 +1,8 @@
-"""Network adapters, the firewall, and waiting for many sockets."""
+"""Network adapters, the firewall, and waiting for many sockets.
+
+On Windows, the server (Twisted) needs asyncio's selector loop, whose `select` takes 512 sockets.
+Parley asks for more in batches.
+"""
 
 from __future__ import annotations
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import ast
 import os
 import sys
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from functools import lru_cache, partial
 from importlib.util import decode_source
 from pathlib import Path
@@ -14,6 +13,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.common.errors import ProtocolMistake, Refused
 from protocols.kernel.common.source_modules import SHARED, slug_of
 from protocols.loader import own_source, use_source
+from protocols.own_file.migration import migrated
 from protocols.own_file.packages import INIT, package_at, plain_name
 from protocols.own_file.shared_files import in_library, with_shared_files
 from protocols.own_file.watchdog import start_watchdog
@@ -90,21 +90,25 @@ def read_source(path: Path) -> Source:
     """Runs nothing. Raises Refused or ProtocolMistake for what cannot be read."""
     package = package_at(path)
     if package is None:
-        return Source(path.name, _with_helpers(path))
+        return Source(path.name, migrated(path.name, _with_helpers(path)))
     contents = {
         name if name.startswith("services/") else f"{package.name}/{name}": content
         for name, content in package.contents.items()
     }
     files = {name: _decoded(content, name) for name, content in contents.items()}
     main = f"{package.name}/{INIT}"
-    return Source(main, with_shared_files(main, files, partial(_shared_file, package.folder)))
+    find = partial(_shared_file, main, package.folder)
+    return Source(main, with_shared_files(main, migrated(main, files), find))
 
 
-def _shared_file(package: Path | None, name: str) -> dict[str, str]:
+def _shared_file(main: str, package: Path | None, name: str) -> dict[str, str]:
     """The file beside the package's folder, where Python would look, or else the library's."""
-    path = f"{SHARED}/{name}.py"
-    if package and (package.parent / path).is_file():
-        return {path: _read(package.parent, path)}
+    path, before_migration = (f"{SHARED}/{one}.py" for one in (name, name.rpartition("/")[2]))
+    for stored in (path, before_migration):
+        if package and (package.parent / stored).is_file():
+            found = migrated(main, {stored: _read(package.parent, stored)})
+            if path in found:
+                return found
     return in_library(name)
 
 
@@ -129,8 +133,6 @@ def _read(folder: Path, path: str) -> str:
 
 def _decoded(content: bytes, path: str) -> str:
     try:
-        if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):  # from `>` in Windows PowerShell
-            return content.decode("utf-16")
         return decode_source(content)
     except (UnicodeError, SyntaxError, LookupError) as error:
         line = content.count(b"\n", 0, getattr(error, "start", 0)) + 1

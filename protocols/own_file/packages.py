@@ -19,7 +19,7 @@ RULES: Final = "rules.py"
 FILES_MAX: Final = 200
 CODE_MAX_BYTES: Final = 5_000_000
 NAMES_SHOWN_MAX: Final = 3
-MODULE: Final = re.compile(r"(?:(?:services|_shared)/(?!__init__))?[^\W\d]\w*\.py")
+MODULE: Final = re.compile(r"(?:(?:services|_shared(?:/\w+)?)/(?!__init__))?[^\W\d]\w*\.py")
 """a path below the package's folder that Python can import"""
 ADDED: Final = re.compile(r"(?:^|/)(?:\.|__MACOSX/|__pycache__/)")
 """what Finder, editors and Python add to a folder"""
@@ -80,7 +80,7 @@ def _init_files(folder: Path) -> list[str]:
 
 def _from_folder(given: Path) -> Package:
     folder = given / _root(given, _init_files(given))
-    found = (*folder.glob("*.py"), *folder.glob("services/*.py"), *folder.glob("_shared/*.py"))
+    found = (*folder.glob("*.py"), *folder.glob("services/*.py"), *folder.glob("_shared/**/*.py"))
     paths = {one.relative_to(folder).as_posix(): one for one in found}
     modules = {path: one for path, one in paths.items() if MODULE.fullmatch(path)}
     _check_size(given, {path: one.stat().st_size for path, one in modules.items()})

@@ -16,20 +16,9 @@ from types import FrameType
 from typing import Final
 
 from protocols.kernel.common.author_lines import is_own
-from protocols.kernel.common.errors import Interrupted
+from protocols.own_file.endless_loop import CALL_MAX_SECONDS, EndlessLoop
 
-CALL_MAX_SECONDS: Final = 2
 SAMPLE_SECONDS: Final = 0.25
-
-
-class EndlessLoop(Interrupted):
-    """One call of a handler or a property, or the file's import, has taken too long."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            f"This code was stopped after more than {CALL_MAX_SECONDS} seconds. Look for an "
-            "endless loop. To wait, call `self.set_timer`, not `time.sleep`."
-        )
 
 
 @cache

@@ -3,38 +3,32 @@
 Each function simulates the run to its end; with more than 3,000 ticks, only as far as it shows it.
 Each file carries the link of its run.
 PNG needs the package resvg-py, and GIF also Pillow; without them these functions raise Refused.
-They issue a MissingFontWarning if no installed font has one of the picture's characters.
 """
 
 from __future__ import annotations
 
-from protocols.kernel.authoring.message import label as arrow_label
-from protocols.pictures import preview_card, raster
-from protocols.pictures.json_export import run_json
-from protocols.pictures.mermaid_diagram import mermaid
-from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions, parse_panels, parse_ticks
-from protocols.pictures.preview_card import neutral_preview_svg, preview_headline
-from protocols.pictures.raster import MissingFontWarning
-from protocols.pictures.slide import slide_svg
-from protocols.pictures.storyboard import storyboard_svg
-from protocols.pictures.svg_picture import animation_frames, svg
-from protocols.pictures.text_diagram import text
+from protocols.pictures import raster
+from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
+from protocols.pictures.options import parse_panels as parse_panels
+from protocols.pictures.options import parse_ticks as parse_ticks
+from protocols.pictures.plain_text.json_export import run_json
+from protocols.pictures.plain_text.mermaid_diagram import mermaid
+from protocols.pictures.plain_text.text_diagram import text
+from protocols.pictures.preview import preview_card
+from protocols.pictures.preview.preview_card import neutral_preview_svg
+from protocols.pictures.preview.preview_card import preview_headline as preview_headline
+from protocols.pictures.slides.slide import slide_svg
+from protocols.pictures.slides.storyboard import storyboard_svg
+from protocols.pictures.svg_picture import animation_frames as animation_frames
+from protocols.pictures.svg_picture import svg
 from protocols.pictures.view_picture import view_svg
 from protocols.run import Run
 
 __all__ = [
-    "MissingFontWarning",
     "PictureOptions",
-    "animation_frames",
-    "arrow_label",
     "gif",
     "mermaid",
-    "neutral_preview_png",
-    "parse_panels",
-    "parse_ticks",
     "png",
-    "preview_headline",
-    "preview_png",
     "run_json",
     "slide_png",
     "slide_svg",
@@ -44,6 +38,7 @@ __all__ = [
     "text",
     "view_svg",
 ]
+"""The public names. The others here are for Parley's front ends, and change freely."""
 
 
 def png(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> bytes:

@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
+from protocols.exams.diagram.names import Names, read_names
 from protocols.kernel.common.errors import Malformed
 from protocols.kernel.scenario.link_notes import Notes, read_notes
 from protocols.kernel.scenario.scenario import Scenario
@@ -26,7 +27,7 @@ class PictureOptions:
     nothing later. `origin`, such as "https://parley.example", is for the footer and the link.
     `view` is the id of a state view, and `panels` are the ticks that a storyboard shows.
     `challenge`, such as "goal=agreement&with=drop.1", is for the link.
-    `words` has a sender's title and notes, as the fragment of a link has them.
+    `words` has a sender's title, notes and names, as the fragment of a link has them.
     Quiet ticks are folded, unless `show_all` or `ticks` is given.
     """
 
@@ -63,17 +64,30 @@ class PictureOptions:
     def link(self, scenario: Scenario) -> str:
         """The link that opens the run at the same event, with its title and notes."""
         playhead = "" if self.events is None else f"e={self.events}"
-        fragment = "&".join(filter(None, (self.challenge, sender_notes(self).fields, playhead)))
+        fragment = "&".join(filter(None, (self.challenge, sender_fields(self), playhead)))
         return f"{self.origin}/{scenario.text}#{fragment}".removesuffix("#")
 
 
 class DecisiveOptions(PictureOptions):
-    """For “Copy picture and link”: the short version, or without one the decisive ticks."""
+    """For “Copy picture and link”: the short version, or without one the decisive ticks.
+
+    A person's own protocol gets the whole run if that fits a page, and else the decisive ticks.
+    """
 
 
 def sender_notes(options: PictureOptions) -> Notes:
     """The title and the notes in `options.words`."""
     return read_notes("#" + options.words.removeprefix("#"))
+
+
+def sender_names(options: PictureOptions) -> Names:
+    """The names and labels of a drawn diagram in `options.words`."""
+    return read_names("#" + options.words.removeprefix("#"))
+
+
+def sender_fields(options: PictureOptions) -> str:
+    """All that is readable in `options.words`, as Parley writes it in a fragment."""
+    return "&".join(filter(None, (sender_notes(options).fields, sender_names(options).fields)))
 
 
 def site_name(options: PictureOptions) -> str:

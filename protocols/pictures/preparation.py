@@ -12,14 +12,15 @@ from protocols.kernel.common.errors import LimitReached
 from protocols.kernel.common.limits import events_max
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX, LIVE_TICKS
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.pictures.beginning import (
+from protocols.pictures.content.beginning import (
     growing_parts,
     is_long,
     named_tick,
     until_last_panel,
 )
+from protocols.pictures.content.selection import LONG_TICKS, ExportRun, count_until, wanted_ticks
+from protocols.pictures.cut_notice import look_ahead
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
-from protocols.pictures.selection import LONG_TICKS, ExportRun, count_until, wanted_ticks
 from protocols.run import Run, omit_layouts
 
 DIAGRAMS: Final = frozenset({"svg", "png", "gif", "mermaid", "mmd"})
@@ -58,6 +59,8 @@ def prepare(run: Run, name: str, options: PictureOptions = DEFAULT_OPTIONS) -> I
         yield from _steps(run, first - 1, options.events)
         if is_long(run, options):
             yield from _growing(run, options)
+            for tick in look_ahead(run, options):
+                yield Step(tick, last, len(run.events), len(run.events))
             return
     yield from _steps(run, last, options.events)
 

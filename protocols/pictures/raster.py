@@ -1,26 +1,21 @@
 """Converts SVG to PNG and to animated GIF.
 
-Only this module and system_fonts.py need packages (resvg, Pillow). They import them on first use.
+Only this module needs packages (resvg, Pillow). It imports them on first use.
 """
 
 from __future__ import annotations
 
 import re
 import struct
-import warnings
 import zlib
 from collections.abc import Iterable
-from functools import lru_cache, partial
 from io import BytesIO
 from math import sqrt
-from pathlib import Path
 from typing import Final
 
-from protocols.graphics.text_width import FONT_FILES
 from protocols.kernel.common.errors import LimitReached, Refused
 from protocols.pictures.displayed import Png
-from protocols.pictures.system_fonts import Fallback, fallback_for
-from protocols.pictures.text_parts import in_parts
+from protocols.views.graphics.text_width import FONT_FILES, character_widths
 
 LINK_KEYWORD: Final = b"parley-link\0"
 PNG_HEADER_BYTES: Final = 33  # the signature and the IHDR chunk, which must come first
@@ -33,60 +28,21 @@ GIF_FRAMES_MAX: Final = 24
 GIF_FRAME_MS: Final = 300
 GIF_LAST_FRAME_MS: Final = 4_000  # time to read the result
 ZOOM_MIN: Final = 0.5  # below it nobody can read the labels
-NAMED_CHARACTERS_MAX: Final = 5  # in the warning about a missing font
-MEASURING_ZOOM: Final = 2  # measures a line to half a pixel
-WIDTHS_KEPT: Final = 4_096  # lines; the frames of a GIF repeat them
-
-
-class MissingFontWarning(UserWarning):
-    """A picture shows empty boxes, because no installed font has some of its characters."""
 
 
 def rasterize(svg: str, zoom: float = 1.0) -> bytes:
     """The SVG as PNG. Every machine draws the same if the shipped font has all its characters.
 
-    Other characters come from the system's fonts, or cause a MissingFontWarning.
+    For other characters, resvg chooses among the system's fonts.
     """
-    return _drawn(svg, zoom, _fallback(svg))
-
-
-def _fallback(*svgs: str) -> Fallback:
-    try:
-        fallback = fallback_for(*svgs)
-    except ImportError as error:
-        raise _missing("pillow") from error
-    if missing := fallback.missing:
-        named = ", ".join(f"{one} (U+{ord(one):04X})" for one in missing[:NAMED_CHARACTERS_MAX])
-        more = len(missing) - NAMED_CHARACTERS_MAX
-        sentence = (
-            f"The picture shows empty boxes for {named}{f' and {more} more' if more > 0 else ''}. "
-            "Install a font that has these characters, such as Noto, or choose SVG."
-        )
-        warnings.warn(sentence, MissingFontWarning, stacklevel=2)
-    return fallback
-
-
-def _drawn(svg: str, zoom: float, fallback: Fallback) -> bytes:
-    if fallback.families:
-        svg = in_parts(svg, fallback.families, partial(_width, fallback.files))
-    return _resvg(svg, zoom, fallback.files)
-
-
-@lru_cache(WIDTHS_KEPT)
-def _width(system_fonts: tuple[Path, ...], svg: str) -> float:
-    """resvg makes the PNG of an SVG without a size as wide as its content."""
-    png = _resvg(svg, MEASURING_ZOOM, system_fonts)
-    return int.from_bytes(png.partition(b"IHDR")[2][:4]) / MEASURING_ZOOM
-
-
-def _resvg(svg: str, zoom: float, system_fonts: tuple[Path, ...]) -> bytes:
     try:
         import resvg_py  # noqa: PLC0415
     except ImportError as error:
         raise _missing("resvg-py") from error
-    # Of two fonts with one name resvg takes the first, and the system's DejaVu Sans is complete.
-    fonts = [str(path) for path in (*system_fonts, *FONT_FILES)]
-    return resvg_py.svg_to_bytes(svg, zoom=zoom, skip_system_fonts=True, font_files=fonts)
+    # Loading the system's fonts takes time, and its DejaVu Sans would replace the shipped one.
+    has_all = all(one.isspace() for one in set(svg) - character_widths(False).keys())
+    fonts = [str(path) for path in FONT_FILES]
+    return resvg_py.svg_to_bytes(svg, zoom=zoom, skip_system_fonts=has_all, font_files=fonts)
 
 
 def sharp_png(svg: str) -> bytes:
@@ -115,10 +71,9 @@ def animated_gif(frames: Iterable[str], link: str) -> bytes:
     zoom = _zoom(svgs[-1], GIF_ZOOM, GIF_FRAME_PIXELS_MAX)
     count = min(len(svgs), int(GIF_TOTAL_PIXELS_MAX / (_pixels(svgs[-1]) * zoom**2)))
     earlier = [svgs[step * (len(svgs) - 1) // (count - 1)] for step in range(count - 1)]
-    fallback = _fallback(*earlier, svgs[-1])
 
     def image(svg: str) -> Image.Image:
-        return Image.open(BytesIO(_drawn(svg, zoom, fallback))).convert("RGB")
+        return Image.open(BytesIO(rasterize(svg, zoom))).convert("RGB")
 
     # With one palette, colours do not flicker and a frame stores only the area that changes.
     last = image(svgs[-1])

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from math import ceil
 from typing import Final
 
-from protocols.graphics.shapes import Shape, above
 from protocols.kernel.common.errors import Malformed
-from protocols.pictures.drawing import Drawing, draw
-from protocols.pictures.drawn_exports import drawn_figure, drawn_frames
+from protocols.pictures.diagram.drawing import Drawing, draw
+from protocols.pictures.drawn.drawn_exports import drawn_figure, drawn_frames
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
 from protocols.pictures.svg_document import svg_document
 from protocols.run import Run
+from protocols.views.graphics.shapes import Shape, above
 
 FRAME_STEP_MIN_PX: Final = 10
 
@@ -23,7 +23,7 @@ def svg(run: Run, options: PictureOptions = DEFAULT_OPTIONS) -> str:
     Of a very long run it draws the beginning and says which ticks are missing. Raises Malformed if
     `options.ticks` begins after the run.
     """
-    if figure := drawn_figure(run):
+    if figure := drawn_figure(run, options):
         return next(drawn_frames(run.finish(), figure, options, 1))
     drawing = draw(run, options)
     return _document(run, options, drawing, [*drawing.diagram, *drawing.result])
@@ -37,7 +37,7 @@ def animation_frames(run: Run, options: PictureOptions, frames_max: int) -> Iter
     """
     if frames_max < 1:
         raise Malformed(f"An animation needs at least 1 frame, not {frames_max}.")
-    if figure := drawn_figure(run):
+    if figure := drawn_figure(run, options):
         yield from drawn_frames(run.finish(), figure, options, frames_max)
         return
     drawing = draw(run, options)

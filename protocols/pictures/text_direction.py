@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Final
 from unicodedata import bidirectional
 
-from protocols.graphics.shapes import Text
+from protocols.views.graphics.shapes import Text
 
 EMBEDDING, END_OF_EMBEDDING = "\N{RIGHT-TO-LEFT EMBEDDING}", "\N{POP DIRECTIONAL FORMATTING}"
 MARK: Final = "\N{RIGHT-TO-LEFT MARK}"  # counts as a letter, and is invisible

@@ -6,14 +6,14 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from protocols.graphics.shapes import Box, Line, Shape, Symbol, Text
-from protocols.graphics.text_width import wrap
 from protocols.kernel.common.errors import LimitReached, Malformed
+from protocols.pictures.content.selection import selected_events
 from protocols.pictures.options import DEFAULT_OPTIONS, PictureOptions
-from protocols.pictures.selection import selected_events
 from protocols.pictures.svg_document import svg_document
 from protocols.pictures.themes import THEMES, Theme
 from protocols.run import Run
+from protocols.views.graphics.shapes import Box, Line, Shape, Symbol, Text
+from protocols.views.graphics.text_width import wrap
 from protocols.views.layout.parts import Groups, stacked
 from protocols.views.layout.table import Table
 from protocols.views.layout.view_layout import lay_out

@@ -74,11 +74,9 @@ class Broker(Node[Any]):
         self.because(_why_receive(self, event.event))
         keeps, offset = self.protocol.mode == QUEUE, len(self.log)
         self.log.append(event.event)
-        # Not in tolerated runs: a broker that keeps no events guarantees nothing.
         if keeps:
             self.send(sender, PubAck(event.event), _why_confirm(event.event, offset))
         for name in self.protocol.subscribers_of(event.event):
-            # Not in tolerated runs: a broker that keeps no events guarantees nothing.
             if keeps:
                 self._enqueue(name, event.event)
             else:
@@ -129,7 +127,6 @@ class Broker(Node[Any]):
         for own, event, attempt in list(self.queue[name]):
             if own == offset and attempt >= self.protocol.attempts:
                 self._remove(name, offset)
-                # Not in tolerated runs: without dead letters, nothing is guaranteed.
                 if self.protocol.dead_letters:
                     self.dead.append((name, event))
                 self.because(_why_give_up(self, event, attempt))

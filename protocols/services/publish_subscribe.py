@@ -168,7 +168,6 @@ class Publisher(Node[Any]):
         pending, forget = self.pending(), self.protocol.mode == FORGET
         for event in list(pending) if forget else pending[:1]:
             self.send("broker", Publish(event), _why_publish(self, event))
-        # Not in tolerated runs: a broker that keeps no events guarantees nothing.
         if forget:
             pending.clear()
         elif pending:
@@ -192,7 +191,6 @@ class Publisher(Node[Any]):
     @upon(Ack)
     def answered(self, sender: str, ack: Ack) -> None:
         """{self} learns that {sender} has processed the event {event}."""
-        # Not in tolerated runs: a late answer, as synchronous calls tolerate no delay or duplicate.
         if self.at_work == [ack.event] and self.calls[:1] == [sender]:
             self.calls.pop(0)
             self.cancel_timer("silence")
@@ -201,7 +199,6 @@ class Publisher(Node[Any]):
     @upon(Nack)
     def _refused(self, sender: str, nack: Nack) -> None:
         """{self} learns that {sender} cannot process the event {event}."""
-        # Not in tolerated runs: a late answer, as synchronous calls tolerate no delay or duplicate.
         if self.at_work == [nack.event]:
             self.give_up(sender, nack)
 
@@ -237,7 +234,6 @@ class Consumer(Node[Any]):
             self.set_timer("work", 1, why=_why_process_later(event.event))
         else:
             self._process(event.event)
-        # Not in tolerated runs: a broker that keeps no events guarantees nothing.
         if mode != FORGET:
             why = _why_acknowledge(self, event.event, early=early)
             self.send(to, Ack(event.event, event.offset), why)

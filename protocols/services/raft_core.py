@@ -2,21 +2,16 @@
 
 `RaftServer` follows Figure 2 of the Raft paper. In addition, a new leader appends a no-op entry,
 and a follower that rejects entries says where its log ends. A protocol overrides the methods under
-“What a protocol may change”. A handler that it overrides needs its decorator again.
+“What a protocol may change”, and `log_start` if it takes snapshots. A handler that it overrides
+needs its decorator again.
 
-An entry is a text: the term, the command, and after a space any details that the page leaves out.
-`2a c1 3` is shown as `2a`. A command does not begin with a digit. Indexes count from 1.
-
-`raft_properties` has the safety properties and the view of the logs. The protocol “Raft” has its
-own rules, and uses only the texts and the properties of these two modules.
+`raft_log` has the form of an entry, and `raft_properties` the safety properties and the view of the
+logs. The protocol “Raft” has its own rules, and uses only the texts of this module.
 """
 
 from __future__ import annotations
 
-import typing
 from collections.abc import Callable, Collection, Sequence
-from functools import lru_cache
-from itertools import takewhile
 from typing import Any, ClassVar, Final, TypeVar
 
 from protocols.kernel import (
@@ -24,7 +19,6 @@ from protocols.kernel import (
     Explanation,
     Lasting,
     Message,
-    Node,
     Protocol,
     Reason,
     Sending,
@@ -41,27 +35,12 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import quorums
+from protocols.services.raft_log import AnyLog, RaftLog, command_of, shown, term_of
 from protocols.services.replicated_log import common_prefix
 
 FOLLOWER, CANDIDATE, LEADER = "follower", "candidate", "leader"
 NO_OP: Final = "∅"
 NAMED_ENTRIES_MAX: Final = 2  # on an arrow; more entries are counted
-
-
-@lru_cache(4096)
-def term_of(entry: str) -> int:
-    """The term in which a leader appended the entry."""
-    return int("".join(takewhile(str.isdigit, entry)))
-
-
-def command_of(entry: str) -> str:
-    """The entry without its term, with its details."""
-    return entry.lstrip("0123456789")
-
-
-def shown(entry: str) -> str:
-    """The entry without its details."""
-    return entry.partition(" ")[0]
 
 
 def entries_in_words(entries: Sequence[str]) -> str:
@@ -163,7 +142,7 @@ class AppendReply(Message, tint="term"):
         if isinstance(asked, AppendEntries) and not asked.entries:
             if sending.is_lie:
                 return Arrow(f"accepted in {term}", term, reply=True)
-            return Arrow("heartbeat", term, quiet=True)
+            return Arrow("heartbeat reply", term, quiet=True)
         return Arrow(f"stored up to index {self.at}", term, reply=True)
 
 
@@ -195,10 +174,10 @@ class RaftProtocol(Protocol):
 P = TypeVar("P", bound=RaftProtocol)
 
 
-class RaftServer(Node[P]):
+class RaftServer(RaftLog[P]):
     """Follows a leader, asks for votes as a candidate, or leads; stores a copy of the log."""
 
-    chips: ClassVar[tuple[str, ...]] = ("role", "commit")
+    chips: ClassVar[tuple[str, ...]] = ("role", "commit", "next_index")
     display: ClassVar[dict[str, str]] = {"log": "list"}
 
     log: list[str] = durable([])  # the entries after `log_start()`
@@ -234,10 +213,6 @@ class RaftServer(Node[P]):
         """Whether this server becomes a candidate at its election timeout."""
         return self.id in self.voters()
 
-    def log_start(self) -> tuple[int, int]:
-        """The index and the term of the last entry that a snapshot has replaced."""
-        return 0, 0
-
     def send_snapshot(self, follower: str, why: Explanation) -> None:
         """Runs instead of AppendEntries if the follower's next entry is before `log_start()`."""
         raise NotImplementedError
@@ -267,32 +242,6 @@ class RaftServer(Node[P]):
         """How many of the voters these servers are: “2 of 3 servers”."""
         voters = self.voters()
         return f"{sum(voter in servers for voter in voters)} of {quantity(len(voters), 'server')}"
-
-    # The log
-
-    def last_index(self) -> int:
-        """The index of the last entry; 0 for an empty log."""
-        return self.log_start()[0] + len(self.log)
-
-    def last_term(self) -> int:
-        """The term of the last entry; 0 for an empty log."""
-        return self.term_at(self.last_index())
-
-    def entry_at(self, index: int) -> str:
-        """The entry at this index; empty if there is none, or if a snapshot has replaced it."""
-        place = index - self.log_start()[0]
-        return self.log[place - 1] if 0 < place <= len(self.log) else ""
-
-    def term_at(self, index: int) -> int:
-        """The term of the entry at this index; 0 if it is not known."""
-        if entry := self.entry_at(index):
-            return term_of(entry)
-        start, term = self.log_start()
-        return term if index == start else 0
-
-    def whole_log(self) -> list[str]:
-        """The log from index 1 on, with an empty text for each entry that a snapshot replaces."""
-        return [""] * self.log_start()[0] + self.log
 
     def has_committed_in_own_term(self) -> bool:
         """Only then does a new leader know which entries are committed (thesis, §6.4)."""
@@ -328,7 +277,6 @@ class RaftServer(Node[P]):
         self.ask_for_votes(why_ask(self))
         self.reset_election_timer(why_wait_for_votes(self))
         if self.is_quorum(self.votes):
-            # Not in tolerated runs: in the key-value store, which has at least two voters.
             self.because(why_win(self))
             self.become_leader()
 
@@ -417,7 +365,6 @@ class RaftServer(Node[P]):
         self.after_log_change()
         self.replicate(why_send_new_entry(self, entry))
         if self.is_quorum([self.id]):
-            # Not in tolerated runs: in the key-value store, which has at least two voters.
             self.advance_commit_index()
 
     @timeout("heartbeat", title="heartbeat timer")
@@ -437,7 +384,6 @@ class RaftServer(Node[P]):
         prev = self.next_index.setdefault(follower, self.last_index() + 1) - 1
         start = self.log_start()[0]
         if prev < start:
-            # Not in tolerated runs: in the key-value store, which takes no snapshots.
             self.send_snapshot(follower, why)
             return
         entries = tuple(self.log[prev - start :])
@@ -455,7 +401,6 @@ class RaftServer(Node[P]):
             self.because(_why_hear_leader(self, sender))
             self.follow(sender)
             if at < self.log_start()[0]:
-                # Not in tolerated runs: in the key-value store, which takes no snapshots.
                 success, at = True, self.commit
                 why = why_confirm_snapshot(self, sender)
             elif self.term_at(at) != append.prev_term:
@@ -525,7 +470,6 @@ class RaftServer(Node[P]):
             self.because(why_commit(self, index))
             self.commit_to(index)
         else:
-            # Not in tolerated runs: in the key-value store, each copy includes the no-op entry.
             self.because(why_not_commit_old_term(self, index))
 
     def commit_to(self, index: int) -> None:
@@ -569,18 +513,6 @@ class RaftServer(Node[P]):
 AnyServer = RaftServer[Any]
 
 
-class _Voter(typing.Protocol):
-    """What the sentences about terms, votes and timers read. Plain Raft's server has it too."""
-
-    id: str
-    title: str
-    role: str
-    term: int
-    voted_for: str | None
-
-    def name_of(self, node: str) -> str: ...
-
-
 PAPER: Final = "Ongaro & Ousterhout 2014"
 THESIS: Final = "Ongaro 2014 (dissertation)"
 TIMED_OUT: Final = f"{PAPER}, §5.2: a server without a leader starts an election after its timeout"
@@ -599,43 +531,43 @@ HEARTBEAT = f"{PAPER}, §5.2: a leader sends heartbeats to prevent new elections
 OWN_TERM = f"{PAPER}, §5.4.2: a majority of copies commits only current-term entries"
 
 
-def why_wait_for_any_leader(me: _Voter) -> str:
+def why_wait_for_any_leader(me: AnyLog) -> str:
     return f"{me.title} starts an election if it hears from no leader in time"
 
 
-def why_wait_for_votes(me: _Voter) -> str:
+def why_wait_for_votes(me: AnyLog) -> str:
     return f"{me.title} starts another election if no candidate wins term {me.term}"
 
 
-def why_wait_for_candidate(me: _Voter, candidate: str) -> str:
+def why_wait_for_candidate(me: AnyLog, candidate: str) -> str:
     return f"{me.title} gives {me.name_of(candidate)} time to win the election"
 
 
-def why_wait_for_heartbeat(me: _Voter, leader: str) -> str:
+def why_wait_for_heartbeat(me: AnyLog, leader: str) -> str:
     return f"{me.title} has just heard from the leader, {me.name_of(leader)}"
 
 
-def why_wait_for_successor(me: _Voter) -> str:
+def why_wait_for_successor(me: AnyLog) -> str:
     return f"{me.title} is no longer the leader and waits for a new one"
 
 
-def why_stop_election_timer(me: _Voter) -> str:
+def why_stop_election_timer(me: AnyLog) -> str:
     return f"{me.title} is now the leader and needs no election timeout"
 
 
-def why_set_heartbeat_timer(me: _Voter) -> str:
+def why_set_heartbeat_timer(me: AnyLog) -> str:
     return f"{me.title} must contact its followers before they start an election"
 
 
-def why_stop_heartbeats(me: _Voter) -> str:
+def why_stop_heartbeats(me: AnyLog) -> str:
     return f"{me.title} is no longer the leader"
 
 
-def why_adopt_term(me: _Voter) -> Explanation:
+def why_adopt_term(me: AnyLog) -> Explanation:
     return Explanation(f"{me.title} learns that term {me.term} has started", NEWER_TERM)
 
 
-def why_start_election(me: _Voter) -> Explanation:
+def why_start_election(me: AnyLog) -> Explanation:
     why = f"{me.title} heard from no leader before its election timeout fired"
     if me.role == CANDIDATE:
         why = f"{me.title} did not win the election for term {me.term} in time"
@@ -651,25 +583,25 @@ def why_ask(me: AnyServer) -> Explanation:
     return Explanation(f"{me.title} needs the votes of a majority to lead term {me.term}", ELECTION)
 
 
-def why_refuse_old_term(me: _Voter, candidate: str, ask: RequestVote) -> Explanation:
+def why_refuse_old_term(me: AnyLog, candidate: str, ask: RequestVote) -> Explanation:
     asks = f"{me.name_of(candidate)} asks for a vote in term {ask.term}"
     why = Reason(f"{asks}, but {me.title} is in term {me.term}", "term")
     return Explanation(why, STALE, _refuses(me, candidate, ask.term))
 
 
-def why_refuse_second_vote(me: _Voter, candidate: str) -> Explanation:
+def why_refuse_second_vote(me: AnyLog, candidate: str) -> Explanation:
     voted = name_or_itself(me, me.voted_for or "")
     why = Reason(f"{me.title} has already voted for {voted} in term {me.term}", "voted_for")
     return Explanation(why, ONE_VOTE, _refuses(me, candidate, me.term))
 
 
-def why_refuse_older_log(me: AnyServer, candidate: str, ask: RequestVote) -> Explanation:
+def why_refuse_older_log(me: AnyLog, candidate: str, ask: RequestVote) -> Explanation:
     logs = logs_compared(me, candidate, ask.last_index, ask.last_term)
     why = f"{logs}, so {me.title} does not vote for {me.name_of(candidate)}"
     return Explanation(why, UP_TO_DATE, _refuses(me, candidate, me.term))
 
 
-def why_grant_vote(me: _Voter, candidate: str) -> Explanation:
+def why_grant_vote(me: AnyLog, candidate: str) -> Explanation:
     name = me.name_of(candidate)
     log = f"the log of {name} is at least as up to date as the log of {me.title}"
     why = f"{me.title} has not voted in term {me.term} yet, and {log}"
@@ -678,11 +610,11 @@ def why_grant_vote(me: _Voter, candidate: str) -> Explanation:
     return Explanation(why, GRANTED, f"{me.title} votes for {name} in term {me.term}.")
 
 
-def why_refused_in_newer_term(me: _Voter, voter: str) -> Explanation:
+def why_refused_in_newer_term(me: AnyLog, voter: str) -> Explanation:
     return Explanation(narration=_learns_of_refusal(me, voter))
 
 
-def why_ignore_late_vote(me: _Voter, voter: str, reply: VoteReply) -> Explanation:
+def why_ignore_late_vote(me: AnyLog, voter: str, reply: VoteReply) -> Explanation:
     why = f"{me.title} is no longer a candidate in term {reply.term}"
     return Explanation(why, narration=f"{me.title} ignores a late answer from {me.name_of(voter)}.")
 
@@ -697,7 +629,7 @@ def why_win(me: AnyServer) -> Explanation:
     return Explanation(f"{_has_votes(me)}, which is enough to win", ELECTION, wins)
 
 
-def why_heartbeat(me: _Voter) -> Explanation:
+def why_heartbeat(me: AnyLog) -> Explanation:
     why = f"without heartbeats from {me.title}, the other servers would start an election"
     return Explanation(why, HEARTBEAT)
 
@@ -710,7 +642,7 @@ def why_send_new_entry(me: AnyServer, entry: str) -> Explanation:
     return Explanation(why, NEW_ENTRY)
 
 
-def why_reject_old_leader(me: _Voter, leader: str, term: int) -> Explanation:
+def why_reject_old_leader(me: AnyLog, leader: str, term: int) -> Explanation:
     name = me.name_of(leader)
     why = f"{name} leads term {term}, but {me.title} is already in term {me.term}"
     rejects = f"{me.title} rejects {name} as a leader, because term {term} is over."
@@ -723,7 +655,7 @@ def _why_hear_leader(me: AnyServer, leader: str) -> Explanation:
     return Explanation(narration=hears)
 
 
-def why_reject_gap(me: AnyServer, leader: str, append: AppendEntries) -> Explanation:
+def why_reject_gap(me: AnyLog, leader: str, append: AppendEntries) -> Explanation:
     name, at, wanted = me.name_of(leader), append.prev_index, f"entry of term {append.prev_term} at"
     if not me.last_index():
         conflict = f"the log of {me.title} is empty"
@@ -760,7 +692,7 @@ def why_confirm(
     return Explanation(why, MATCHING, narration)
 
 
-def why_deposed(me: _Voter, follower: str) -> Explanation:
+def why_deposed(me: AnyLog, follower: str) -> Explanation:
     learns = f"{me.title} learns from {me.name_of(follower)} that term {me.term} has started."
     return Explanation(narration=learns)
 
@@ -813,22 +745,22 @@ def why_not_commit_old_term(me: AnyServer, index: int) -> Explanation:
     return Explanation(f"{why}, but {but} {me.term_at(index)}", OWN_TERM)
 
 
-def logs_compared(me: AnyServer, other: str, last_index: int, last_term: int) -> str:
+def logs_compared(me: AnyLog, other: str, last_index: int, last_term: int) -> str:
     """How the logs of this server and of another one end."""
     mine = _ends(me.title, me.last_index(), me.last_term())
     return f"{mine}, but {_ends(me.name_of(other), last_index, last_term)}"
 
 
-def name_or_itself(me: _Voter, server: str) -> str:
+def name_or_itself(me: AnyLog, server: str) -> str:
     """The title of a server, in a sentence whose subject is `me`."""
     return "itself" if server == me.id else me.name_of(server)
 
 
-def _refuses(me: _Voter, candidate: str, term: int) -> str:
+def _refuses(me: AnyLog, candidate: str, term: int) -> str:
     return f"{me.title} refuses to vote for {me.name_of(candidate)} in term {term}."
 
 
-def _learns_of_refusal(me: _Voter, voter: str) -> str:
+def _learns_of_refusal(me: AnyLog, voter: str) -> str:
     return f"{me.title} learns that {me.name_of(voter)} refuses to vote for {me.title}."
 
 

@@ -1,4 +1,4 @@
-"""The safety properties of Figure 3 of the Raft paper, and the view of the logs, for `raft_core`.
+"""The safety properties of Figure 3 of the Raft paper, and the view of the logs, for any `RaftLog`.
 
 A protocol lists each property in its class: `election_safety = raft_properties.election_safety`.
 The properties also read the disks of crashed servers, and the entries that a server applied before
@@ -14,15 +14,8 @@ from itertools import combinations
 from typing import TypeVar
 
 from protocols.kernel import FINAL, HELD, Cell, Grid, Protocol, Scene, View, Violation, safety
-from protocols.services.raft_core import (
-    LEADER,
-    NO_OP,
-    AnyServer,
-    RaftServer,
-    command_of,
-    shown,
-    term_of,
-)
+from protocols.services.raft_core import LEADER, NO_OP
+from protocols.services.raft_log import AnyLog, RaftLog, command_of, shown, term_of
 
 
 class _InTerm(typing.Protocol):
@@ -34,7 +27,7 @@ S = TypeVar("S", bound=_InTerm)
 
 
 def _some_server_has(field: str) -> Callable[[Protocol, View], bool]:
-    """A premise. It names no role, because the servers of the protocol “Raft” are no RaftServer."""
+    """A premise."""
     return lambda _, view: any(getattr(one, field, None) for one in view.nodes.values())
 
 
@@ -45,8 +38,8 @@ def _some_server_has(field: str) -> Callable[[Protocol, View], bool]:
 )
 def election_safety(_: Protocol, view: View) -> str | None:
     """Covers all terms so far, and crashed servers too."""
-    elected: dict[int, AnyServer] = {}
-    for other in view.each(RaftServer):
+    elected: dict[int, AnyLog] = {}
+    for other in view.each(RaftLog):
         for term in other.led:
             one = elected.setdefault(term, other)
             if one is not other:
@@ -62,7 +55,7 @@ def election_safety(_: Protocol, view: View) -> str | None:
 )
 def leader_append_only(_: Protocol, view: View) -> str | None:
     """A leader's log is the log that it was elected with, and what it has appended since."""
-    for one in view.up(RaftServer):
+    for one in view.up(RaftLog):
         if one.role == LEADER and one.log != one.written[one.log_start()[0] :]:
             said = f"{one.title} is the leader and has changed or deleted an entry of its own log."
             return Violation(said, one.id)
@@ -76,7 +69,7 @@ def leader_append_only(_: Protocol, view: View) -> str | None:
 )
 def log_matching(_: Protocol, view: View) -> str | None:
     """Compares every two different logs."""
-    logs = {tuple(one.whole_log()): one for one in view.each(RaftServer)}
+    logs = {tuple(one.whole_log()): one for one in view.each(RaftLog)}
     for (log, one), (other_log, other) in combinations(logs.items(), 2):
         if at := _first_mismatch(log, other_log):
             mine, theirs = shown(log[at - 1]), shown(other_log[at - 1])
@@ -100,9 +93,9 @@ def leader_completeness(_: Protocol, view: View) -> str | None:
 
     Names a lost command if there is one, because a lost no-op matters to no client.
     """
-    servers = _first_of_equal(view.each(RaftServer), lambda one: one.applied)
+    servers = _first_of_equal(view.each(RaftLog), lambda one: one.applied)
     lost_no_op = None
-    for leader in (one for one in view.up(RaftServer) if one.role == LEADER):
+    for leader in (one for one in view.up(RaftLog) if one.role == LEADER):
         log, start = leader.whole_log(), leader.log_start()[0]
         for one in servers:
             for at, record in one.applied.items():
@@ -120,11 +113,21 @@ def leader_completeness(_: Protocol, view: View) -> str | None:
     premise=_some_server_has("applied"),
 )
 def state_machine_safety(_: Protocol, view: View) -> str | None:
-    """Covers every entry ever applied, also before a crash."""
-    first: dict[int, tuple[AnyServer, str]] = {}
-    for other in _first_of_equal(view.each(RaftServer), _applied_and_committed):
+    """Covers every entry ever applied, also before a crash.
+
+    Prefers two servers that applied different entries to one whose entry was overwritten.
+    """
+    servers = _first_of_equal(view.each(RaftLog), _applied_and_committed)
+    found = _first_conflict(servers, with_logs=True)
+    return found and (_first_conflict(servers, with_logs=False) or found)
+
+
+def _first_conflict(servers: Iterable[AnyLog], *, with_logs: bool) -> Violation | None:
+    first: dict[int, tuple[AnyLog, str]] = {}
+    for other in servers:
         past = ((at, _entry_and_term(record)[0]) for at, record in other.applied.items())
-        for at, entry in (*past, *enumerate(other.whole_log()[: other.commit], 1)):
+        committed = other.whole_log()[: other.commit] if with_logs else []
+        for at, entry in (*past, *enumerate(committed, 1)):
             if not entry:
                 continue
             one, known = first.setdefault(at, (other, entry))
@@ -133,7 +136,7 @@ def state_machine_safety(_: Protocol, view: View) -> str | None:
     return None
 
 
-def _applied_and_committed(server: AnyServer) -> object:
+def _applied_and_committed(server: AnyLog) -> object:
     return server.applied, server.whole_log()[: server.commit]
 
 
@@ -153,12 +156,12 @@ def newest_leader(servers: Iterable[S]) -> S | None:
     return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
 
 
-def ever_applied(server: AnyServer) -> dict[int, str]:
+def ever_applied(server: AnyLog) -> dict[int, str]:
     """By index, the entries that this server has applied, also before a crash."""
     return {at: _entry_and_term(record)[0] for at, record in server.applied.items()}
 
 
-def log_cells(server: AnyServer) -> dict[int, Cell]:
+def log_cells(server: AnyLog) -> dict[int, Cell]:
     """A server's row. Reads `applied` instead of `commit`, which a crash resets."""
     applied, entries = server.applied, enumerate(server.log, server.log_start()[0] + 1)
     return {at: _entry_cell(entry, applied.get(at, "")) for at, entry in entries}
@@ -167,7 +170,7 @@ def log_cells(server: AnyServer) -> dict[int, Cell]:
 def commit_moments(view: Scene) -> dict[str, Cell]:
     """For the `moments` of a view: the diagram marks a command where it is first committed."""
     moments = {}
-    for server in view.each(RaftServer):
+    for server in view.each(RaftLog):
         entry = server.entry_at(server.commit) if server.role == LEADER else ""
         if entry and command_of(entry) != NO_OP:
             note = f"commits {shown(entry)} at index {server.commit}"
@@ -177,7 +180,7 @@ def commit_moments(view: Scene) -> dict[str, Cell]:
 
 def log_grid(view: Scene, caption: str) -> Grid:
     """The logs, for a `@state_view` with `columns="index"` and `colour="term {}"`."""
-    logs = view.by_node(RaftServer, log_cells)
+    logs = view.by_node(RaftLog, log_cells)
     caption = caption if any(logs.values()) else ""
     return Grid(logs, caption=caption, moments=commit_moments(view))
 
@@ -204,7 +207,7 @@ def _first_mismatch(one: tuple[str, ...], other: tuple[str, ...]) -> int:
     return 0
 
 
-def _lacks(leader: AnyServer, witness: AnyServer, at: int) -> Violation:
+def _lacks(leader: AnyLog, witness: AnyLog, at: int) -> Violation:
     record, since = _entry_and_term(witness.applied[at])
     entry = shown(record)
     said = f"Entry {entry} at log index {at} was committed in term {since}, but "
@@ -218,7 +221,7 @@ def _lacks(leader: AnyServer, witness: AnyServer, at: int) -> Violation:
     return Violation(said, f"{witness.id}.applied", elected, cells=cells, steps=steps)
 
 
-def _applied_differently(at: int, *both: tuple[AnyServer, str]) -> Violation:
+def _applied_differently(at: int, *both: tuple[AnyLog, str]) -> Violation:
     (one, _), (other, _) = both
     said = f"{one.title} and {other.title} have applied different entries at log index {at}."
     if one is other:

@@ -27,10 +27,6 @@ from protocols.services.service_calls import NodeWithBreakers
 
 SAGA: Final = "Richardson 2018, saga: a sequence of local transactions, one in each service"
 UNDO: Final = "Richardson 2018, saga: if a step fails, compensating transactions undo earlier steps"
-# For protocols to cite: the orchestrator cannot know which steps no service will refuse.
-PIVOT: Final = (
-    "Richardson 2018, saga: steps after the pivot transaction are retried until they succeed"
-)
 ENDS: Final = "Richardson 2018, saga: a saga ends when all its steps are done or undone"
 BARE: Final = "without compensation, nothing undoes the finished steps of a failed saga"
 FUSE: Final = "Nygard 2018, circuit breaker: after a pause, one test call is allowed"

@@ -12,6 +12,11 @@ from urllib.parse import unquote
 
 from protocols.kernel.scenario.link_notes import (
     AMPERSAND,
+    CELLS_MAX,
+    DECLARED_MAX_CHARS,
+    NOTE_MAX_CHARS,
+    NOTES_MAX,
+    TITLE_MAX_CHARS,
     Notes,
     fragment_parts,
     is_text_field,
@@ -19,7 +24,16 @@ from protocols.kernel.scenario.link_notes import (
 )
 from protocols.kernel.scenario.link_text import ENCODINGS_MAX
 
-__all__ = ["Notes", "fragment_fields", "read_notes"]
+__all__ = [
+    "CELLS_MAX",
+    "DECLARED_MAX_CHARS",
+    "NOTES_MAX",
+    "NOTE_MAX_CHARS",
+    "TITLE_MAX_CHARS",
+    "Notes",
+    "fragment_fields",
+    "read_notes",
+]
 
 NEVER_IN_A_LINK: Final = re.compile(r"[^\w!-~]|[\"'`\\>]")
 """spaces, invisible characters, quotes, and the marks of a quoted mail"""

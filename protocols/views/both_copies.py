@@ -75,6 +75,7 @@ class _Join:
         shared: dict[str, Any] = {
             "caption": self._caption(),
             "moments": _united(first.moments, second.moments, self._twins),
+            "facts": _united(first.facts, second.facts, self._twins),
         }
         if isinstance(first, Dag):
             return replace(with_blocks_of(first, second), **shared)
@@ -186,6 +187,8 @@ class _Join:
                     for key, heading in (second.columns or {}).items()
                 }
                 return {"columns": _united(columns, headings, self._in_columns)}
+            case Tree():
+                return {"levels": {**second.levels, **first.levels}}
             case Intervals():
                 return {"results": _united(first.results, second.results, self._twins)}
             case Ledger():

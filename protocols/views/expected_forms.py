@@ -85,6 +85,7 @@ FORMS: Final[dict[type[Content], dict[str, Form]]] = {
     Tree: {
         "rows": Form("{key: (parent or None, Cell(…))}", _dict_of(_is_tree_row)),
         "headings": Form("[text, …]", _list_of(TEXT)),
+        "levels": Form("{key: level number}", _dict_of(_a(int))),
     },
     Dag: {
         "rows": Form(
@@ -111,6 +112,7 @@ FORMS: Final[dict[type[Content], dict[str, Form]]] = {
         "titles": Form("{row: text}", _dict_of(_optional(TEXT))),
         "notes": Form("{row: text}", _dict_of(_anything)),
         "moments": Form("{key: Cell(…)}", _dict_of(CELL)),
+        "facts": Form("{key: Cell(…)}", _dict_of(CELL)),
     },
 }
 

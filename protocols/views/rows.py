@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
@@ -39,17 +39,28 @@ NO_ROW: Final = Row({}, {})
 NO_INTERVALS: Final = Row(IntervalMap(), IntervalMap())
 
 
-def rows_of(content: Content, before: Rows, event: Event, titles: Mapping[str, str]) -> Rows:
-    """The rows after an event. Raises TypeError or ValueError if the content is malformed."""
+def rows_of(
+    content: Content, earlier: Any, before: Rows, event: Event, titles: Mapping[str, str]
+) -> Rows:
+    """The rows after an event. Raises TypeError or ValueError if the content is malformed.
+
+    `before` has the rows of the content `earlier`, which is of the same kind, or None.
+    """
+
+    def converted(rows: Mapping[Any, Any], convert: Callable[[Any], Row]) -> Rows:
+        known = earlier.rows if earlier else {}
+        return {
+            key: before[key] if key in known and known[key] == row else convert(row)
+            for key, row in rows.items()
+        }
+
     match content:
         case Grid():
-            if not all(isinstance(cells, dict) for cells in content.rows.values()):
-                raise TypeError("a row of a Grid is a dict")
-            return {key: Row(cells) for key, cells in content.rows.items()}
+            return converted(content.rows, _grid_row)
         case Tally():
-            return {key: _votes(*row, titles) for key, row in content.rows.items()}
+            return converted(content.rows, lambda row: _votes(titles, *row))
         case Tree():
-            return {key: _tree_row(*row) for key, row in content.rows.items()}
+            return converted(content.rows, lambda row: _tree_row(*row))
         case Dag():
             return {key: Row(cells, links) for key, cells, links in read_rows(content)}
         case Ledger():
@@ -71,7 +82,7 @@ def with_retained(rows: Rows, before: Rows, keep: bool | CellState) -> Rows:
     """
     merged = before | rows
     for key, old in before.items():
-        if keep is True and key not in rows:  # most rows of a long run
+        if merged[key] is old and (keep is True or key in rows):  # most rows of a long run
             continue
         new = rows.get(key) or Row({}, old.detail)
         if old.cells.keys() <= new.cells.keys():
@@ -98,14 +109,20 @@ def with_retained_blocks(rows: Rows, before: Rows, keep: bool | CellState) -> Ro
     return merged
 
 
+def _grid_row(cells: object) -> Row:
+    if not isinstance(cells, dict):
+        raise TypeError("a row of a Grid is a dict")
+    return Row(cells)
+
+
 def _tree_row(parent: Hashable, cell: Cell, inputs: Sequence[Cell] = ()) -> Row:
     return Row({MAIN: cell, **dict(enumerate(inputs))}, parent)
 
 
 def _votes(
+    titles: Mapping[str, str],
     subject: Cell | None,
     phases: Mapping[str, tuple[Collection[str], int]],
-    titles: Mapping[str, str],
 ) -> Row:
     """A vote's column is (phase, voter, how often that voter was counted before)."""
     cells: dict[Any, Cell] = {MAIN: subject} if subject else {}

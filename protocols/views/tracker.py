@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import replace
+from itertools import compress, filterfalse, repeat
+from operator import ne
 from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.message import Message, tint_name
@@ -76,7 +78,7 @@ class ViewTracker:
         self.returned: object = None
         self.past = past
         self._rows: Rows = {}
-        self._moments: frozenset[Hashable] = frozenset()
+        self._moments = self._facts = frozenset[Hashable]()  # the keys that have appeared
         self._separate: frozenset[Hashable] = frozenset()
         self._overlaps: tuple[frozenset[CellKey], ...] = ()  # lasting intervals of each violation
         self._nodes = {one: self._thawed(one) for one in past.states}
@@ -107,7 +109,7 @@ class ViewTracker:
         return Update(update.written, update.marked, update.cost - allowance)
 
     def reads_message(self, event: Event) -> bool:
-        """Whether the event adds to the messages that the view has asked for."""
+        """Whether the event adds to the messages that the view's last call has read."""
         return (event.kind, event.node) in self._transfers_read or (
             isinstance(event.body, self._kinds_read) and event.kind == "message-sent"
         )
@@ -156,7 +158,7 @@ class ViewTracker:
         return self.state.rows[node].note != self._note(self.state.content, node)
 
     def _call(self) -> Content | None:
-        past = self.past
+        past, self._transfers_read, self._kinds_read = self.past, set(), ()
         if not past.twins:
             view = past.view_of(self._nodes)
             return self._content(Scene(view, self._transfers, self._results, self._sent_of_kind))
@@ -208,7 +210,7 @@ class ViewTracker:
         old, titles = self.state, self.past.titles
         if old and type(old.content) is not type(content):
             old, self._rows = None, {}
-        rows = rows_of(content, self._rows, event, titles)
+        rows = rows_of(content, old and old.content, self._rows, event, titles)
         if self.declared.keep and not isinstance(content, Intervals):  # they all stay anyway
             retain = with_retained_blocks if isinstance(content, Dag) else with_retained
             rows = retain(rows, self._rows, self.declared.keep)
@@ -240,12 +242,19 @@ class ViewTracker:
         self.state = ViewState(
             self.declared, self.question, content, shown, marks, titles, over, traitors, faults
         )
-        new = [key for key in content.moments if key not in self._moments]
-        if new:
-            self._moments = self._moments.union(new)
-            new = [] if sides_of(event) or copied_node(event) else new  # these are only inherited
-        marked = [MarkedCell(self._shown(content.moments[key], number)) for key in new]
-        return Update(written, marked, cost)
+        return Update(written, self._new_marks(content, number, event), cost)
+
+    def _new_marks(self, content: Content, number: int, event: Event) -> list[MarkedCell]:
+        moments = list(filterfalse(self._moments.__contains__, content.moments))
+        facts = list(filterfalse(self._facts.__contains__, content.facts))
+        if not (moments or facts):
+            return []
+        self._moments, self._facts = self._moments.union(moments), self._facts.union(facts)
+        if sides_of(event) or copied_node(event):  # these are only inherited
+            return []
+        return [MarkedCell(self._shown(content.moments[key], number)) for key in moments] + [
+            MarkedCell(self._shown(content.facts[key], number), is_fact=True) for key in facts
+        ]
 
     def _faults_without_row(self) -> dict[str, str]:
         if not (self.past.faulty or self.past.paused):
@@ -272,7 +281,8 @@ class ViewTracker:
             compared = len(changed)
         else:
             removed, compared = given.keys() - row.cells.keys(), len(row.cells)
-            changed = [item for item in row.cells.items() if given.get(item[0], NO_ROW) != item[1]]
+            differs = map(ne, map(given.get, row.cells, repeat(NO_ROW)), row.cells.values())
+            changed = list(compress(row.cells.items(), differs))
         written, replacing = bool(removed), {}
         for column, cell in changed:
             _check_key(column)

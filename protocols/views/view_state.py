@@ -43,6 +43,7 @@ class MarkedCell(NamedTuple):
 
     cell: ShownCell
     subject: str = ""
+    is_fact: bool = False
 
 
 @dataclass(frozen=True, eq=False, slots=True)

@@ -1,2 +1,2 @@
 //# allFunctionsCalledOnLoad
-import{bc as o}from"./shared-72bdcfc6.content-hash.js";o(document);
+import{zc as o}from"./shared-72bdcfc6.content-hash.js";o(document);

@@ -31,6 +31,7 @@
  * @property {boolean} pausedIdle a live run has paused by itself, because the user did nothing
  * @property {{tick: number, share: number | null, canStop: boolean} | null} arrived how much of a run is here, while more is awaited
  * @property {number | null} missingViews an event near the playhead whose state views have not been sent
+ * @property {number | null} missingShort the tick of the playhead's short version, if that has not been sent
  * @property {boolean} full the link has reached a limit
  * @property {number} speed
  * @property {Selection | null} selection
@@ -43,6 +44,7 @@
  * @property {import("./run/causal-steps.js").Axis} axis what the time axis goes by
  * @property {"connecting" | "open" | "lost"} link
  * @property {boolean} fresh the person has not changed this run yet
+ * @property {boolean} unanswered a change was sent, and the stage does not show its run yet
  * @property {boolean} canUndo
  * @property {boolean} canRedo
  * @property {Branches} branches
@@ -57,6 +59,7 @@
  * @property {{do: string[], note: string} | null} addedRequest what Parley has requested after the last action, and the sentence about it
  * @property {boolean} [playsToMoment] a tour plays up to an answer or a solution
  * @property {boolean} showsWholeRun the user has moved the playhead or asked for it, so no short version replaces it
+ * @property {boolean} [asksForShort] the user has pressed “Show the short version”, and has not moved the playhead since
  * @property {boolean} stepping the user steps through the paused run, so each event is explained
  * @property {[large: string, small: string]} seenSentences the narration for that node
  * @property {import("./interventions/shared-tick.js").LatestActions | null} [latestActions] an action on another node shares their tick
@@ -69,10 +72,20 @@
  * @property {boolean} offersActions whether the page lets its user play freely; see run/permissions.js
  * @property {{title: string, lines: import("./run/account.js").Line[]}} account as it is shown now
  * @property {string} title of the link's sender; else empty
- * @property {ReadonlyMap<string, string>} notes of the link's sender, by keys that begin with their ticks
+ * @property {import("./text/link-notes.js").Notes["notes"]} notes of the link's sender, by keys that begin with their ticks
+ * @property {{scenario: string, steps: import("./wire.js").CaptionStep[]}} [noteSteps] as Python has last made them
+ * @property {boolean} [awaitsNoteSteps] they have been asked for
+ * @property {(picked: Selection) => void} [pickForStep] while a step is written, it gets what the user selects in the diagram
+ * @property {() => void} [undoNotes] if the latest change was one of the notes
+ * @property {() => void} [redoNotes]
+ * @property {boolean} [ownsWords] the user has written the title and the notes, so they stay when the run changes
+ * @property {string} [names] of a drawn diagram's processes, and its labels, as a fragment has them
+ * @property {number} [movingCount] while a step plays, how many events have happened in its motion
+ * @property {number} [stepRepeats] how often the user has played a step again
+ * @property {number} [awaitedStep] the number of a step that was asked for, until it is shown
  * @property {number | null} watchEnd while Watch runs, the count at which it ends
- * @property {(import("./wire.js").CaptionStep & {closeUp: import("./diagram/layout/view.js").CloseUp | null}) | null} [step]
- *   the step that Watch shows
+ * @property {(import("./wire.js").CaptionStep & {closeUp: import("./diagram/layout/view.js").CloseUp | null,
+ *   story: import("./wire.js").CaptionStep[]}) | null} [step] the step that Watch shows, with all steps of its story
  * @property {string} aim the challenge, as the address has it; empty where there is none
  */
 
@@ -81,8 +94,8 @@
 /** @param {State} initial */
 export function createStore(initial) {
   let state = initial;
-  /** @type {{keys: Key[], tell: (state: State) => void}[]} */
-  const watchers = [];
+  /** @type {Set<{keys: Key[], tell: (state: State) => void}>} */
+  const watchers = new Set();
   const differs = (/** @type {Partial<State>} */ patch) => (/** @type {Key} */ key) =>
     patch[key] !== state[key];
 
@@ -99,11 +112,26 @@ export function createStore(initial) {
   /** Tells now, and at every change of one of the keys.
    * @param {Key[]} keys @param {(state: State) => void} tell */
   function watch(keys, tell) {
-    watchers.push({ keys, tell });
+    watchers.add({ keys, tell });
     tell(state);
   }
 
-  return { get: () => state, set, watch };
+  /** Resolves with the first state that passes the test, and then stops watching.
+   * @param {Key[]} keys that the test reads @param {(state: State) => unknown} passes @returns {Promise<State>} */
+  function when(keys, passes) {
+    return new Promise((resolve) => {
+      const watcher = { keys, tell };
+      function tell() {
+        if (!passes(state)) return;
+        watchers.delete(watcher);
+        resolve(state);
+      }
+      watchers.add(watcher);
+      tell();
+    });
+  }
+
+  return { get: () => state, set, watch, when };
 }
 
 /** @typedef {ReturnType<typeof createStore>} Store */

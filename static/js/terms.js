@@ -1,6 +1,6 @@
 /**
- * The terms of the glossary. Generated from protocols/glossary.py by `python manage.py termsjs`; do
- * not edit.
+ * The terms of the glossary. Generated from protocols/story/glossary.py by
+ * `python manage.py termsjs`; do not edit.
  *
  * @typedef {object} Term
  * @property {string} name

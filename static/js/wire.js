@@ -1,5 +1,5 @@
 /**
- * The shapes of the wire. Generated from playground/infrastructure/wire/ and
+ * The shapes of the wire. Generated from playground/runs/wire/ and
  * playground/features/rooms/model/ by `python manage.py wirejs`; do not edit.
  */
 
@@ -54,6 +54,8 @@ export const COMMANDS = /** @type {readonly string[]} */ ([
   "extend",
   "move",
   "views",
+  "short",
+  "steps",
   "ping",
 ]);
 /** What a frame down may be: exactly one of these keys. */
@@ -77,7 +79,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
   full: 4503,
 });
 /**
- * Shapes, drawn in this order, with the fields of protocols/graphics/shapes.py.
+ * Shapes, drawn in this order, with the fields of protocols/views/graphics/shapes.py.
  *
  * @typedef {object} ViewShapes
  * @property {([number, number, number, number, ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", ""|"none"|"panel"|"raised"|"hover"|"line"|"lane"|"edge"|"muted"|"text"|"accent"|"bad"|"traitor"|"hue-0"|"hue-1"|"hue-2"|"hue-3"|"hue-4"|"hue-5"|"wash-0"|"wash-1"|"wash-2"|"wash-3"|"wash-4"|"wash-5", number, number, number, ""|"2 2"|"4 2"])[]} [boxes]
@@ -174,11 +176,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * A decisive moment without `text` is a dot. `plural` is the label after “all 4”, or empty if the
  * label does not begin with a verb. `wrote` is the step that wrote a violation's cell, if a later
- * step has made it final.
+ * step has made it final. `is_fact`: no node knows it, so it is drawn across the lifelines.
  *
  * @typedef {object} CellMark
  * @property {number} seq
  * @property {number} [wrote]
+ * @property {boolean} [is_fact]
  * @property {string} text
  * @property {0|1|2|3|4|5|null} hue
  * @property {"held"|"final"|"missing"|"gone"} state
@@ -254,7 +257,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A problem has its `kind`, the `broken` properties, and in `asked` the key of its Causes.
  * `subjects` are the nodes, or `node.field`, that it sets against each other.
  * Where traitors have done no harm, `collusion` has interventions with which they do.
- * `find_harm` is a released key of `Run.beside`. The page reads that of the AccountLine.
+ * `prompt` is the action at a node that the sentence asks for: "fire:" and the name of a timer, or
+ * "request:" and the name of a request.
  *
  * @typedef {object} Situation
  * @property {""|"Waiting"|"Stuck"|"Lost"|"Inconsistent"|"Broken"} word
@@ -264,8 +268,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {string[]} [broken]
  * @property {number} [asked]
  * @property {string[]} [subjects]
- * @property {boolean} [find_harm]
  * @property {string[]} [collusion]
+ * @property {string} [prompt]
  * @property {ViewStop} [stopped]
  */
 
@@ -367,13 +371,37 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
- * The step `number` of the `total` in which a scenario's author explains its run.
+ * A sentence that a step's picture shows near the height of the event `seq`.
+ *
+ * @typedef {object} StepRemark
+ * @property {number} seq
+ * @property {string} text
+ */
+
+/**
+ * What a caption or a note declares of its step: see Declared in link_notes.py.
+ *
+ * @typedef {object} DeclaredPicture
+ * @property {number|null} start
+ * @property {string} messages
+ * @property {string[]} cells
+ * @property {string} view
+ * @property {string} end
+ * @property {"diagram"|"view"|"map"} picture
+ * @property {boolean} whole
+ * @property {boolean} fields
+ */
+
+/**
+ * The step `number` of the `total` in which somebody explains a run.
  *
  * It shows the ticks from `start` to `tick`, with the playhead at `count`. `events` are those to
  * draw, with the send and the end of each message. `others` are the sends of the messages that the
  * author has left out, without heartbeats. The steps in `quorums` get the label of their quorum.
  * `view` is the id of the state view, or empty for the page's own choice, and `cells` are the keys
- * of its groups to ring. The last step shows the whole story.
+ * of its groups to ring. `picture` is the main one. `remarks` tell of what is not drawn. A
+ * `whole` step shows the whole story. The step of a note has its `key` and no text, and `misfit`
+ * says why it does not fit the run, if it does not.
  *
  * @typedef {object} CaptionStep
  * @property {number} number
@@ -387,6 +415,20 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number[]} quorums
  * @property {string} view
  * @property {string[]} cells
+ * @property {"diagram"|"view"|"map"} picture
+ * @property {StepRemark[]} remarks
+ * @property {boolean} whole
+ * @property {DeclaredPicture} declared
+ * @property {string} key
+ * @property {string} misfit
+ */
+
+/**
+ * The answer to the command `steps` with the number `asked`.
+ *
+ * @typedef {object} NoteSteps
+ * @property {number} asked
+ * @property {CaptionStep[]} steps
  */
 
 /**
@@ -394,6 +436,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * Each of the `causes` holds until a later change has another one with the same `asked`.
  * `short` comes in the tick in which a harm begins, and holds while that harm is shown.
+ * Before the playhead, `omits_short` may stand in its place.
  * `captions` are the steps that end with this tick; only an unchanged preset has them.
  *
  * @typedef {object} AccountChange
@@ -403,7 +446,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {AccountLine[]} lines
  * @property {Causes[]} causes
  * @property {ShortVersion} [short]
+ * @property {boolean} [omits_short]
  * @property {CaptionStep[]} [captions]
+ */
+
+/**
+ * The answer to the command `short`: what the account's change of this tick has left out.
+ *
+ * @typedef {object} LaterShort
+ * @property {number} tick
+ * @property {ShortVersion} [short]
  */
 
 /**
@@ -460,11 +512,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * `order` is relative to the selected event. A clock that is not shown is empty.
  *
+ * `key` names it in a link, and `text` is the sender's label.
+ *
  * @typedef {object} FigureEvent
+ * @property {string} key
+ * @property {number} seq
+ * @property {string} text
  * @property {string} letter
  * @property {number} process
  * @property {number} row
- * @property {"send"|"receipt"|"local"} kind
+ * @property {"send"|"receipt"|"local"|"crash"|"restart"} kind
  * @property {string} sentence
  * @property {string} lamport
  * @property {string} vector
@@ -474,9 +531,13 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * `send` and `receipt` are indexes of events. `label` says how the message crosses the cut.
  *
- * The middle of its arrow lies `bend` rows below the straight line.
+ * The middle of its arrow lies `bend` rows below the straight line. `key` names it in a link, and
+ * `text` is the sender's label.
  *
  * @typedef {object} FigureMessage
+ * @property {string} key
+ * @property {number} seq
+ * @property {string} text
  * @property {number} send
  * @property {number} receiver
  * @property {number|null} receipt
@@ -518,6 +579,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * A drawn diagram with its answers. `events` are in the order of their letters.
  *
  * `cut` has the number of included events of each process, and `cut_rows` where it is drawn.
+ * The page gets it without the sender's words, and with slots for them: see names.py.
  *
  * @typedef {object} Figure
  * @property {string[]} processes
@@ -741,6 +803,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `only_crashes`: nodes can lie, but with these parameters the protocol tolerates only crashes.
  * `given_state`: the warning that the given initial state is, or may be, unreachable.
+ * `unreachable`: why no run reaches that state, if the protocol can tell.
+ * `starts_paused`: free play waits at tick 0, so that the user chooses what happens first.
  * `for_requests`: the run has no request button, but would have one with this parameter.
  * `figure`: what the page shows of a diagram that the user draws.
  *
@@ -759,6 +823,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Change[]} do
  * @property {Broken} [mutation]
  * @property {string} [given_state]
+ * @property {string} [unreachable]
+ * @property {boolean} [starts_paused]
  * @property {ForRequests} [for_requests]
  * @property {Figure} [figure]
  */
@@ -845,12 +911,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * What is known of a run once it has ended.
  *
+ * If a limit has cut it short, the interventions that have not taken effect are `unreached`, and
+ * none is `ineffective`.
+ *
  * @typedef {object} Report
  * @property {Counts} counts
  * @property {PropertyLine[]} properties
  * @property {Record<string, NodeReport>} nodes
  * @property {Budget} budget
  * @property {Ineffective[]} ineffective
+ * @property {Ineffective[]} [unreached]
  * @property {End} end
  * @property {Result} result
  */
@@ -868,7 +938,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `labels`: a choice's text where it differs from what stands in the link. `added`: a link leaves
  * out the default value. A choice with an `example` also takes an initial state as a text, and
- * `nodes` names the parameter that follows from such a text, if any.
+ * `nodes` names the parameter that follows from such a text, if any. The `named` choices stand
+ * for such texts.
  *
  * @typedef {object} ParameterDescription
  * @property {string} name
@@ -883,6 +954,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} [added]
  * @property {string} [example]
  * @property {string} [nodes]
+ * @property {string[]} [named]
  */
 
 /**
@@ -1104,6 +1176,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * show the `chips` of the roles unasked. `drawn`: the user draws its runs. `evidence`: signed
  * messages can prove a traitor guilty. `tolerant_scenario`: in which another protocol of this
  * family withstands a traitor. `introduction`: the run whose captions are “How it works”.
+ * `own`: a person has written it, so the page only offers its short version.
  *
  * @typedef {object} Description
  * @property {string} slug
@@ -1133,6 +1206,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {ViewDescription[]} views
  * @property {boolean} raw_fields
  * @property {boolean} [drawn]
+ * @property {boolean} [own]
  * @property {boolean} [evidence]
  * @property {FormulaDescription[]} formulas
  * @property {MutationDescription[]} mutations
@@ -1241,6 +1315,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  *
  * `view` is the name of a state view or “none”. `quiet` is “show” or “hide”, for quiet messages.
  * Where they are empty, the page chooses. `clocks` is “lamport”, “vector” or empty.
+ * `picture` is a CaptionStep without text: the close-up to show at the step's moment.
  *
  * @typedef {object} LessonStep
  * @property {string} title
@@ -1255,6 +1330,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {LessonExercise|null} exercise
  * @property {LessonSpan[][]} hints
  * @property {LessonSpan[][]} explanation
+ * @property {Record<string, any>} [picture]
  */
 
 /**
@@ -1298,12 +1374,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The first frame: the version of the wire, and every limit by name.
  *
- * `takes_tick`: in an opening. A page may meet a worker of an earlier release, which refuses it.
- *
  * @typedef {object} Hello
  * @property {number} wire
  * @property {Record<string, number>} limits
- * @property {boolean} takes_tick
  */
 
 /**
@@ -1315,7 +1388,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * frames of the same revision follow. The `account` follows its events, mostly in further frames
  * without a report. It begins at tick 0 in each revision, unless the first frame has a part that
  * begins later: then the earlier ticks stay. `explaining`: more of it is to come. `partial`: the
- * run is `done` only as far as the playhead needs it.
+ * run is `done` only as far as the playhead needs it. A frame with `steps` has nothing else new.
  *
  * @typedef {object} FrameTrace
  * @property {number} revision
@@ -1330,6 +1403,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} [explaining]
  * @property {boolean} [partial]
  * @property {LaterViews} [views]
+ * @property {NoteSteps} [steps]
+ * @property {LaterShort} [short]
  */
 
 /**
@@ -1458,12 +1533,15 @@ export const CLOSE_CODES = /** @type {const} */ ({
 
 /**
  * How many have voted in this round, but not what. Round 0: how many have solved the task of
- * the lesson's step that began at the revision `question`.
+ * the lesson's step that began at the revision `question`. During the accusations of a game,
+ * `question` is its number, and nodes are counted. `away`: in a game, how many of those are not
+ * connected.
  *
  * @typedef {object} RoomPoll
  * @property {number} question
  * @property {number} round
  * @property {number} voted
+ * @property {number} away
  */
 
 /**
@@ -1524,7 +1602,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
 
 /**
  * A row of the table of results. A question has its `answer` (empty if it has none) and, for
- * both rounds, the `right` and all `votes`. A task has the number who `solved` it.
+ * both rounds, the `right` and all `votes`. A task has the number who `solved` it. A
+ * `withdrawn` question has neither an answer nor right votes.
  *
  * @typedef {object} RoomResult
  * @property {string} text
@@ -1532,6 +1611,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number[]} right
  * @property {number[]} votes
  * @property {number|null} solved
+ * @property {boolean} withdrawn
  */
 
 /**
@@ -1555,7 +1635,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * The lesson's current step, as far as you may see it. `solved`: you have solved its task.
  *
  * `versus`: for the step's run, the run to compare it with. `view`: the state view that the step
- * names, if any. `sees`: for the step's run, the node whose view is shown.
+ * names, if any. `sees`: for the step's run, the node whose view is shown. `picture`: for the
+ * step's run, its close-up as in LessonStep.
  *
  * @typedef {object} RoomPage
  * @property {string} id
@@ -1567,11 +1648,22 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {Record<string, string>} versus
  * @property {Record<string, string>} sees
  * @property {string} view
+ * @property {Record<string, Record<string, any>>} picture
  * @property {RoomTask|null} task
  * @property {LessonExercise|null} exercise
  * @property {boolean} solved
  * @property {RoomResult[]|null} results
  * @property {RoomTeaching|null} teaching
+ */
+
+/**
+ * The title of the teacher's steps with this key. Only hosts get `steps` and `words` here.
+ *
+ * @typedef {object} RoomOwnSteps
+ * @property {string} key
+ * @property {string} title
+ * @property {CaptionStep[]} steps
+ * @property {string} words
  */
 
 /**
@@ -1604,6 +1696,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
  */
 
 /**
+ * The key of the teacher's own steps, which are stored outside the log, and their run.
+ *
+ * @typedef {object} ShownSteps
+ * @property {string} key
+ * @property {string} scenario
+ */
+
+/**
  * An entry of the log: its revision, what was done, the seat that did it, and when (ms).
  *
  * @typedef {object} RoomChange
@@ -1626,6 +1726,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
  * see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
  * `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
+ * `own_steps`: while the class has their run, they replace its captions.
  *
  * @typedef {object} RoomState
  * @property {string} scenario
@@ -1650,6 +1751,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} rules
  * @property {RoomHold|null} held
  * @property {boolean} holds
+ * @property {ShownSteps|null} own_steps
  */
 
 /**
@@ -1704,14 +1806,12 @@ export const CLOSE_CODES = /** @type {const} */ ({
 
 /**
  * A question, once for each of `to` (titles of nodes); without any it is about the node itself.
- * `many`: any number of options, joined by `+`; an empty answer is none. `prompt`: the question
- * in the protocol's own words, if it has any.
+ * `prompt`: the question in the protocol's own words, if it has any.
  *
  * @typedef {object} RoomCardAsk
  * @property {string} title
  * @property {string[]} to
  * @property {RoomOption[]} options
- * @property {boolean} many
  * @property {string} prompt
  */
 
@@ -1763,7 +1863,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * A node that may be a traitor, whether somebody plays it or not.
  *
- * `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
+ * `report` (its first message; empty if it was silent) and `accuses` (a node) are empty until the
+ * vote opens.
  * `traitor` and `lied` (it has changed or withheld a message) are false until
  * the game is revealed. Only a `witness` is asked to accuse: the public run has a message to it.
  *
@@ -1780,15 +1881,16 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The game as this member may see it. `ends`: the server's time in ms at which the time is up.
  *
- * `lies`: its protocol can have traitors. `open`: traitors and wrong answers are shown. `over`:
- * nobody has to act any more.
+ * `open`: traitors and wrong answers are shown. `over`: nobody has to act any more.
  *
- * `suspects`: the playable nodes, once a game with `lies` is over. `accusations`: how many have
- * accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
- * the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
- * since the reveal, the host has shown something else than the result. `scored`: the rules that
- * the players were shown say who wins. `computer_traitors`: the titles of the traitors that the
- * computer plays, if the game is `open`. `clients`: the nodes that only the computer can play.
+ * `suspects`: the playable nodes, once the game is over. `accusations`: how many have accused.
+ * `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after the reveal,
+ * the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`: since the
+ * reveal, the host has shown something else than the result. `computer_traitors`: the titles of
+ * the traitors that the computer plays, if the game is `open`. `clients`: the nodes that only the
+ * computer can play.
+ *
+ * Only pages of 1.3.0, which stay open during an update, read `lies` and `scored`.
  *
  * @typedef {object} RoomGame
  * @property {number} number
@@ -1797,7 +1899,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {boolean} over
  * @property {boolean} unmasked
  * @property {boolean} open
- * @property {boolean} lies
  * @property {RoomPlayer[]} players
  * @property {RoomPart|null} you
  * @property {RoomSuspect[]} suspects
@@ -1805,9 +1906,10 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} question
  * @property {number[]} votes
  * @property {boolean} moved_on
- * @property {boolean} scored
  * @property {string[]} computer_traitors
  * @property {string[]} clients
+ * @property {boolean} lies
+ * @property {boolean} scored
  */
 
 /**
@@ -1827,7 +1929,9 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * in ms. `creator`: you created this room, and may take the host's role back at any time.
  * `projector`: for hosts, the secret of the projector's link.
  *
- * Without a `state` you have it already: the changes since your revision follow.
+ * Without a `state` you have it already: the changes since your revision follow. `written`: the
+ * `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
+ * state and the commands that you made in it.
  *
  * @typedef {object} RoomWelcome
  * @property {string} id
@@ -1842,6 +1946,8 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} now
  * @property {Record<string, number>} limits
  * @property {boolean} creator
+ * @property {number} written
+ * @property {boolean} restored
  * @property {string} [projector]
  * @property {RoomState} [state]
  */
@@ -1861,6 +1967,7 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {number} epoch
  * @property {number} now
  * @property {RoomState} state
+ * @property {number} written
  */
 
 /**
@@ -1916,12 +2023,14 @@ export const CLOSE_CODES = /** @type {const} */ ({
 /**
  * The first steps of a scenario, as far as the class may know them. The run's frames have none.
  *
- * `end`: the playhead of the last step, whether or not it is among them.
+ * `end`: the playhead of the last step, whether or not it is among them. `own`: the key of the
+ * teacher's own steps; empty for the captions of the scenario's author.
  *
  * @typedef {object} RoomCaptions
  * @property {string} scenario
  * @property {CaptionStep[]} steps
  * @property {number} end
+ * @property {string} own
  */
 
 /**
@@ -1951,5 +2060,6 @@ export const CLOSE_CODES = /** @type {const} */ ({
  * @property {RoomGame|null} [game]
  * @property {FrameTrace} [trace]
  * @property {RoomCaptions} [captions]
+ * @property {RoomOwnSteps} [own_steps]
  * @property {ServerFault} [error]
  */

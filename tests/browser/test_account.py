@@ -240,7 +240,6 @@ def test_share_follows_an_account_that_comes_late(page: Page):
     expect(dialog.get_by_label("Title")).to_have_value("")
     release()
     expect(dialog.get_by_label("Title")).to_have_value(account_of(RUN)["title"])
-    expect(dialog.locator(".share-notes li > span")).to_have_text(["1", "2", "3"])
 
 
 def test_a_note_stands_with_its_fault_or_in_a_line_of_its_own(page: Page):
@@ -250,5 +249,4 @@ def test_a_note_stands_with_its_fault_or_in_a_line_of_its_own(page: Page):
         Stage(page).open(f"/{run}#{notes}&e=9999")
         expect(page.locator(".senders-note > span")).to_have_text(keys)
         expect(page.locator("[data-sort=fault] .senders-note > span")).to_have_text(with_a_fault)
-        fields = open_share(page).get_by_placeholder("Add a note").all()
-        assert [one.input_value() for one in fields if one.input_value()] == keys
+        expect(open_share(page)).to_contain_text("The link has 5 steps.")

@@ -55,12 +55,19 @@ def settle(page: Page) -> None:
         page.evaluate("() => new Promise(requestAnimationFrame)")
 
 
+def arrows_at_the_top(page: Page) -> set[str]:
+    """On a phone, a whole story may scroll, and what is far out of sight is not drawn."""
+    page.locator("#diagram .dg-scroll").evaluate("one => one.scrollTo(0, 0)")
+    settle(page)
+    return set(page.evaluate(SEEN)["arrows"])
+
+
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_each_step_shows_its_caption_its_messages_and_its_rings(person, scenario):
     slug, name = scenario.split()
     run, steps = run_and_steps(slug, name)
     for window in WINDOWS.values():
-        page = person(viewport=window)
+        page = person(viewport=window, reduced_motion="reduce")
         page.goto(f"/{preset_link(slug, name)}")
         expect(page.locator("#why-panel")).not_to_have_attribute("aria-busy", "true")
         press(page, EXPLAIN)
@@ -72,12 +79,16 @@ def test_each_step_shows_its_caption_its_messages_and_its_rings(person, scenario
             named, others = (
                 {run.events[seq].message for seq in one} for one in (sends, step.others)
             )
-            assert named <= set(seen["arrows"]), step.number
-            assert not others or re.search(r"\d", seen["notice"]), "it announces what it omits"
+            arrows = set(seen["arrows"])
+            if step.whole and window is WINDOWS["phone"]:
+                arrows |= arrows_at_the_top(page)
+            assert named == arrows, step.number
+            if step.picture == "diagram":
+                assert not others or re.search(r"\d", seen["notice"]), "it says what it omits"
             assert set(seen["ringed"]) == set(step.cells), step.number
             assert seen["hasRingInSight"] == bool(step.cells), step.number
             assert not seen["isCaptionCut"], step.number
-            assert seen["diagramShare"] > 1 / 3, step.number
+            assert seen["diagramShare"] > (1 / 4 if step.picture == "view" else 1 / 3), step.number
             if step is not steps[-1]:
                 expect(page.locator(".watch-verdict")).to_have_count(0)
                 press(page, "Next")
@@ -203,3 +214,29 @@ def test_the_editor_shows_the_captions_of_ones_own_protocol(python_page):
     )
     press(page, EXPLAIN)
     expect(page.locator(".watch-caption")).to_have_text("The answer is lost.")
+
+
+SIZES = """() => {
+    const box = document.querySelector("#diagram .dg-scroll");
+    const sizes = [...box.querySelectorAll(".dg-label text, .dg-note")].map((text) => {
+        const { a, b } = text.getScreenCTM();
+        return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+    });
+    const scrolls = box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth;
+    return { smallest: Math.round(Math.min(...sizes)), scrolls };
+}"""
+
+
+def test_a_close_up_is_zoomed_and_whole_until_the_reader_leaves_it(person):
+    page = person(viewport=WINDOWS["laptop"], reduced_motion="reduce")
+    page.goto(f"/{FIGURE_8}#step=1")
+    expect_step(page, 1)
+    for is_presented in (False, True):
+        press(page, "Present" if is_presented else "Next")
+        settle(page)
+        seen = page.evaluate(SIZES)
+        assert seen["smallest"] >= 15
+        assert not seen["scrolls"]
+    page.locator("#present-leave").click()
+    press(page, "Take over here")
+    page.wait_for_function(f"({SIZES})().smallest <= 13")

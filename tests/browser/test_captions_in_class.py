@@ -45,7 +45,7 @@ def test_phones_and_the_projector_show_the_teachers_step(profile: Profile):
         follower.page.keyboard.press("Escape")
         expect(card(follower).get_by_role("button")).to_have_count(0)
     show_step(2, screen, phone)
-    expect(phone.page.locator(".step-list li")).to_have_count(2)
+    expect(phone.page.locator(".step-dots li")).to_have_count(2)
 
     host.page.keyboard.press("f")
     for key, number in (
@@ -121,4 +121,4 @@ def test_a_presenter_without_a_class_explains_in_large_letters(profile: Profile)
         size = card(stage).get_by_text(step.text).evaluate("one => getComputedStyle(one).fontSize")
         assert float(size.removesuffix("px")) >= 23
         page.keyboard.press("PageDown")
-    expect(card(stage)).to_be_hidden()
+    show_step(len(STEPS), stage)

@@ -1,9 +1,11 @@
 """“Find a counterexample” searches beside the stage. What it finds is a run like any other."""
 
+import re
 from collections.abc import Callable
 
 from playwright.sync_api import Page, expect
 
+from protocols import preset
 from tests.support.browser.profiles import Profiles
 from tests.support.browser.stage import Stage, open_search
 
@@ -126,3 +128,17 @@ def test_a_bug_that_is_not_found_comes_with_its_prepared_scenario(page: Page):
     expect(page.locator("#attack-body [role=status]")).to_be_in_viewport(ratio=0.9)
     offer.click()
     expect(page.locator("#narration")).to_contain_text("Broken:")
+
+
+def test_a_counterexample_opens_at_the_property_that_was_searched_for(page: Page):
+    # This run violates another property one tick before Agreement.
+    Stage(page).open(f"/{preset('paxos', 'skips-phase-1').text}")
+    open_search(page)
+    page.get_by_label("Property to break").select_option("agreement")
+    page.get_by_role("button", name="Start the search").click()
+    expect(page.get_by_role("button", name="Find another")).to_be_visible(timeout=SEARCH_MS)
+    for _ in ("found", "reloaded"):
+        expect(page.locator("#narration")).to_contain_text("“Agreement” is violated too")
+        expect(page).to_have_url(re.compile("#e="))
+        page.reload()
+    expect(page.locator("#stage")).to_contain_text("Also violated: “Agreement”")

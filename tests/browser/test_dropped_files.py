@@ -80,6 +80,13 @@ def test_other_texts_open_their_link_and_private_ones_stay_in_the_browser(page: 
         expect(page).to_have_url(site.url + opened)
 
 
+def test_python_in_a_code_page_is_refused_and_loses_no_letter(page: Page):
+    page.goto("/exercises/")
+    content = "# zählen".encode("cp1252")
+    page.set_input_files("#own-file", {"name": "a.py", "mimeType": "", "buffer": content})
+    expect(page.get_by_role("alertdialog")).to_contain_text("Save it as UTF-8")
+
+
 def test_what_cannot_open_is_explained(page: Page):
     picture = f"![](data:image/png;base64,{'A' * 600_000})"
     for files, said in [

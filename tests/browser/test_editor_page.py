@@ -9,6 +9,7 @@ from PIL import Image
 from playwright.sync_api import expect
 
 import protocols
+from playground.features.pages.source_files import library_source
 from protocols.own_file.loading import use_file
 from protocols.own_file.template import protocol_text
 from tests.browser.conftest import PYTHON_START_MS
@@ -18,7 +19,7 @@ from tests.support.browser.editor import without_python, write
 from tests.support.browser.lesson import play_on
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, choose, open_search
-from tests.support.own_file.source_links import scenario_in, source_in
+from tests.support.own_file.source_links import scenario_in, source_fragment, source_in
 from tests.support.own_file.texts import STEP_LINE, WRONG_BUTTON, line_of, with_step
 from tests.support.serving import ROOT
 
@@ -67,7 +68,7 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
     expect(page.locator(".cm-line", has_text="class Proposer(")).to_be_in_viewport()
     expect(page.locator(".cm-line", has_text="import annotations")).not_to_be_in_viewport()
     tabs = page.locator(".source-tabs").get_by_role("tab")
-    assert tabs.all_inner_texts()[:2] == ["rules.py", "paxos_acceptors.py"]
+    assert tabs.all_inner_texts()[:2] == ["rules.py", "paxos/paxos_acceptors.py"]
 
     rules = (folder / "rules.py").read_text("utf-8")
     write(page, wrong := rules.replace("promise.ballot != self.ballot", "promise.balot"))
@@ -79,15 +80,16 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
     expect(page.locator("#source-status")).to_contain_text("The edit changes this run")
     link = shared_link(page)
     own = {f"library/paxos/{path.name}" for path in folder.glob("*.py")}
-    shared = {"library/_shared/invented_values.py", "library/_shared/subjects.py"}
-    assert set(source_in(link)["files"]) == own | shared
+    assert own < source_in(link)["files"].keys() == library_source("paxos")["files"].keys()
 
     python_profile.close_pages()
     python_profile.clear("local_storage")
     reader = opened(python_profile.context.new_page(), link)
-    expect(reader.locator("#source-notes")).to_contain_text(
-        re.compile("Paxos with 1 line changed in rules.py.*somebody else wrote this code")
+    expect(reader.locator("#code-origin")).to_contain_text(
+        re.compile("Paxos with 1 line changed in rules.py.*The code came with the link")
     )
+    reader.get_by_role("button", name="Show the code").click()
+    expect(reader.locator(".cm-line", has_text="promise.ballot == self").last).to_be_in_viewport()
     assert shared_link(reader) == link
     name, content = saved(reader, "Download .zip")
     (download := tmp_path / name.replace(".zip", " (1).zip")).write_bytes(content)
@@ -103,7 +105,11 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
 @pytest.mark.parametrize(
     ("name", "note", "tab"),
     [
-        ("services/paxos_acceptors.py", "lines changed in paxos_acceptors.py", "rules.py"),
+        (
+            "services/paxos_acceptors.py",
+            "lines changed in paxos/paxos_acceptors.py",
+            "rules.py",
+        ),
         ("library/two_generals.py", "with edits in two_generals.py", "two_generals.py"),
     ],
     ids=["a service", "a whole file"],
@@ -111,11 +117,26 @@ def test_a_changed_rule_is_shared_downloaded_and_opened_again(
 def test_a_link_of_the_last_release_opens_its_code_and_its_run(python_page, name, note, tab):
     released = RELEASED[name]["link"]
     page = opened(python_page, released)
-    expect(page.locator("#source-notes")).to_contain_text(note)
+    expect(page.locator("#code-origin")).to_contain_text(note)
+    page.get_by_role("button", name="Show the code").click()
     expect(page.locator(".source-tabs").get_by_role("tab").first).to_contain_text(tab)
+    expect(page.get_by_text("Its paths and imports have been updated")).to_be_visible()
     link = shared_link(page)
     assert source_in(link) == source_in(released)
     assert_python_has_the_run(link, lambda: protocols.use_source(**source_in(released)))
+
+
+def test_an_old_edit_that_cannot_apply_opens_with_the_reason_and_runs_nothing(python_page):
+    page, text = (
+        python_page,
+        (ROOT / "protocols/library/_shared/generals/generals.py").read_text("utf-8"),
+    )
+    source = {"main": "library/bully.py", "files": {"services/generals.py": f"# mine\n{text}"}}
+    page.goto(f"/bully/edit/{source_fragment(source)}")
+    page.get_by_role("alert").filter(has_text="its edit would have no effect").wait_for()
+    page.get_by_role("button", name="Show the code").first.click()
+    expect(page.locator(".cm-line", has_text="# mine")).to_be_visible()
+    expect(page.locator("#diagram [data-message]")).to_have_count(0)
 
 
 @pytest.mark.soak
@@ -148,7 +169,7 @@ def test_half_as_majority_elects_two_leaders_and_the_pictures_show_them(python_p
     page.get_by_label("Storyboard").check()
     assert b">Tick " in saved(page, "Save SVG")[1]
     assert not [one for one in sent if re.search(r"private|src=|(run|slide|storyboard)\.svg", one)]
-    assert list(source_in(link)["files"]) == ["services/quorums.py"]
+    assert {"services/quorums.py", "library/raft/rules.py"} <= source_in(link)["files"].keys()
 
 
 def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_page):
@@ -165,7 +186,9 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
     expect(page.locator("#scenario-title")).to_have_text("No reply")
     expect(page.locator("#output-text")).to_have_text("total 1 total 2")
 
+    box = page.locator("#diagram").bounding_box()
     page.click("#parameters-open")
+    assert page.locator("#diagram").bounding_box()["x"] == box["x"]  # they open over the code
     for value, place, text in (("99", "#parameters .error", "99"), ("3", "#narration", "Broken")):
         page.fill("#p-step", value)
         page.keyboard.press("Enter")
@@ -175,7 +198,7 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
     wait_for_run(page)
     expect(page.locator("#whatif-title")).to_have_text("Compared with the original run")
     expect(page.locator("#p-step")).to_have_value("3")
-    expect(page.locator("#source-notes")).to_be_empty()
+    expect(page.locator("#code-origin")).to_be_hidden()
 
     write(page, code := code.replace("Tally", "Sum"))
     expect(page.locator("h1")).to_contain_text("Sum")
@@ -183,7 +206,7 @@ def test_the_stage_follows_the_code_and_keeps_it_after_back_and_reload(python_pa
     expect(page.locator("#p-step")).to_have_value("1")
     assert saved(page, "Download .py") == ("my_protocol.py", code.encode())
     without_python(page).goto("/new/")
-    page.get_by_role("link", name="Open your earlier edits").click()
+    page.locator(".drafts").get_by_role("button", name="Open").click()
     expect(page).to_have_url(re.compile("#src="))
     assert source_in(page.url)["files"] == {"library/my_protocol.py": code}
 
@@ -209,7 +232,7 @@ def test_errors_misfits_warnings_and_prints_are_shown_until_the_next_edit(python
 
     warnings = page.locator("#warnings")
     text = with_step("self.total += 1; print('counted'); id(self)")
-    write(page, text.replace("list[Seat]", "List[Seat]").replace('"retry"', '"später"'))
+    write(page, text.replace("list[Seat]", "List[Seat]").replace("Add", "ADD_ONE"))
     expect(warnings).to_contain_text("3 warnings")
     expect(warnings).to_contain_text("List is not defined here")
     expect(page.locator("#output")).to_contain_text("counted")

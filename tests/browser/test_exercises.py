@@ -70,6 +70,7 @@ def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible, t
     assert link.endswith("/exercises/count-the-votes/?hints=0")
     page.goto(link)
     expect(handler(page)).to_contain_text("self.log.append(self.decision)")
+    expect(page.locator("#verdict")).to_contain_text(PASSED, timeout=60_000)
     expect(page.locator("#hint")).to_be_hidden()
     expect(page.locator("#next-exercise")).to_have_attribute(
         "href", "/exercises/raft-vote/?hints=0"
@@ -92,6 +93,14 @@ def test_a_student_corrects_a_handler_until_it_passes(python_page, accessible, t
     expect(handler(page)).to_contain_text("forgotten")
 
 
+def test_the_diagram_shows_the_failure_that_the_verdict_names(python_page):
+    python_page.goto("/exercises/raft-vote/")
+    check(python_page, ANSWERS["raft-vote"].wrong[1])
+    expect(python_page.locator("#situation")).to_contain_text(
+        python_page.locator("#verdict p").inner_text()
+    )
+
+
 def test_two_tabs_keep_both_answers(python_page):
     first, second = python_page, python_page.context.new_page()
     for page in (first, second):
@@ -99,7 +108,7 @@ def test_two_tabs_keep_both_answers(python_page):
     write(first, "first = 1")
     expect(handler(second)).to_contain_text("first = 1")
     write(second, "second = 2")
-    expect(first.locator("#other-answer")).to_contain_text("a different answer in another tab")
+    expect(first.locator("#other-answer")).to_contain_text("a different answer from another tab")
     first.reload()
     expect(handler(first)).to_contain_text("first = 1")
     write(first, "first = 11")
@@ -195,10 +204,11 @@ def test_an_answer_is_saved_and_opened_in_a_published_folder(folder_page, tmp_pa
     assert page.url.endswith("/course/parley/exercises/lamport-clock/")
 
 
-@pytest.mark.soak
-def test_the_next_answer_is_checked_after_an_endless_loop(python_page):
+def test_an_endless_loop_names_its_line_and_the_next_answer_is_checked(python_page):
     python_page.goto("/exercises/lamport-clock/")
-    assert check(python_page, "while True: pass") == "The check could not finish"
+    assert check(python_page, "pass\nwhile True: pass") == "Error in line 4"
+    expect(python_page.locator("#verdict")).to_contain_text("Look for an endless loop")
+    expect(python_page.locator("#verdict")).not_to_contain_text("protocols/")
     assert check(python_page, ANSWERS["lamport-clock"].model) == PASSED
 
 

@@ -79,14 +79,6 @@ def test_the_parameter_form_keeps_what_was_typed(page, fail_each_way):
     expect(page.locator("#setup").get_by_role("alert")).to_have_count(0)
 
 
-def test_the_parameter_form_loads_its_script_again(page, watch):
-    watch.allow("Failed to load resource")
-    page.route("**/htmx.min*", lambda route: route.abort(), times=1)
-    open_parameters(page)
-    page.get_by_role("button", name="Try again").click()
-    expect(page.locator("#parameters [name=seed]")).to_be_enabled()
-
-
 def test_a_comparison_keeps_both_runs(page, fail_each_way):
     page.goto("/compare/raft/paxos/")
     expect(page.locator(".dg-node").first).to_be_visible()
@@ -222,6 +214,8 @@ def test_an_edited_file_opens_without_its_original(page, fail_each_way):
 
 @pytest.mark.parametrize("key", ["F1", "Control+Space"])
 def test_the_editor_helps_at_the_next_attempt(page, fail_each_way, key):
+    # Typing may ask for completions, and the editor would keep a good answer.
+    page.route("**/definitions.json", FAILURES["lost connection"])
     without_python(page).goto("/raft/edit/")
     page.get_by_label("Source of").press("Control+End")
     page.keyboard.insert_text("from protocols.kernel import Node\nNode ")
@@ -357,7 +351,7 @@ def test_a_dialog_opens_although_its_style_sheet_gets_no_answer(page):
     page.goto("/raft/?n=3&seed=1")
     expect(page.locator(".dg-node").first).to_be_visible()
     page.route("**/*.css", FAILURES["no answer"])
-    with page.expect_request("**/*.css"):
+    with page.expect_request(f"**{page.locator('#share').get_attribute('data-sheet')}"):
         page.locator("#share").click()
     page.wait_for_timeout(100)
     page.clock.fast_forward(20_000)

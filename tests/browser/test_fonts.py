@@ -10,7 +10,7 @@ from tests.support.browser.labels import can_judge
 from tests.support.browser.stage import Stage
 from tests.support.serving import ROOT
 
-FONT_FILE = ROOT / "protocols/graphics/fonts/DejaVuSans-Bold.ttf"
+FONT_FILE = ROOT / "protocols/views/graphics/fonts/DejaVuSans-Bold.ttf"
 # The space above and below the baseline is that of Noto Sans.
 USE_FONT = """(base64) => {
     const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));

@@ -98,14 +98,16 @@ def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
 
 @pytest.mark.timeout(300)
 def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
-    page.goto("/raft/?n=7&t=6&h=1&seed=8&live=1&until=3000#e=90000")
+    page.goto("/raft/?n=7&t=6&h=1&seed=8&live=1&until=3000&do=crash:s5@2900#e=90000")
     expect(page.locator("#cut")).to_contain_text("This run has stopped", timeout=200_000)
+    expect(page.locator("#cut")).to_contain_text("before 1 planned action could take effect")
+    expect(page.locator("#other-changes-list")).to_contain_text("cut short before this")
     expect(page.locator("#usual-request")).to_be_disabled()
     expect(page.get_by_role("button", name="Crash S1")).to_be_disabled()
     page.keyboard.press("r")
     Stage(page).head("s1").press("x")
     expect(page.locator("#toasts")).to_contain_text("the run has reached its limit")
-    assert changes(page) == []
+    assert changes(page) == ["crash:s5@2900"]
 
 
 def test_faults_are_listed_in_the_order_of_time_and_then_the_requests(page: Page):
@@ -155,6 +157,8 @@ def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_whil
     leader(page)
     page.keyboard.press("r")
     Stage(page).until(lambda: changes(page))
+    reach_tick(page, tick(page) + 10)
+    page.wait_for_timeout(700)  # the address follows until the playhead has passed the request
     address = page.url
     reach_tick(page, tick(page) + 60)
     assert page.url == address

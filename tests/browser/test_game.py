@@ -4,8 +4,9 @@ import json
 import re
 from collections.abc import Callable
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
+from tests.browser.test_captions_in_class import explaining
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, begin, confirm
 from tests.support.browser.stage import Stage
@@ -292,3 +293,103 @@ def test_the_free_play_of_pbft_takes_three_moves(profile: Profile):
     lesson.host.page.get_by_role("button", name="Reveal the game").click()
     projected(screen, "Nobody wins")  # nobody has voted
     expect(screen.page.locator('.dg-arrow[data-lie="true"]')).to_have_count(3)
+
+
+class Line:
+    """A page's socket to the room. It can be cut, and can replace a text in what the page sends."""
+
+    def __init__(self, page: Page) -> None:
+        self.sockets: list[WebSocketRoute] = []
+        self.online = True
+        self.replaced = ("", "")
+        page.route_web_socket(re.compile("/ws/room/"), self._connect)
+        page.reload()
+
+    def _connect(self, socket: WebSocketRoute) -> None:
+        self.sockets.append(socket)
+        if self.online:
+            server = socket.connect_to_server()
+            socket.on_message(lambda text: server.send(str(text).replace(*self.replaced)))
+
+    def switch(self, *, online: bool) -> None:
+        self.online = online
+        self.sockets[-1].close()
+
+
+def test_a_refusal_or_an_outage_leaves_the_forms_filled(profile: Profile):
+    lesson = begin(profile, reduced_motion="reduce")
+    phone = lesson.phone()
+    phone.page.set_viewport_size({"width": 360, "height": 640})
+    teachers, students = Line(lesson.host.page), Line(phone.page)
+    expect(lesson.host.page.locator("#room-say")).to_have_text("1 student here")
+    setup = open_setup(lesson)
+    traitors = setup.get_by_role("combobox", name="Traitors")
+    traitors.select_option(label="Commander")
+    teachers.replaced = ('"who":["0"]', '"who":["9"]')
+    setup.get_by_role("button", name="Start the game").click()
+    expect(setup.get_by_text("“9” cannot be a traitor")).to_be_in_viewport(ratio=WHOLE)
+    teachers.replaced = ("", "")
+    teachers.switch(online=False)
+    setup.get_by_role("button", name="Start the game").click()
+    expect(setup.get_by_text("starts when the connection is back")).to_be_in_viewport(ratio=WHOLE)
+    expect(traitors).to_have_value("0")
+    teachers.switch(online=True)
+    expect(setup).to_be_hidden()
+
+    card = game(phone)
+    expect(card).to_contain_text("Your turn")
+    chosen = card.locator(".game-option[aria-pressed=true]")
+    students.replaced = ("=retreat", "=wait")
+    choose(phone, "attack", "retreat", "nothing")
+    expect(card.get_by_text("was not offered")).to_be_in_viewport(ratio=WHOLE)
+    students.replaced = ("", "")
+    students.switch(online=False)
+    press(phone, "Send")
+    expect(card.get_by_text("sent when the connection is back")).to_be_in_viewport(ratio=WHOLE)
+    expect(chosen).to_have_text(["attack", "retreat", "nothing"])
+    students.switch(online=True)
+    expect(chosen).to_have_count(0)
+
+
+def test_the_accusations_and_the_vote_wait_only_for_connected_students(profile: Profile):
+    lesson = begin(profile, "byzantine-generals/?n=3&m=0", 3, reduced_motion="reduce")
+    host, phones = lesson.host, [lesson.phone() for _ in range(3)]
+    expect(host.page.locator("#room-say")).to_have_text("3 students here")
+    open_setup(lesson).get_by_role("button", name="Start the game").click()
+    for phone in phones:
+        expect(game(phone)).to_contain_text("You are")
+    commander, staying, absent = sorted(phones, key=node)
+    absent.page.goto("about:blank")
+    for waiting in (r"Commander\s*$", "Commander, Lieutenant 1 and Lieutenant 2"):
+        expect(host.page.locator("#game-title")).to_have_text(re.compile(waiting))
+        press(host, "Play for everybody")
+        confirm(host.page, "Let .* act")
+    press(staying, "Accuse Commander")
+    expect(game(host)).to_contain_text("1 of 1 have chosen")
+    press(host, "Show the accusations and vote")
+    press(commander, "D Nobody")
+    expect(game(host)).to_contain_text("1 of 2 have voted")
+    commander.page.goto("about:blank")
+    expect(host.page.locator("#room-say")).to_contain_text("1 connected")
+    expect(game(host)).to_contain_text("1 of 2 have voted")
+    press(staying, "A Commander")
+    expect(game(host).get_by_role("status")).to_contain_text("Everybody has voted")
+    absent.page.go_back()
+    expect(game(host)).to_contain_text("2 of 3 have voted")
+
+
+def test_the_rules_take_the_place_of_a_step_on_the_projector(profile: Profile):
+    lesson = explaining(profile)
+    screen = lesson.screen(reduced_motion="reduce", viewport={"width": 1366, "height": 768})
+    caption = screen.page.locator(".watch-caption").first
+    expect(caption).to_be_visible()
+    lesson.phone()
+    setup = open_setup(lesson)
+    projected(screen, "Traitor game")
+    expect(caption).to_be_hidden()
+    lesson.host.page.keyboard.press("Escape")
+    expect(setup).to_be_hidden()
+    expect(caption).to_be_visible()
+    open_setup(lesson).get_by_role("button", name="Start the game").click()
+    projected(screen, "Waiting for Commander")
+    expect(caption).to_be_hidden()

@@ -18,7 +18,7 @@ STEPS = [
 ]
 PRESETS = ["mysticeti one-certificate 190", "reliable-broadcast small-quorum 192"]
 CHANGED = {
-    "link": "crdt/?data=g-counter&n=3&start=apart&every=20&distinct=1&live=1&until=39"
+    "link": "crdt/?data=g-counter&n=3&start=apart&every=20&live=1&until=39"
     "&do=crash:c@15&do=cut:a,c/b@19&do=cut:a/b@19&do=request:a:increment:by=1@14#e=22",
     "lie": "lease/?n=2&lease=10&work=3&retry=15&live=1&until=80&do=request:c1:change:value=a@0"
     "&do=request:c1:change:value=x@42&do=request:c2:change:value=y@43"

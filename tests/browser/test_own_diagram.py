@@ -97,3 +97,171 @@ def test_an_embed_shows_the_diagram_and_may_allow_changes(page):
 def test_a_saved_page_shows_the_diagram(page, tmp_path, embed):
     (file := tmp_path / "diagram.html").write_text(page_of(EXAMPLE, embed=embed), "utf-8")
     expect(Drawing(page).open(file.as_uri()).headline).to_have_text(INCONSISTENT)
+
+
+NAMED = f"{EXAMPLE}#name=a:%3Cb%3EBilling&label=a1b:charge&note=2:First&note.start=1"
+
+
+def write(page, text):
+    page.keyboard.type(text)
+    page.keyboard.press("Enter")
+
+
+def test_names_and_labels_follow_edits_undo_and_the_link(person, accessible):
+    page = person(viewport={"width": 1366, "height": 768})
+    sent = []
+    page.on("websocket", lambda socket: socket.on("framesent", lambda one: sent.append(str(one))))
+    page.on("request", lambda request: sent.append(f"{request.url} {request.post_data}"))
+    drawing = Drawing(page).open("/diagram/?n=3")
+    heads, labels = page.locator(".od-name"), page.locator(".od-label")
+    drawing.drag(("A", 3), ("B", 4))
+    heads.first.dblclick()
+    write(page, "x" * 25)
+    expect(page.get_by_role("dialog")).to_contain_text("25 characters; the limit is 24")
+    accessible(page)
+    page.keyboard.press("ControlOrMeta+a")
+    write(page, "Billing")
+    expect(heads).to_have_text(["Billing", "B", "C"])
+    page.mouse.click(*drawing.between(("A", 3), ("B", 4)))
+    write(page, "charge")
+    expect(drawing.event("a")).to_have_attribute(*labelled("Billing sends “charge” to B"))
+
+    drawing.after(lambda: page.mouse.click(*drawing.point(("A", 1))))
+    expect(page).to_have_url(re.compile("name=a:Billing&label=a2b:charge"))
+    page.locator("#undo").click()
+    expect(page).to_have_url(re.compile("name=a:Billing&label=a1b:charge"))
+    expect(drawing.event("a")).to_have_attribute(*labelled("sends “charge” to B"))
+    page.locator("#undo").click()
+    expect(labels).to_have_count(0)
+    page.locator("#undo").click()
+    expect(heads).to_have_text(["A", "B", "C"])
+    expect(drawing.event("b")).to_be_visible()
+    page.keyboard.press("Control+Shift+z")
+    expect(heads.first).to_have_text("Billing")
+
+    drawing.after(lambda: drawing.event("b").press("Enter"))
+    page.keyboard.press("F2")
+    page.get_by_role("textbox", name="Event b").fill("<i>paid")
+    page.keyboard.press("Enter")
+    expect(page).to_have_url(re.compile("label=b1:"))
+    page.reload()
+    expect(labels).to_have_text(["<i>paid"])
+    expect(page.locator("#why-panel")).to_contain_text("a at Billing")
+    assert not [one for one in sent if "Billing" in one.partition("#")[0]]
+
+
+def test_a_finger_names_and_crashes_a_process(person):
+    page = person(viewport=PHONE, has_touch=True)
+    drawing = Drawing(page).open("/diagram/?n=3")
+    page.get_by_role("button", name="Rename B").tap()
+    write(page, "Redis")
+    drawing.after(lambda: page.touchscreen.tap(*drawing.point(("B", 1))))
+    page.wait_for_timeout(400)  # a double tap would not count
+    drawing.after(drawing.event("a").tap)
+    drawing.after(page.get_by_role("button", name="Crash").tap)
+    drawing.swipe(("A", 2), ("B", 3))
+    expect(drawing.event("b")).to_have_attribute(*labelled("A sends to Redis (never received)"))
+    drawing.after(drawing.event("b").tap)
+    page.get_by_role("button", name="Deliver").tap()
+    expect(page.locator("#toasts")).to_contain_text("Redis would have an event while it is down")
+    drawing.after(lambda: page.touchscreen.tap(*drawing.point(("B", 4))))
+    expect(drawing.event("c")).to_have_attribute(*labelled("Redis restarts"))
+
+
+@pytest.mark.parametrize("place", ["embed", "saved page", "saved embed"])
+def test_embeds_and_saved_pages_show_the_names_and_steps(page, tmp_path, place):
+    link = f"/embed/{NAMED}"
+    if place != "embed":
+        file = tmp_path / "diagram.html"
+        file.write_text(page_of(NAMED, embed=place == "saved embed"), "utf-8")
+        link = file.as_uri()
+    Drawing(page).open(link)
+    expect(page.locator(".od-name").first).to_have_text("<b>Billing")
+    expect(page.locator(".od-label")).to_have_text(["charge"])
+    page.get_by_role("button", name="Explain step by step").click()
+    expect(page.locator(".watch-caption")).to_have_text("First")
+    expect(page.locator('[data-part="own"] .od-label')).to_be_visible()
+    expect(page.locator(".od-message[data-part=later]")).to_have_count(4)
+
+
+def test_a_step_scrolls_to_its_events(page):
+    rows = "do=request:a:local@1&do=request:a:send:to=b@30&do=deliver:a~b.Note@31"
+    link = f"/diagram/?n=2&lamport=0&vector=0&{rows}#note=31:Late&note.start=30&label=b1:x&step=1"
+    expect(Drawing(page).open(link).event("c")).to_be_in_viewport()
+
+
+def test_an_incident_is_told_in_steps_without_python(person, accessible):
+    page = person(viewport={"width": 1366, "height": 768})
+    drawing = Drawing(page).open("/diagram/?n=3&lamport=0&vector=0")
+    for letter, name in zip("ABC", ["Redis", "Billing", "Card"], strict=True):
+        page.get_by_role("button", name=f"Rename {letter}", exact=True).click()
+        write(page, name)
+    for kind, label in ("Crash", "out of memory"), ("Restart", "read only"):
+        page.get_by_role("button", name="Add an event…").click()
+        page.get_by_role("combobox", name="Event").select_option(kind)
+        page.get_by_role("textbox", name="Label").fill(label)
+        drawing.after(lambda: page.keyboard.press("Enter"))
+    for receiver, received, label in [
+        ("Card", "at the end", "charge"),
+        ("Redis", "never", "credit"),
+        ("Card", "at the end", "charge again"),
+    ]:
+        page.get_by_role("button", name="Add an event…").click()
+        page.get_by_role("combobox", name="Process").select_option("Billing")
+        page.get_by_role("combobox", name="To", exact=True).select_option(receiver)
+        page.get_by_role("combobox", name="Received").select_option(received)
+        page.get_by_role("textbox", name="Label").fill(label)
+        drawing.after(lambda: page.keyboard.press("Enter"))
+
+    steps = {
+        "b": ("Redis comes back empty.", ["crash: out of memory", "restart: read only"]),
+        "e": ("The card is charged, but the credit is lost.", ["charge", "credit"]),
+        "g": ("So Billing charges again.", ["charge again"]),
+    }
+    own = page.locator('[data-part="own"] .od-label')
+    for letter, (text, labels) in steps.items():
+        drawing.after(drawing.event(letter).click)
+        page.locator("#transport").get_by_role("button", name="Add a step").click()
+        page.get_by_role("textbox", name="Text of this step").fill(text)
+        expect(own).to_have_text(labels)
+        if letter == "e":
+            for shown in (["credit"], labels):
+                page.mouse.click(*drawing.middle_of("charge"))
+                expect(own).to_have_text(shown)
+        page.get_by_role("button", name="Done").click()
+        expect(page.locator(".watch-caption")).to_have_text(text)
+        drawing.after(lambda: page.keyboard.press("Escape"))
+    expect(page).to_have_url(re.compile(r"charges\+again.*name=a:Redis(?!.*step=)"))
+
+    phone = person(viewport=PHONE, has_touch=True)
+    reading = Drawing(phone).open(page.url)
+    # This button resizes the diagram, and Playwright loses a tap on what is then drawn again.
+    expect(phone.get_by_role("button", name="Explain step by step")).to_be_visible()
+    phone.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50)))")
+    reading.after(reading.event("a").tap)  # a reader's selection hides no step
+    phone.get_by_role("button", name="Explain step by step").tap()
+    for number, (text, labels) in enumerate(steps.values(), 1):
+        expect(phone.locator(".watch-caption")).to_have_text(text)
+        shown = phone.locator('[data-part="own"]:not([data-awaited]):has(.od-label)')
+        expect(shown).to_have_count(len(labels))
+        if number < len(steps):
+            expect(reading.event("g")).to_be_hidden()
+            phone.get_by_role("button", name="Next", exact=True).press("Enter")
+    expect(phone.locator(".od-name")).to_have_text(["Redis", "Billing", "Card"])
+    accessible(phone)
+
+
+def test_share_gives_the_names_to_links_and_pictures_but_not_to_the_server(page):
+    Drawing(page).open(f"/{NAMED}")
+    with page.expect_request("**/s/") as stored:
+        page.locator("#share").click()
+        page.get_by_role("button", name="Short link").click()
+    assert "Billing" not in stored.value.post_data
+    expect(page.locator("#share-link")).to_have_value(re.compile(r"/s/\w+#.*name=a:.*label=a1b"))
+    short = page.locator("#share-link").input_value()
+    with page.expect_response(lambda one: ".svg" in one.url and "qr" not in one.url) as picture:
+        page.get_by_role("tab", name="Picture").click()
+    assert ">&lt;b&gt;Billing<" in picture.value.text()
+    assert "Billing" not in picture.value.url + page.request.get(picture.value.url).text()
+    Drawing(page).open(short)
+    expect(page.locator(".od-label")).to_have_text(["charge"])

@@ -94,7 +94,7 @@ def test_a_history_is_drawn_typed_and_shared(person, accessible):
     expect(page.locator("[data-model=linearizable]")).to_contain_text("Cannot be judged")
     page.get_by_role("button", name="Add times").click()
     checked(page)
-    timed = "# from the slides\nA: CAS(x,0,1)→true [1,3]\nB: R(x)1 [1,3]"
+    timed = "# from the slides\ninitial x=0\nA: CAS(x,0,1)→true [1,3]\nB: R(x)1 [1,3]"
     expect(text).to_have_value(timed)
     expect(sentence).to_contain_text("Linearizable with these invented times: ")
 
@@ -115,24 +115,29 @@ def test_the_page_judges_what_the_text_means(person):
     page.goto("/history/")
     checked(page)
     text.fill("P1:    W(x)a\nP2:             R(x)NIL     R(x)a")
+    expect(sentence).to_contain_text("Sequentially consistent if x starts as nil: ")
+    expect(page.locator("[data-model=causal]")).to_contain_text("Yes, if x starts as nil.")
+    page.get_by_role("button", name="State the initial values").click()
     expect(sentence).to_contain_text("Sequentially consistent: ")
     page.get_by_role("button", name="Add times").click()
-    expect(text).to_have_value("P1: W(x)a [1,2]\nP2: R(x)nil [3,4]  R(x)a [5,6]")
+    expect(text).to_have_value("initial x=nil\nP1: W(x)a [1,2]\nP2: R(x)nil [3,4]  R(x)a [5,6]")
     expect(sentence).to_contain_text("Not linearizable with these invented times: ")
 
     text.fill("P1: W(x)1 [0,2)\nP2: R(x)0 [2,4)")
     expect(sentence).to_contain_text("Not linearizable: ")
     page.get_by_role("button", name="Add a client").click()
-    expect(text).to_have_value("P1: W(x)1 [0,2)\nP2: R(x)0 [2,4)\nP3:")
+    expect(text).to_have_value("initial x=0\nP1: W(x)1 [0,2)\nP2: R(x)0 [2,4)\nP3:")
     checked(page)
 
     text.fill("P1: W(x)1 [0,2]\nP2: R(X)1 [3,4]")
     expect(sentence).to_contain_text("Check line 2: x and X count as two keys.")
-    expect(page.locator("#narrated")).to_have_text("As it is written: Not causally consistent.")
+    expect(page.locator("#narrated")).to_have_text(
+        "As it is written: Not causally consistent if X starts as nil."
+    )
     page.get_by_role("button", name="Go to line 2").click()
     assert text.evaluate("field => field.selectionStart") == len("P1: W(x)1 [0,2]\n")
     page.get_by_role("button", name="Is it linearizable?").click()
-    expect(sentence).to_contain_text("Not linearizable: ")
+    expect(sentence).to_contain_text("Not linearizable if X starts as nil: ")
     expect(page.locator("#doubts")).to_contain_text("Line 2: x and X")
 
 

@@ -58,6 +58,7 @@ def test_two_taps_make_a_partition(person: Callable[..., Page]):
     stage = Stage(page).open(f"/{FIRST_ELECTION_AT_20}")
     stage.seek(0)
     page.touchscreen.tap(*between_lifelines(page, 2))
+    page.wait_for_timeout(400)  # a double tap would not count
     stage.after(stage.gap("s2").tap)
     assert stage.changes()[0].startswith("cut:s1,s2/s3@")
 

@@ -59,8 +59,9 @@ def test_the_pdf_has_every_message_wherever_the_playhead_is(slug: str, page: Pag
     events = promised(stage.text()).events
     labels = Counter(page.evaluate(LABELS, [frame_of(stage.text()), describe(slug)]))
     assert labels.total() > sum(event.kind == "message-sent" for event in events) / 2
-    if "heartbeat" in labels:
-        labels["heartbeat"] = 1  # only the first quiet message has a label
+    if quiet := [label for label in labels if label.startswith("heartbeat")]:
+        labels -= Counter({label: labels[label] for label in quiet})
+        labels[quiet[0]] = 1  # only the first quiet message has a label
     page.evaluate(WITHOUT_OUTLINES)
     for count in (0, len(events) // 2, len(events)):
         stage.seek(count)

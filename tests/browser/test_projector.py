@@ -153,7 +153,7 @@ def everything_is_large_and_in_sight(screen: Stage, width: int, height: int) -> 
     page.set_viewport_size({"width": width, "height": height})
     labels = page.locator("#diagram text:visible")
     screen.until(lambda: abs(labels.evaluate_all(SMALLEST_LABEL) - max(height / 50, 12)) < 1)
-    for part in ("#projector-headline", ".slide-options li", "#room-card .qr", ".dg-node"):
+    for part in ("#projector-title", ".slide-options li", "#room-card .qr", ".dg-node"):
         expect(page.locator(part).last).to_be_in_viewport(ratio=0.99)
     assert page.locator("#diagram").bounding_box()["height"] > 0.7 * height
 

@@ -180,6 +180,7 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     second = asked(phone).locator(".choice").last
     second.tap(position={"x": 2, "y": 20})  # the finger also touches the first option
     expect(counts).to_have_text(["0", "1"])
+    expect(asked(host)).to_contain_text("Everybody has voted")  # until then, “Reveal” asks first
 
     before = len(lesson.frames[phone.page])
     press(lesson, "Reveal")

@@ -20,7 +20,7 @@ from protocols.__main__ import main
 from protocols.kernel.common.twins import is_second_copy
 from protocols.kernel.common.values import plain
 from tests.support.browser.stage import Stage, choose, unfold
-from tests.support.world_states import Moment, moments
+from tests.support.world_states import WorldState, moments
 
 CHANGES_PER_WALK = 30
 CHANGES_PER_LIVE_WALK = 12
@@ -38,7 +38,7 @@ NOTE_COMMANDS = """{
 
 
 @lru_cache(maxsize=4)
-def expected_run(link: str) -> tuple[dict[str, Any], list[Moment]]:
+def expected_run(link: str) -> tuple[dict[str, Any], list[WorldState]]:
     """What `parley run LINK --format json` prints, and the state after each event."""
     with redirect_stdout(io.StringIO()) as output:
         assert main(["run", link, "--format", "json"]) in (0, 1)

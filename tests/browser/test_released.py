@@ -51,12 +51,13 @@ def test_released_links_show_their_title_and_all_notes(page):
         notes = [one["note"] for one in released["moments"] if one["note"]]
         expect(page.locator(".senders-note")).to_contain_text(notes)
         page.locator("#watch").click()
+        closing = 0 if "declared" in released else 1  # its last note shows the whole story itself
         shown = []
         for number in range(1, len(notes) + 1):
             expect(page.locator("#watch-card")).to_contain_text(
-                f"Step {number} of {len(notes) + 1}"
+                f"Step {number} of {len(notes) + closing}"
             )
-            shown.append(page.inner_text("#watch-card .senders-note > span"))
+            shown.append(page.inner_text("#watch-card .watch-caption"))
             page.keyboard.press("ArrowRight")
         assert sorted(shown) == sorted(notes)
 

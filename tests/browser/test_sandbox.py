@@ -229,7 +229,7 @@ def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name)
     page.on("websocket", lambda socket: asked.append(socket.url))
     page.goto("/privacy/")
     page.goto(shared_link(page, with_handler(code, urlsplit(site.url).port)))
-    status = page.locator("#source-status")
+    status = page.locator("#code-mistake")
     status.get_by_text("was stopped").wait_for()
     expect(status).to_contain_text(sentence)
     assert not [url for url in asked if url.startswith("ws") or "healthz" in url]

@@ -101,7 +101,7 @@ def test_a_protocol_in_a_link_to_the_folder_reaches_nothing(folder_page, folder,
     watch.allow("Content Security Policy")
     code, sentence = MISBEHAVIOUR[name]
     folder_page.goto("new/" + source_fragment(with_handler(code, folder.server_port)))
-    folder_page.locator("#source-status").get_by_text(sentence).wait_for()
+    folder_page.locator("#code-mistake").get_by_text(sentence).wait_for()
     assert reached_from(sandbox_frame(folder_page), folder.url) == []
     assert not [path for path in folder.asked if "healthz" in path or "/ws/" in path]
 

@@ -188,7 +188,7 @@ def test_a_storyboard_takes_other_ticks_and_ends_at_the_playhead_without_the_fut
     open_share(page, "Picture")
     page.get_by_label("Storyboard").check()
     ticks = page.get_by_label("Ticks of up to six panels")
-    assert b">Step 6 of 6, ticks 0 to 57<" in saved(page, "Save SVG")[1]
+    assert b">Step 6 of 6, ticks 16 to 57<" in saved(page, "Save SVG")[1]
     accessible(page, "#share-dialog")
     ticks.fill("17, 999")
     expect(page.locator(".share-preview")).to_contain_text("not 999")

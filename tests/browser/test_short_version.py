@@ -99,7 +99,7 @@ def test_a_story_that_fits_keeps_all_messages_and_gets_its_remarks(person: Calla
     page = person(**LAPTOP)
     Stage(page).open(LYING_ARBITER)
     expect(remark(page, "lie")).to_have_text("instead of “Fail”")
-    expect(remark(page, "quorum").last).to_contain_text("3 locks needed")
+    expect(remark(page, "quorum").last).to_contain_text("has 3 locks")
     expect(notice(page)).to_be_hidden()
 
 
@@ -107,7 +107,7 @@ def test_a_quorum_shows_only_for_a_selected_step_or_a_wait(page: Page):
     stage = Stage(page).open("/raft/?n=3&t=6&h=3&seed=8&live=1&until=24#e=999")
     expect(page.locator("#diagram .dg-remark")).to_have_count(0)
     page.locator("#diagram .dg-mark", has_text="becomes leader").dispatch_event("click")
-    expect(remark(page, "quorum")).to_contain_text("2 votes needed")
+    expect(remark(page, "quorum")).to_contain_text("has 2 votes")
 
     stage.open("/raft/?n=3&seed=1&live=1&until=60&do=crash:s1@1&do=crash:s2@1#e=999")
     expect(remark(page, "wait")).to_contain_text(re.compile("has 1 of 2 votes: ?S3"))

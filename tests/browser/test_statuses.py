@@ -133,8 +133,11 @@ def test_a_changed_decision_has_the_original_one_beside_it(stage: Stage):
 def test_the_chosen_value_is_marked_once_it_is_chosen(stage: Stage):
     page = stage.open(f"/{preset('paxos', 'one-proposer')}").page
     choose(page, "#future")
-    cell = page.locator('.dg-mark[data-kind="cell"]').filter(has_text="is chosen")
+    cell = page.locator('.dg-mark[data-kind="fact"]').filter(has_text="is chosen")
     seek_end_of(stage, 1)
     expect(cell).to_have_count(0)
     seek_end_of(stage, 3)
     expect(cell).to_contain_text("x is chosen")
+    line = cell.locator(".dg-fact-line").bounding_box()
+    for lifeline in page.locator(".dg-lane").all():
+        assert line["x"] < lifeline.bounding_box()["x"] < line["x"] + line["width"]

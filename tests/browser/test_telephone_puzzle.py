@@ -23,6 +23,7 @@ def test_two_clicks_make_a_call(person: Callable[..., Page], width: int) -> None
         for head in map(stage.head, call):
             (head.tap if is_phone else head.click)()
         expect(situation).to_contain_text(re.compile(f"fter {made} call"))
+        page.wait_for_timeout(400 * is_phone)  # a double tap would not count
     expect(situation).to_contain_text("calls, the fewest possible.")
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from protocols import glossary
+from protocols.story import glossary
 from tests.support.browser.stage import Stage, open_about
 
 DUEL = "/paxos/"
@@ -24,7 +24,7 @@ HEAVIEST = 14_000
 def desk(person: Callable[..., Page], path: str = DUEL) -> Stage:
     """A run on a desktop, over which the mouse has moved: then the definitions are loaded."""
     stage = Stage(person(**DESK)).open(path)
-    stage.page.mouse.move(600, 300)
+    stage.page.mouse.move(600, 300, steps=2)  # in the full Chromium, the first has no distance
     return stage
 
 
@@ -146,6 +146,7 @@ def test_a_tap_shows_it_on_a_phone(person: Callable[..., Page], accessible: Call
     assert stage.text() == shown
     one.tap()
     expect(note(page)).to_have_count(0)
+    page.wait_for_timeout(400)  # a double tap would not count
     one.tap()
     expect(note(page)).to_be_visible()
     page.locator("#scenario-more").tap()
@@ -169,7 +170,7 @@ def test_a_word_stays_while_its_definition_is_read_though_the_run_plays(
     page.keyboard.press("ArrowRight")
     assert why.text_content() == read
     expect(note(page)).to_be_visible()
-    page.mouse.move(600, 300)
+    page.mouse.move(600, 300, steps=2)
     expect(note(page)).to_have_count(0)
     expect(page.locator("#why")).not_to_contain_text(read)
 
@@ -185,7 +186,7 @@ def test_definitions_come_when_somebody_is_there_and_are_kept_for_good(
     expect(page.locator("#diagram .dg-arrow").first).to_be_attached()
     assert not [url for url in asked if "-mark-terms." in url]
     with page.expect_response(lambda answer: "-mark-terms." in answer.url) as found:
-        page.mouse.move(600, 300)
+        page.mouse.move(600, 300, steps=2)
     assert "immutable" in found.value.headers["cache-control"]
     assert int(found.value.headers["content-length"]) < HEAVIEST
 

@@ -9,7 +9,8 @@ from playwright.sync_api import expect
 from tests.browser.test_save_web_page import dropped_on_the_catalogue, save
 from tests.browser.test_share_and_import import copied, drop, saved
 from tests.support.browser.share import open_share
-from tests.support.browser.stage import Stage, account_of
+from tests.support.browser.stage import Stage
+from tests.support.browser.steps import add_step
 
 RUN = "/raft/?n=3&seed=1&live=1&until=60&do=crash:s1@20&do=recover:s1@40"
 COUNT = 70  # in the middle of a tick
@@ -33,7 +34,11 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
     page.on(
         "request", lambda one: sent.append(one.url + (one.post_data or "") * ("/s/" in one.url))
     )
-    Stage(page).open(f"{RUN}#e={COUNT}")
+    page.on("websocket", lambda socket: socket.on("framesent", sent.append))
+    stage = Stage(page).open(f"{RUN}#e={COUNT}")
+    add_step(page, NOTE)
+    page.keyboard.press("Escape")
+    stage.seek(COUNT)
     dialog = open_share(page)
     expect(dialog.get_by_label("Title")).not_to_have_value("")
     assert "title=" not in page.input_value("#share-link")
@@ -41,8 +46,6 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
     expect(dialog).to_contain_text("only the first 80 characters")
     assert page.input_value("#share-link").count(quote("😀")) == 80
     dialog.get_by_label("Title").fill(TITLE)
-    dialog.get_by_role("button", name="Add a note at tick").click()
-    page.keyboard.type(NOTE)
     expect(dialog.locator(".share-card")).to_contain_text("Parley · Raft")
     links = [copied(page, "Copy the link"), copied(page, "Make a short link")]
     assert re.search(r"/s/\w+#title=", links[1])
@@ -66,12 +69,10 @@ def test_the_words_travel_in_links_and_files_and_become_a_tour(page, tmp_path):
         has_the_words(page)
 
     page.evaluate("localStorage.setItem('parley.lesson-draft', '# Mine')")
-    lines = account_of(RUN[1:], COUNT)["lines"]
-    steps = 1 + sum(line["sort"] != "verdict" for line in lines)  # one is the note
     open_share(page)
     page.get_by_role("button", name="Turn into a tour").click()
     page.get_by_role("button", name="Check").click()
-    expect(page.get_by_text(f"No mistakes in {steps} steps.")).to_be_visible()
+    expect(page.get_by_text("No mistakes in 1 step.")).to_be_visible()
     assert page.evaluate("localStorage.getItem('parley.lesson-draft')") == "# Mine"
 
 
@@ -107,9 +108,7 @@ def test_words_keep_their_direction_and_the_dialog_says_what_it_leaves_out(page)
         expect(page.locator(words)).to_have_css("direction", "rtl")
         expect(page.locator(words)).to_have_css("overflow-y", "clip")  # for stacked accents
     dialog = open_share(page)
-    expect(dialog.get_by_text("A class does not show your title and notes.")).to_be_visible()
     assert "show all nodes" not in dialog.text_content()
     Stage(page).open("/raft/?n=3#sees=s3&e=5")
-    assert "your title and notes." not in open_share(page).inner_text()
     pictures = open_share(page, "Picture").get_by_role("tabpanel")
     expect(pictures).to_contain_text("Pictures show all nodes, not only what S3 sees.")

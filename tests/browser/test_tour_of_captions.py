@@ -23,6 +23,7 @@ def test_each_caption_and_each_note_is_a_step_that_plays(page):
     steps = caption_steps(Run(SCENARIO).finish())
     Stage(page).open(f"/{SCENARIO.text}#note=33:*Look*&e=9999")
     turn_into_a_tour(page, len(steps) + 1)
+    expect(page.get_by_role("textbox")).to_have_value(re.compile(r"^# Figure 8"))
     fragment = page.url.partition("#")[2]
     texts = [step.text for step in steps]
     texts.insert(2, "*Look*")

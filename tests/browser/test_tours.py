@@ -400,7 +400,7 @@ def test_next_and_back_never_wait_for_a_run_or_an_animation(page: Page) -> None:
 def test_a_teacher_corrects_a_file_and_tries_it(page: Page, watch: Watch) -> None:
     watch.allow("status of 4")
     mistaken = LESSON.replace("n=3", "n=300")
-    content = mistaken.replace("\n", "\r\n").encode("cp1252")
+    content = mistaken.replace("\n", "\r\n").encode("utf-16")
     page.goto("/teach/")
     page.set_input_files("#own-file", {"name": "a.md", "mimeType": "", "buffer": content})
     press(page, "Line 11")

@@ -85,7 +85,7 @@ def test_a_phone_shows_a_note_in_the_list_and_as_a_step(person, accessible):
     card = page.locator("#watch-card")
     card.get_by_role("listitem").filter(has_text=NOTE).get_by_text(FAULT).click()
     expect(card).to_contain_text("Step 2 of 3")
-    expect(card.locator(".senders-note")).to_contain_text(NOTE)
+    expect(card.locator(".watch-caption")).to_have_text(NOTE)
     for words in ("partition", "blocked"):
         expect(page.locator("#diagram text", has_text=words).first).to_be_in_viewport()
     accessible(page)

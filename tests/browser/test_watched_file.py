@@ -6,6 +6,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urljoin
 from urllib.request import urlopen
 
 import pytest
@@ -16,6 +17,7 @@ from playground.infrastructure.transport.listening import listen_at
 from scripts.local_servers import wait_for
 from tests.support.browser.lesson import start_class
 from tests.support.browser.stage import Stage
+from tests.support.own_file.billing_incident import BILLING, QUERY
 from tests.support.own_file.packages import PINGS, SEVEN, changed, write_files
 from tests.support.own_file.texts import (
     COUNTS_TWICE,
@@ -29,7 +31,8 @@ from tests.support.serving import ROOT, environment
 
 # As `parley`, but with the static files that the tests have collected already.
 PARLEY = """
-from playground import __main__, serve_command
+from playground import __main__
+from playground.cli import serve_command
 serve_command.prepare = serve_command.create_tables
 __main__.main()
 """
@@ -130,6 +133,25 @@ def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
     expect(page.locator(".dg-arrow")).to_have_count(6)
     site.save(COUNTS_TWICE)
     expect(page.locator("#diagram")).to_contain_text("Done 3")
+
+
+def test_an_embed_and_a_class_get_the_short_version_only_on_request(site, stage):
+    page, offer = stage.page, "Show the short version"
+    site.save(BILLING)
+    expect(page.locator("[data-protocol-title]").first).to_have_text("Auto-recharge")
+    page.set_viewport_size({"width": 1366, "height": 640})
+    for path in ("/embed/raft/", "/raft/"):
+        page.goto(urljoin(site.url, f"{path}?{QUERY}"))
+        expect(page.get_by_role("button", name=offer)).to_be_visible()
+
+    start_class(page)
+    page.keyboard.press("End")
+    student = page.context.new_page()
+    student.set_viewport_size({"width": 1366, "height": 640})
+    student.goto(page.url.removesuffix("/host").replace("/room/", "/j/"))
+    expect(student.get_by_role("button", name=offer)).to_be_visible()
+    page.get_by_role("button", name=offer).click()
+    expect(student.get_by_role("button", name="Show everything")).to_be_visible()
 
 
 def test_a_mistake_that_only_the_open_scenario_reaches(site, stage):

@@ -3,7 +3,7 @@
 import pytest
 
 from protocols import describe
-from protocols.glossary import mentions, terms_of
+from protocols.story.glossary import mentions, terms_of
 from tests.support.in_node import answers_of_script
 
 FIND = """(text) => page.piecesOf(text, page.lexiconOf([shared]), new Set())

@@ -1,9 +1,16 @@
 """The editor and Python agree on a protocol's files: in a link, in a .zip, and the shared ones."""
 
+import pytest
+
+from protocols.own_file.migration import migrated
+from protocols.own_file.migration_table import TABLE
 from protocols.own_file.packages import package_at
 from protocols.own_file.shared_files import with_shared_files
 from protocols.teaching.homework.linked_code import comparable, texts_in
+from tests.own_file.test_migration import IMPORTS
+from tests.released.test_edited_code import LINKS
 from tests.support.in_node import answers_of_script
+from tests.support.own_file.source_links import source_in
 from tests.support.serving import ROOT
 
 MAIN = "library/lock.py"
@@ -12,7 +19,7 @@ SOURCE = {
     "files": {
         MAIN: "# Größe\nfrom .rules import Lock\n",
         "library/lock/rules.py": "".join(f"VALUE_{number} = {number**7}\n" for number in range(99)),
-        "library/_shared/votes.py": "VOTES = 1\n",
+        "library/_shared/poll/votes.py": "VOTES = 1\n",
         "services/quorums.py": "QUORUM = 2\n",
     },
 }
@@ -21,7 +28,7 @@ SOURCE = {
 def texts_of(folder):
     root = ROOT / "protocols"
     return {
-        path.relative_to(root).as_posix(): path.read_text("utf-8") for path in folder.glob("*.py")
+        path.relative_to(root).as_posix(): path.read_text("utf-8") for path in folder.rglob("*.py")
     }
 
 
@@ -38,9 +45,19 @@ def test_both_find_the_same_shared_files_for_each_protocol():
     assert answers_of_script("editor/shared-files.js", find, packages, shared) == expected
 
 
+@pytest.mark.slow
+def test_both_migrate_stored_code_alike():
+    sources = [source_in(one["link"]) for one in LINKS.values()]
+    paths = (MAIN, "library/lock/rules.py", "services/generals.py", "library/_shared/subjects.py")
+    sources += [{"main": MAIN, "files": {path: old}} for path in paths for old in IMPORTS]
+    migrate = "({ files }) => page.migrated(files, shared)"
+    answers = answers_of_script("editor/migration.js", migrate, sources, TABLE)
+    assert answers == [migrated(**one) for one in sources]
+
+
 def test_python_reads_the_code_in_the_editors_link():
     [encoded] = answers_of_script("editor/source-link.js", "page.encodeSource", [SOURCE])
-    assert texts_in(encoded) == comparable(SOURCE["files"].values())
+    assert texts_in(encoded) == comparable(**SOURCE)
 
 
 def test_both_read_the_same_package_from_the_editors_zip(tmp_path):

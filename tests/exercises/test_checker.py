@@ -76,10 +76,12 @@ def test_right_answers_pass_every_run(name):
 def test_a_wrong_answer_fails_with_a_run_that_shows_it(name, number):
     failure = results(name, ANSWERS[name].wrong[number])[-1]
     assert not failure.passed
-    report = protocols.Run(protocols.parse(failure.scenario)).finish().report()
+    run = protocols.Run(protocols.parse(failure.scenario)).finish()
+    report = run.report()
     assert report["result"]["broken"]
     assert report["budget"]["inside"]
-    assert report["result"]["text"] in failure.explanation
+    shown = next(one for one in run.events if one.kind == "property-violated")
+    assert dict(shown.more)["reason"] in failure.explanation
 
 
 @pytest.mark.slow

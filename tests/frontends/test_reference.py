@@ -1,4 +1,4 @@
-"""The list of the authoring interface, for the editor's help and the guide."""
+"""The list of the authoring interface, for the editor's help."""
 
 from protocols import kernel
 from protocols.frontends.reference import definitions

@@ -47,7 +47,7 @@ for (const name of readdirSync(sample("browser"))) {
     globalThis.localStorage = { getItem: (key) => recorded.localStorage[key] };
     globalThis.location = address("/new/");
     globalThis.window = new EventTarget();
-    assert.deepEqual(await sourceIn(createSavedSource().draftAddress), SOURCE);
+    assert.deepEqual(await sourceIn(newestDraftAddress()), SOURCE);
     assert.equal(savedDraft(), read("lesson.md"));
     assert.equal(savedAnswer("raft-vote"), "self.voted_for = sender\n");
     assert.ok(isSolved("raft-vote"));
@@ -60,7 +60,12 @@ function draftAddress(release, page) {
   globalThis.localStorage = { getItem: (key) => stored[key] };
   globalThis.location = address(page);
   globalThis.window = new EventTarget();
-  return createSavedSource().draftAddress;
+  return newestDraftAddress();
+}
+
+function newestDraftAddress() {
+  const saved = createSavedSource();
+  return saved.draftAddress(saved.drafts.others()[0]);
 }
 
 /** As the editor of the link's page reads it. */

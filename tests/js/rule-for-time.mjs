@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 
 import { actionsFor } from "../../static/js/interventions/actions.js";
 import { liesStartNow } from "../../static/js/interventions/intervention.js";
+import { drop } from "../../static/js/interventions/one-click-actions.js";
 import { usualSides } from "../../static/js/interventions/traitor/twins.js";
 import { linesAt } from "../../static/js/run/account.js";
+import { situationAt } from "../../static/js/run/latest-annotation.js";
 import { ask, openStage } from "./stage-without-page.js";
 
 async function pausedAt(tick, slug, options) {
@@ -78,6 +80,17 @@ async function aRequestPlaysUntilItIsDone() {
   assert.deepEqual([playing, trace.events.slice(count).filter(({ marks }) => marks?.length)], [false, []]);
 }
 
+async function anElectionAfterADropPlaysToItsEnd() {
+  for (const name of ["5~1.Coordinator", "5~2.Coordinator", "5~4.Coordinator", "4~5.Election"]) {
+    const stage = await pausedAt(3, "bully");
+    stage.act(drop(stage.view().story.byName.get(name), stage.view())[0].change({}));
+    await stage.wait();
+    const { trace, count, playing } = stage.state();
+    const end = [playing, situationAt(trace.events, count).text];
+    assert.deepEqual(end, [false, "Node 5 leads, and every other node follows it."], name);
+  }
+}
+
 async function playNeverGoesBack() {
   const stage = await pausedAt(9, "paxos");
   click(stage, "crash:a1");
@@ -118,6 +131,7 @@ await aFaultAtTheEndOfARequestGetsAnother();
 await onlyFreePlayGetsARequest();
 await aCrashedLeaderIsReplacedUnlessTheUserSteps();
 await aRequestPlaysUntilItIsDone();
+await anElectionAfterADropPlaysToItsEnd();
 await playNeverGoesBack();
 await crashingTheReceiverOfAHeartbeatInFlightAddsNoRequest();
 await aTraitorStartsNowIfItCanStillLie();

@@ -1,4 +1,4 @@
-// The golden conversation that Python wrote (tests/playground/infrastructure/wire/test_frames.py), read by the browser's
+// The golden conversation that Python wrote (tests/playground/runs/wire/test_frames.py), read by the browser's
 // own modules: neither side can change the wire alone.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";

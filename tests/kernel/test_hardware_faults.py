@@ -10,9 +10,9 @@ from protocols.frontends.stage.rolling_run import RollingRun
 from protocols.kernel import Budget, Message, Node, Seat, faults, started
 from protocols.kernel.declaration_checks import check
 from protocols.kernel.scenario.link_parser import parse_scenario
-from protocols.pictures.mermaid_diagram import mermaid
+from protocols.pictures.plain_text.mermaid_diagram import mermaid
+from protocols.pictures.plain_text.text_diagram import text
 from protocols.pictures.svg_picture import svg
-from protocols.pictures.text_diagram import text
 from protocols.search.counterexample.shrink import shrink_found
 from protocols.search.random_walk.walk import wander
 from protocols.search.untimed.as_given import untimed_runs

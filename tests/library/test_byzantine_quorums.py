@@ -30,17 +30,17 @@ def test_the_small_quorums_of_pbft_share_no_replica() -> None:
     run = preset("pbft", "small-quorum")
     assert deciding_labels(run, "1") == [
         "Prepares needed: only 1, from Replica 1",
-        "2 Commits needed: Replica 0, 1",
+        "has 2 Commits: Replica 0, 1",
     ]
-    assert deciding_labels(run, "2")[-1] == "2 Commits needed: Replica 2, 3"
-    assert deciding_labels(run, "client") == ["2 equal replies needed: Replica 0, 1"]
+    assert deciding_labels(run, "2")[-1] == "has 2 Commits: Replica 2, 3"
+    assert deciding_labels(run, "client") == ["has 2 equal replies: Replica 0, 1"]
 
 
 def test_a_new_primary_of_pbft_shows_the_requests_that_it_has_discarded() -> None:
     assert deciding_labels(preset("pbft", "dead-primary"), "1") == [
-        "3 ViewChanges needed: Replica 1, 2, 3",
-        "2 Prepares needed: Replica 2, 3",
-        "3 Commits needed: Replica 1, 2, 3",
+        "has 3 ViewChanges: Replica 1, 2, 3",
+        "has 2 Prepares: Replica 2, 3",
+        "has 3 Commits: Replica 1, 2, 3",
     ]
 
 
@@ -54,21 +54,21 @@ def test_replicas_of_pbft_that_wait_show_whom_they_have() -> None:
 def test_both_nodes_in_maekawas_critical_section_have_counted_the_liar() -> None:
     link = "maekawa/?k=3&do=traitor:3:double_grant&do=request:0:want@1&do=request:2:want@2"
     run = protocols.Run(protocols.parse(link)).finish()
-    assert deciding_labels(run, "0") == ["3 locks needed: Node 0, 1, 3"]
-    assert deciding_labels(run, "2") == ["3 locks needed: Node 2, 3, 5"]
+    assert deciding_labels(run, "0") == ["has 3 locks: Node 0, 1, 3"]
+    assert deciding_labels(run, "2") == ["has 3 locks: Node 2, 3, 5"]
 
 
 def test_a_validator_that_is_counted_twice_is_listed_twice() -> None:
     assert deciding_labels(preset("tendermint", "counts-copies"), "2") == [
-        "3 prevotes needed: Validator 0, 0, 2",
-        "3 precommits needed: Validator 0, 0, 2",
+        "has 3 prevotes: Validator 0, 0, 2",
+        "has 3 precommits: Validator 0, 0, 2",
     ]
 
 
 def test_a_node_of_ben_or_shows_the_proposals_that_its_decision_has_discarded() -> None:
     assert deciding_labels(preset("ben-or", "half-of-heard"), "2") == [
-        "2 equal reports needed: Node 2, 3",
-        "2 equal proposals needed: Node 2, 3",
+        "has 2 equal reports: Node 2, 3",
+        "has 2 equal proposals: Node 2, 3",
     ]
 
 

@@ -112,10 +112,8 @@ def test_hotstuff_gives_one_reason_for_two_traitors_and_does_not_claim_progress(
     assert player.pending() == ["progress"]
 
 
-@pytest.mark.parametrize(("backoff", "pending"), [(0, ["progress"]), (1, [])])
-def test_hotstuff_commits_on_a_slow_network_if_its_timeout_keeps_doubling(backoff, pending):
-    link = f"hotstuff/?endless=1&backoff={backoff}&live=1&until=900&net=20"
-    assert Player(link).pending() == pending
+def test_hotstuff_commits_on_a_slow_network_because_its_timeout_keeps_doubling():
+    assert Player("hotstuff/?endless=1&live=1&until=900&net=20").pending() == []
 
 
 def test_four_replicas_of_hotstuff_name_the_rotation_of_leaders():
@@ -131,7 +129,7 @@ def test_a_partition_of_hotstuff_names_both_sides_and_the_quorum():
 
 def test_tendermint_says_that_two_traitors_are_too_many():
     faults = "do=request:2:submit@88&do=traitor:0:split@34&do=traitor:1:split@57"
-    player = Player(f"tendermint/?endless=1&distinct=1&live=1&until=120&{faults}")
+    player = Player(f"tendermint/?endless=1&live=1&until=120&{faults}")
     assert player.word == "Broken" and "tolerates only 1 traitor" in player.causes
 
 

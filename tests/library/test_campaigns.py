@@ -120,6 +120,12 @@ def test_progress_while_the_tolerated_nodes_stay_down(slug, scale):
     assert counts["crash"] >= counts["runs"] / 2, counts
 
 
+def test_progress_under_its_own_condition_after_more_faults_than_the_budget(slug, scale):
+    counts = checked(campaigns.beyond_budget, slug, scale)
+    assert counts["beyond budget"] >= counts["runs"] / 8, counts
+    assert counts["served"] >= counts["runs"] / 2, counts
+
+
 def test_schedules_for_rare_branches(slug, scale):
     counts = checked(campaigns.written_schedules, slug, scale)
     assert not counts["not tolerated"]

@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 import protocols
-from protocols.pictures.story import account_after
+from protocols.pictures.content.story import account_after
 from protocols.story.facts.folds import folds
 from tests.support.library.casper_attacks import Judge, attack, offences
 from tests.support.library.player import Player

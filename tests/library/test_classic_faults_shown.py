@@ -34,7 +34,7 @@ def test_regenerating_a_lost_token_creates_one_token():
 def test_two_tokens_of_one_generation_have_different_names_and_an_explanation():
     player = Player(f"token-ring/?cs=3&regeneration=1&live=1&until=60&{LOST_TOKEN}")
     assert {
-        ("0", "times out and creates token 2.0"),
+        ("0", "times out, creates token 2.0 and enters"),
         ("1", "times out and creates token 2.1"),
         ("1", "discards the older token 2.0"),
     } <= set(marks(player))

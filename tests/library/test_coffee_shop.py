@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 import protocols
-from protocols.services import workflow_history
+from protocols.library._shared.workflow import workflow_history
 from tests.support.library.player import Player
 from tests.support.library.reading import handed_out, histories, sends, state, status
 from tests.support.library.shown import cells_at, headline, status_names

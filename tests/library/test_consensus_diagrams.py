@@ -68,12 +68,14 @@ def test_pbft_marks_each_replica_twice_and_the_client_once():
 
 def test_a_restarted_site_does_not_commit_again():
     player = Player("two-phase-commit").wait(8).do("crash:p1").do("recover:p1").wait(3)
-    assert marks(player.run) == ["logs the decision to commit", *["commits"] * 3]
+    votes = ["logs the yes vote"] * 3
+    assert marks(player.run) == [*votes, "logs the decision to commit", *["commits"] * 3]
 
 
 def test_an_abd_server_stores_nothing_during_a_read_of_its_own_value():
     player = Player("abd-register").wait(5).do("request:c2:read").wait(6)
-    assert marks(player.run) == [*["stores a"] * 3, "has written a", "has read a"]
+    during_the_read = ["picks a, the newest", "has read a"]
+    assert marks(player.run) == [*["stores a"] * 3, "has written a", *during_the_read]
 
 
 def test_the_attacker_has_a_hue_that_honest_miners_never_have():

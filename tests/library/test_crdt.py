@@ -45,11 +45,11 @@ def test_the_merge_is_a_join(values):
 # --- The presets ---------------------------------------------------------------------------
 
 
-def test_each_counts_alone_and_the_sum_is_ten():
+def test_each_counts_alone_and_the_sum_is_seventy():
     one = preset("three-counters")
-    assert state(one, "a")["entries"] == {"a": 5, "b": 3, "c": 2}
-    assert shown(one) == [10, 10, 10] and one.report()["counts"]["sent"] == 3 * 2
-    assert shown(preset("all-at-once")) == [10, 10, 10] and inside(preset("all-at-once"))
+    assert state(one, "a")["entries"] == {"a": 10, "b": 20, "c": 40}
+    assert shown(one) == [70, 70, 70] and one.report()["counts"]["sent"] == 3 * 2
+    assert shown(preset("all-at-once")) == [70, 70, 70] and inside(preset("all-at-once"))
 
 
 def test_an_add_wins_over_a_remove_at_the_same_time():
@@ -81,7 +81,7 @@ def test_who_is_offline_goes_on_and_all_agree_afterwards():
 @pytest.mark.parametrize(
     ("name", "broken", "ends"),
     [
-        ("adds-up", {"same_value": 14, "right_value": 14}, [28, 23, 15]),
+        ("adds-up", {"same_value": 14, "right_value": 14}, [120, 110, 80]),
         ("remove-wins", {"right_value": 7}, ["nothing"] * 3),
         ("reuses-tags", {"right_value": 14}, ["nothing"] * 3),
         ("forgets-tombstones", {"same_value": 22, "right_value": 22}, ["nothing"] * 3),
@@ -141,15 +141,15 @@ def test_status_and_result_show_the_value():
 
 def test_the_view_fills_the_values_once_the_replicas_have_converged():
     run = opened("crdt", "three-counters")
-    assert cells_at(run, 0)["b"] == ["missing", "+3", "missing", "3"]
-    assert cells_at(run)["b"] == ["+5", "+3", "+2", "10 final"]
+    assert cells_at(run, 0)["b"] == ["missing", "+20", "missing", "20"]
+    assert cells_at(run)["b"] == ["+10", "+20", "+40", "70 final"]
 
 
 @pytest.mark.parametrize(
     ("faults", "word", "cause"),
     [
         ("cut:a/b,c@0", "Inconsistent", "cannot reach every replica"),
-        ("cut:a/b@0", "", "Every replica shows 10."),
+        ("cut:a/b@0", "", "Every replica shows 70."),
         ("crash:a@0", "", "Replica A is down with 1 update"),
     ],
 )
@@ -170,8 +170,8 @@ def test_the_sides_of_the_prepared_partition_show_different_values():
         (
             "do=cut:a/b,c@0",
             (
-                "Inconsistent: Some updates cannot reach every replica. Replica A shows 6; "
-                "Replicas B and C show 5."
+                "Inconsistent: Some updates cannot reach every replica. Replica A shows 11; "
+                "Replicas B and C show 60."
             ),
         ),
         (

@@ -73,7 +73,7 @@ def test_the_phases_follow_each_other(link, expected):
     ("link", "with_keys"),
     [
         ("payments/?do=drop:p1~gateway.Result", "recognises the key"),
-        ("coffee-shop/?do=drop:payment~server.ActivityCompleted", "ignores the duplicate"),
+        ("coffee-shop/?do=drop:payment~server.ActivityCompleted", "recognises the key"),
     ],
 )
 def test_a_repeated_charge_is_marked_as_what_it_causes(link, with_keys):

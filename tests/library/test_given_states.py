@@ -1,9 +1,12 @@
 """Raft, Paxos, the ring and the banks start from a state that is given as a text."""
 
+import re
+
 import pytest
 
 import protocols
 from protocols import Run, errors, parse
+from protocols.__main__ import main
 from tests.support.library.opening import ran, red
 from tests.support.library.shown import final_situation, headline
 
@@ -184,10 +187,23 @@ def test_a_bank_pays_any_amount_that_it_has():
         "paxos/?accepted=2x-2x-1y",
     ],
 )
-def test_a_given_state_may_be_unreachable(link):
+def test_without_a_violation_nothing_says_that_a_state_may_be_unreachable(link):
     assert warning(link).startswith("The given state may be unreachable.")
-    first = situations(Run(parse(link)).finish())[0]
-    assert first["text"].endswith("The given state may be unreachable.")
+    assert not any("unreachable" in one["text"] for one in situations(Run(parse(link)).finish()))
+    assert "unreachable" not in protocols.header(parse(link))
+
+
+def test_figure_7_sets_the_number_of_servers():
+    assert parse("raft/?logs=figure-7").text == parse("raft/?n=7&logs=figure-7").text
+    assert "n=7" in parse("raft/?logs=figure-7").text
+    assert warning("raft/?logs=figure-7") == ""
+
+
+def test_only_the_situation_that_asks_for_a_timeout_has_that_prompt():
+    prompting = [one for one in situations(ran("raft", EXAM_LOGS)) if "prompt" in one]
+    assert [(one["prompt"], "Select one" in one["text"]) for one in prompting] == [
+        ("fire:election", True)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -201,7 +217,9 @@ def test_a_proper_initial_state_has_no_warning(link):
 def test_logs_whose_last_leader_had_no_majority_are_unreachable(logs):
     said = "The given state is unreachable. No majority can have elected the leader of term 3"
     assert warning(f"raft/?logs={logs}").startswith(said)
-    assert situations(ran("raft", f"logs={logs}"))[0]["text"].startswith(said)
+    first = situations(ran("raft", f"logs={logs}"))[0]
+    assert first["text"].endswith("The given state is unreachable.")
+    assert "No majority can" in protocols.header(parse(f"raft/?logs={logs}"))["unreachable"]
 
 
 @pytest.mark.parametrize(
@@ -226,6 +244,15 @@ def test_a_deliberate_bug_overturns_a_given_choice():
     assert red(run).keys() == {"agreement", "chosen_stays"}
     assert final_situation(run).endswith("The given state may be unreachable.")
     assert run.situation_at(-1)["way_out"]["label"] == "Fix the bug"
+
+
+@pytest.mark.parametrize("options", [["a.svg"], ["a.svg", "--slide"], ["a.mmd"], ["a.txt"]])
+def test_an_export_says_once_that_the_state_may_be_unreachable(tmp_path, options):
+    link = "paxos/?accepted=1x-1x-0&mutation=ignores-accepted&do=request:p2:propose:value=y@0"
+    path = tmp_path / options[0]
+    assert main(["export", link, "--output", str(path), *options[1:]]) == 0
+    seen = re.sub(r"<(title|desc)>[^<]*", "", path.read_text(encoding="utf-8"))
+    assert seen.count("unreachable") == 1
 
 
 def test_learners_are_not_expected_to_learn_a_given_vote():

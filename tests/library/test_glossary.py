@@ -5,8 +5,9 @@ from itertools import combinations
 
 import pytest
 
-from protocols import catalogue, glossary
-from protocols.glossary import TERMS, Term, mentions, terms_of
+from protocols import catalogue
+from protocols.story import glossary
+from protocols.story.glossary import TERMS, Term, mentions, terms_of
 
 WORDS_MAX = 25
 

@@ -406,3 +406,10 @@ def test_the_situation_says_what_was_done_and_who_waits(faults, expected):
         f"gossip/?n=5&mode=anti-entropy&endless=1&do=request:0:write@7&live=1&until=60&{faults}"
     )
     assert f"{player.word}: {player.situation['text']}".removeprefix(": ") == expected
+
+
+def test_the_numbers_on_an_arrow_name_secrets_and_never_count_them():
+    run = Player("gossip/?n=5&schedule=optimal").run
+    arrows = (run.beside(seq).get("arrow") for seq in range(len(run.events)))
+    labels = {arrow["label"] for arrow in arrows if arrow}
+    assert {"Reply: secrets 0 and 4", "Reply: secrets 0, 1 and 4", "Reply: secrets 0–4"} <= labels

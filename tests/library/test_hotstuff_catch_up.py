@@ -47,13 +47,13 @@ def test_a_replica_catches_up_whose_long_uncommitted_chain_ends_in_an_abandoned_
 @pytest.mark.parametrize(("tick", "executed"), [(40, "ab"), (45, "abb")])
 def test_the_situation_says_if_a_request_has_counted_as_a_repeat(tick, executed):
     first = "crash:3@9", submit(0, "b", 10), "recover:3@40"
-    player = play("n=6&backoff=1&until=80", *first, submit(3, "b", tick))
+    player = play("n=6&until=80", *first, submit(3, "b", tick))
     assert commands(player.run) == {executed}
     assert ("request for b counted as a repeat" in player.situation["text"]) == (executed == "ab")
 
 
 def test_the_tree_folds_a_long_chain_without_a_commit():
-    cells = cells_at(play("until=130", "crash:3@0").run)
+    cells = cells_at(play("until=300", "crash:3@0").run)
     assert any(cell.startswith("…") for row in cells.values() for cell in row)
 
 

@@ -1,8 +1,9 @@
 """Each file in tests/protocol_facts/ belongs to a protocol, and names only what that one has."""
 
 import protocols
-from protocols.comparison.rows import rows
 from protocols.kernel.authoring.try_this import tries_of
+from protocols.search.comparison.rows import rows
+from tests.support.campaigns.unreached import IN_SHARED_CODE, methods_of, places_of
 from tests.support.library.progress import FAULTS
 from tests.support.protocol_facts import FOLDER, Facts, facts_of, where_to_say
 
@@ -43,4 +44,18 @@ def test_the_facts_name_only_what_the_protocol_has():
         has_costs = facts.command_cost or facts.leader_messages or facts.shows_catch
         assert slug in rows() or not has_costs, (
             f"{slug} has no row, so it needs no formula or catch."
+        )
+
+
+def test_each_unreached_branch_names_a_line_of_the_rules():
+    methods = {slug: methods_of(slug) for slug in protocols.catalogue()}
+    for slug in WITH_FILE:
+        for entry in facts_of(slug).unreached:
+            assert places_of(entry, methods[slug]), (
+                f"Correct {entry} in {where_to_say(slug, 'unreached')}."
+            )
+    everywhere = set().union(*methods.values())
+    for entry in IN_SHARED_CODE:
+        assert places_of(entry, everywhere), (
+            f"Correct {entry} in tests/support/campaigns/unreached.py."
         )

@@ -118,14 +118,14 @@ def test_quorums_are_true_in_runs_with_faults(slug, scale):
 @pytest.mark.parametrize(
     ("protocol", "preset", "node", "label"),
     [
-        ("raft", "figure-8-broken", "s5", "3 votes needed: S2, S4, S5"),
-        ("raft", "copied-vote", "s1", "3 votes needed: S1, S2, S2"),
-        ("raft", "two-halves", "s3", "2 votes needed: S3, S4"),
-        ("raft-membership", "remove-leader", "s1", "2 copies needed: S2, S3"),
-        ("paxos", "half-is-enough", "p2", "2 promises needed: A3, A4"),
+        ("raft", "figure-8-broken", "s5", "has 3 votes: S2, S4, S5"),
+        ("raft", "copied-vote", "s1", "has 3 votes: S1, S2, S2"),
+        ("raft", "two-halves", "s3", "has 2 votes: S3, S4"),
+        ("raft-membership", "remove-leader", "s1", "has 2 copies: S2, S3"),
+        ("paxos", "half-is-enough", "p2", "has 2 promises: A3, A4"),
         ("kafka", "only-copy", "b1", "replicas needed: only 1, from B1"),
-        ("dynamo", "sloppy", "a", "2 copies needed: Server A, D"),
-        ("two-phase-commit", "commit", "c", "3 yes votes needed: Site 1, 2, 3"),
+        ("dynamo", "sloppy", "a", "has 2 copies: Server A, D"),
+        ("two-phase-commit", "commit", "c", "has 3 yes votes: Site 1, 2, 3"),
     ],
 )
 def test_a_famous_step_says_whom_it_has_counted(protocol, preset, node, label):
@@ -133,7 +133,8 @@ def test_a_famous_step_says_whom_it_has_counted(protocol, preset, node, label):
 
 
 def test_a_leader_says_whom_it_has_after_a_new_voter_has_raised_the_majority():
-    waits = last_wait(preset_run("raft-membership", "no-learner"), "s1")
+    before_it_steps_down = protocols.preset("raft-membership", "no-learner")._replace(until=18)
+    waits = last_wait(Run(before_it_steps_down).finish(), "s1")
     assert waits["quorum"]["text"] == "has 2 of 3 copies: S1, S2"
 
 

@@ -323,7 +323,9 @@ def test_lossy_reordering_and_copying_networks_are_inside_the_budget():
         assert one.report()["budget"]["inside"] and not red(one)
 
 
-@pytest.mark.parametrize("query", ["n=1", "n=8", "h=12", "t=5&h=5", "logs=figure-7", "mutation=x"])
+@pytest.mark.parametrize(
+    "query", ["n=1", "n=8", "h=12", "t=5&h=5", "n=3&logs=figure-7", "mutation=x"]
+)
 def test_refused_parameters(query):
     with pytest.raises(protocols.Refused):
         protocols.parse(f"{SLUG}/?{query}")

@@ -1,5 +1,7 @@
 """Membership changes and snapshots, compared with chapters 4 and 5 of Ongaro's dissertation."""
 
+import subprocess
+import sys
 from collections import Counter
 from itertools import groupby
 from random import Random
@@ -8,6 +10,7 @@ import pytest
 
 import protocols
 from protocols import Run, errors
+from tests.support.library.branches import ROOT
 from tests.support.library.reading import sends, sent, since, state, status
 
 SLUG = "raft-membership"
@@ -364,3 +367,53 @@ def test_a_retry_that_is_executed_again_violates_at_most_once_execution():
     broken, mended = before_and_after("retry-after-snapshot")
     assert status(broken)["at_most_once"] == "violated"
     assert status(mended)["at_most_once"] == "holds"
+
+
+# S1 leads term 1 and misses two changes. S1 and S4 are a majority of the voters S1, S2 and S4.
+STALE_LEADER = (
+    f"{ELECTED}&do=cut:s1/s2,s3,s4@8&do=request:s2:add:server=s4@40"
+    "&do=request:s2:remove:server=s3@50&do=crash:s3@55&do=crash:s2@60"
+)
+
+
+def test_a_leader_without_a_majority_answers_a_candidate():
+    run = run_of(f"{STALE_LEADER}&do=heal@61")
+    assert (run.report()["end"]["reason"], status(run)["settled"]) == ("goal", "holds")
+    assert (state(run, "s1")["leader"], state(run, "s4")["role"]) == ("s4", "leader")
+    assert log(run, "s1") == log(run, "s4")
+
+
+def test_commands_that_replace_its_heartbeats_do_not_protect_a_leader_without_a_majority():
+    commands = "".join(f"&do=request:s1:submit:command=a@{at}" for at in range(9, 120, 4))
+    run = run_of(f"live=1&until=119&{STALE_LEADER}&do=heal@61{commands}")
+    assert state(run, "s1")["leader"] == "s4"
+
+
+def test_a_leader_without_a_majority_does_not_keep_a_follower_from_voting():
+    run = run_of(f"n=5&members=5&live=1&until=90&{ELECTED}&do=crash:s5@8&do=cut:s1/s3,s4@8")
+    assert state(run, "s2")["leader"] in ("s2", "s3", "s4")
+
+
+def test_progress_is_unmet_while_the_only_running_leader_lacks_committed_entries():
+    run = run_of(STALE_LEADER)
+    assert (state(run, "s1")["role"], state(run, "s1")["commit"]) == ("leader", 1)
+    assert (run.report()["end"]["reason"], status(run)["settled"]) == ("horizon", "pending")
+
+
+IGNORES_EVERY_CANDIDATE = """
+from protocols.library.raft_membership.rules import Server
+from collections import Counter
+from tests.support import campaigns
+
+Server.hears_majority = lambda _: True
+cases = campaigns.sample(campaigns.beyond_budget, "raft-membership", 1)
+print(next(campaigns.findings(cases, Counter()))[1])
+"""
+
+
+@pytest.mark.slow
+def test_a_campaign_finds_the_deadlock_of_a_leader_that_ignores_every_candidate():
+    """In its own process, because the results of handlers are cached."""
+    command = [sys.executable, "-c", IGNORES_EVERY_CANDIDATE]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert done.stdout.startswith("stall new request"), done.stderr

@@ -3,16 +3,16 @@
 import pytest
 
 from protocols import Run, parse
-from protocols.pictures.timeline import read_timeline
+from protocols.pictures.content.timeline import read_timeline
 from tests.support.library.player import Player
 from tests.support.library.shown import cells_at, statuses
 
 LATE_ORDER = "byzantine-generals/?net=3&do=delay:0~1.Order:5&do=traitor:2:mislead"
 HOTSTUFF = (
-    "hotstuff/?n=6&endless=1&backoff=1&until=97&do=crash:4@29&do=recover:4@72"
+    "hotstuff/?n=6&endless=1&until=97&do=crash:4@29&do=recover:4@72"
     "&do=request:0:submit:command=b@21&do=request:1:submit:command=c@30&do=traitor:2:equivocate@28"
 )
-TENDERMINT = "tendermint/?timeout=3&growth=2&endless=1&distinct=1&do=request:0:submit@28"
+TENDERMINT = "tendermint/?timeout=3&growth=2&endless=1&do=request:0:submit@28"
 TIMELY = "The algorithm assumes timely delivery."
 
 

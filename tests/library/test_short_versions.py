@@ -141,8 +141,8 @@ def test_figure_8_needs_few_messages_and_marks_the_early_commit():
     assert {"AppendEntries: 2b at index 2", "AppendEntries: 3c at index 2"} < {*words(run, short)}
     assert [mark["label"] for mark in run.beside(short.bug)["marks"]] == ["commits 2b at index 2"]
     assert [run.beside(seq)["quorum"]["text"] for seq in short.quorums] == [
-        "3 copies needed: S1, S2, S3",
-        "3 votes needed: S2, S4, S5",
+        "has 3 copies: S1, S2, S3",
+        "has 3 votes: S2, S4, S5",
     ]
 
 
@@ -179,7 +179,7 @@ def test_the_writing_of_both_conflicting_records_comes_before_all_context(monkey
 
 def test_there_are_no_events_if_what_the_verdict_names_does_not_fit(monkeypatch):
     monkeypatch.setattr(selection, "LINES_MAX", 5)
-    run = Run(protocols.preset("kafka", "kip-279")).finish()
+    run = Run(protocols.preset("kafka", "kip-101")).finish()
     short = short_version_at(run, first_harm(run))
     assert short.sides
     assert not short.events

@@ -100,7 +100,7 @@ def test_a_liar_that_wins_by_a_timeout_says_what_it_never_sent():
 
 
 def test_an_honest_node_that_wins_by_a_timeout_keeps_its_label():
-    assert labels_of(preset_run("bully", "partition"), "3") == ["gets no Ok and wins"]
+    assert labels_of(preset_run("bully", "partition"), "3") == ["gets no Ok and wins", "steps down"]
 
 
 @pytest.mark.parametrize("slug", ["viewstamped-replication", "streamlet"])

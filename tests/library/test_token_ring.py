@@ -459,7 +459,7 @@ def test_the_statuses_of_a_node_and_the_result():
     assert head_texts(whole, "3") == [
         "idle",
         "waiting",
-        "in the critical section",
+        "in the critical section, holds the token",
         "idle",
     ]
     assert headline(whole) == "The Resource accepted 2 writes, from Node 1, then Node 3."

@@ -80,7 +80,7 @@ def test_one_twin_makes_two_honest_nodes_disagree_in_the_scenario(name):
     [
         ("hotstuff?views=4", 0),
         ("hotstuff?endless=1", 0),
-        ("tendermint?endless=1&distinct=1&do=request:2:submit@5&do=request:0:submit@5", 5),
+        ("tendermint?endless=1&do=request:2:submit@5&do=request:0:submit@5", 5),
     ],
 )
 def test_the_copies_of_a_leader_propose_different_blocks(link, tick):

@@ -25,7 +25,9 @@ EFFECTS |= {"pause": Fault.PAUSE}
 @pytest.mark.parametrize("slug", protocols.catalogue())
 def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
     counts = Counter()
-    for run in islice(verdicts.disturbed_runs(slug, 1), RUNS * scale):
+    kinds = [kind for kind, fault in EFFECTS.items() if fault in protocols.get(slug).faults]
+    # The sample goes on if a kind of fault has had no effect yet.
+    for number, run in enumerate(islice(verdicts.disturbed_runs(slug, 1), 2 * RUNS * scale), 1):
         counts.update(verdicts.faults_with_effect(run))
         for check in CHECKS:
             for report in check(run, counts):
@@ -33,8 +35,9 @@ def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
                     f"{check.__name__}: {report}\nCorrect `waits_for` or the `@situation` method. "
                     f"If a timeout gives up on a request, set {where_to_say(slug, 'gives_up_in')}."
                 )
-    for kind, fault in EFFECTS.items():
-        assert counts[kind] >= scale or fault not in protocols.get(slug).faults, (kind, counts)
+        if number >= RUNS * scale and all(counts[kind] >= scale for kind in kinds):
+            break
+    assert all(counts[kind] >= scale for kind in kinds), counts
     facts, reason = facts_of(slug), where_to_say(slug, "never_waits")
     if facts.never_waits:
         assert scale > 1 or not counts["waits"], f"It does wait, so remove {reason}."
@@ -47,7 +50,7 @@ def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
 
 RARE_FINDINGS = (
     (
-        "tendermint/?endless=1&distinct=1&seed=17&until=3&do=crash:0@0~3.Prevote"
+        "tendermint/?endless=1&seed=17&until=3&do=crash:0@0~3.Prevote"
         "&do=crash:2@2~1.Precommit&do=drop:0~1.Proposal"
     ),
     (
@@ -71,11 +74,11 @@ RARE_FINDINGS = (
         "&do=request:c:begin@56"
     ),
     (
-        "tendermint/?endless=1&distinct=1&seed=750&until=17&do=drop:1~0.Prevote.2"
+        "tendermint/?endless=1&seed=750&until=17&do=drop:1~0.Prevote.2"
         "&do=hold:3~0,1,2@10&do=request:0:submit@9"
     ),
     (
-        "tendermint/?endless=1&distinct=1&seed=563&until=8&do=crash:1@1~0.Prevote&do=crash:3@4"
+        "tendermint/?endless=1&seed=563&until=8&do=crash:1@1~0.Prevote&do=crash:3@4"
         "&do=drop:3~2.Prevote"
     ),
     (
@@ -88,7 +91,7 @@ RARE_FINDINGS = (
         "&do=cut:client~0,1,2,3@10&do=heal@5&do=hold:0,1,3,client/2@1"
     ),
     (
-        "hotstuff/?n=4&patience=4&votes=next&rule=relaxed&endless=1&backoff=1&seed=307&net=1-2"
+        "hotstuff/?n=4&patience=4&votes=next&rule=relaxed&endless=1&seed=307&net=1-2"
         "&until=84&do=drop:0~3.Vote&do=drop:2~3.Vote&do=traitor:0:person@72&do=traitor:0:random@9"
     ),
     (

@@ -53,6 +53,9 @@ def test_the_steps_come_with_the_account_of_the_preset_and_of_no_other_run():
         ('Caption(4, "Wrong.", messages="*.Add@77")', "Its step has “c1~server.Add", True),
         ('Caption(4, "Wrong.", cells="x/[")', "“x/[” of a caption matches no cell", True),
         ('Caption(4, "Wrong.", view="logs")', "“logs” of a caption matches no state view", True),
+        ('Caption(4, "Wrong.", picture="ring")', "be “diagram”, “view” or “map”, not 'r", False),
+        ('Caption(4, "Wrong.", end=("c1",))', "`end` must be a node's id or one pattern", False),
+        ('Caption(2, "Wrong.", end="c9")', "“c9” of a caption matches no node that acts", True),
     ],
 )
 def test_a_wrong_caption_is_a_warning_at_its_line(wrong, said, is_shown):
@@ -61,6 +64,20 @@ def test_a_wrong_caption_is_a_warning_at_its_line(wrong, said, is_shown):
     (warning,) = protocols.own_warnings()
     assert said in warning.sentence
     assert warning.line == line_of(text, "Wrong.")
+
+
+@pytest.mark.parametrize("end", ["server", "c2~server.Add"])
+def test_a_step_ends_within_its_tick_and_the_next_one_has_the_rest(end):
+    ended = f'Caption(1, "One.", end="{end}", picture="map")'
+    first, second, _ = loaded(with_captions(f'({ended}, Caption(2, "Two."), {LAST})'))
+    assert protocols.own_warnings() == ()
+    events = list(protocols.simulate(protocols.preset("counter", "lost-answer")))
+    arrived = [e.sender for e in events[: first["count"]] if e.kind == "message-delivered"]
+    assert arrived == (["c2", "c1"] if end == "server" else ["c2"])
+    assert events[first["count"] - 1].body.kind == "Done"
+    assert (first["picture"], second["picture"]) == ("map", "diagram")
+    drawn = [events[seq] for seq in second["events"] if events[seq].kind == "message-delivered"]
+    assert ("c1" in {event.sender for event in drawn}) == (end != "server")
 
 
 @pytest.mark.parametrize("captions", [LAST, '"A text."', "None", '((4, "A pair."),)'])

@@ -7,10 +7,10 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from playground.infrastructure.wire.view_shapes import ViewChange
+from playground.runs.wire.view_shapes import ViewChange
 from protocols import pictures
 from protocols.kernel import GONE, Cell, Dag
-from protocols.pictures.thumbnail import view_thumbnail
+from protocols.pictures.preview.thumbnail import view_thumbnail
 from protocols.views.layout.view_layout import lay_out
 from tests.own_file.test_views_and_free_play import run_of
 from tests.support.library.shown import cells_at

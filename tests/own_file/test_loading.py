@@ -116,7 +116,7 @@ def test_a_copy_hides_the_protocol_of_the_library_until_it_is_forgotten(tmp_path
     ("name", "slug", "encoding", "newline"),
     [
         ("My Lock-v2 (1).py", "my-lock-v2-1", "utf-8-sig", "\r\n"),
-        ("Zähler.PY", "zahler", "utf-16", "\r\n"),
+        ("Zähler.PY", "zahler", "utf-8", "\r\n"),
         ("2pc.final.py", "2pc-final", "utf-8", "\r"),
         ("json.py", "json", "utf-8", "\n"),
         ("协议.py", "protocol", "utf-8", "\n"),
@@ -128,9 +128,10 @@ def test_files_load_as_editors_save_them(name, slug, encoding, newline, tmp_path
     assert total(slug) == 2
 
 
-def test_another_encoding_is_reported_at_its_line(tmp_path):
-    (tmp_path / "a.py").write_text(with_step("pass  # zählen"), "cp1252")
-    with pytest.raises(ProtocolMistake, match=f"a.py, line {STEP_LINE}: This is not UTF-8"):
+@pytest.mark.parametrize(("encoding", "line"), [("cp1252", STEP_LINE), ("utf-16", 1)])
+def test_another_encoding_is_reported_at_its_line(encoding, line, tmp_path):
+    (tmp_path / "a.py").write_text(with_step("pass  # zählen"), encoding)
+    with pytest.raises(ProtocolMistake, match=f"a.py, line {line}: This is not UTF-8"):
         use_file(tmp_path / "a.py")
 
 
@@ -157,3 +158,12 @@ def test_a_replay_starts_with_new_helpers_and_leaves_the_loaded_ones():
     assert protocols.explore(protocols.parse(slug), {}).found is None
     assert protocols.explore(protocols.parse(f"{slug}/?n=3"), {}).found
     assert sys.modules["log"] is loaded
+
+
+def test_only_a_persons_own_protocol_is_described_as_own():
+    def is_own(main: str, files: dict[str, str]) -> bool:
+        return protocols.describe(protocols.use_source(main, files)).get("own", False)
+
+    assert is_own("counter.py", {"counter.py": BARE.replace("roles =", 'family = "A"; roles =')})
+    assert is_own("bully.py", {"bully.py": BARE})
+    assert not is_own("library/raft.py", {"services/quorums.py": f"{QUORUMS}# edited\n"})

@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 
 import protocols
-from protocols import Run, narrate, parse
+from protocols import Run, parse
+from protocols.search.explain.violation import narrate
 from protocols.search.jobs import Find, run_job
 from tests.support.serving import ROOT
 

@@ -186,12 +186,9 @@ if __name__ == "__main__": random.random()"""
 NAMES = [
     (GOOD.replace("Add", "ADD_ONE"), "class ADD_ONE", "`AddOne`"),
     (GOOD.replace("Add", "Zähle"), "class Zähle", "`Zahle`"),
-    (GOOD.replace('"retry"', '"später"'), "@timeout", "`spater`"),
-    (GOOD.replace('"retry"', '"tryAgain"'), "@timeout", "`try_again`"),
     (changed(protocol="größe: int = param(1, lo=1, hi=2)"), "größe", "`grosse`"),
     (changed(protocol="way: str = choice('a', 'b c')"), "way:", "`b-c`"),
     (changed(protocol="mutations = {'no ack!': Mutation('A', 'B.', ())}"), "no ack", "`no-ack`"),
-    (changed("self.choose('Coin flip', (1, 2))"), "Coin flip", "`coin_flip`"),
     (changed("self.choose('coin', ('a b', 'c'))"), "'coin'", "`a-b`"),
     (changed(role="@request('Go')\ndef goNow(self): pass"), "def goNow", "`go_now`"),
     (changed(role="@request('Go', to=('x=1',))\ndef go(self, to): pass"), "x=1", "`x-1`"),

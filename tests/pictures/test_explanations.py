@@ -59,8 +59,8 @@ def test_the_bug_and_the_quorums_stand_at_their_steps():
     picture, servers = pictures.svg(run_of(FIGURE_8)), ["S1", "S2", "S3", "S4", "S5"]
     assert place_of(picture, BUG_ACTS, servers) == ("S1", 44)
     assert f"1 {BUG_ACTS}" in words(picture)
-    assert place_of(picture, "3 copies needed: S1, S2, S3", servers) == ("S1", 44)
-    assert place_of(picture, "3 votes needed: S2, S4, S5", servers) == ("S5", 57)
+    assert place_of(picture, "has 3 copies: S1, S2, S3", servers) == ("S1", 44)
+    assert place_of(picture, "has 3 votes: S2, S4, S5", servers) == ("S5", 57)
     assert not rings(picture)
 
 
@@ -73,10 +73,10 @@ def test_each_format_has_the_labels_and_none_before_the_harm(write):
     run = run_of(FIGURE_8)
     harm = short_version_at(run, len(run.events)).seq
     at_harm = PictureOptions(ticks=(44, 57), events=harm + 1)
-    assert "3 votes needed" in write(run, at_harm)
+    assert "has 3 votes" in write(run, at_harm)
     assert BUG_ACTS in write(run, at_harm) or write is pictures.slide_svg
     before = write(run, replace(at_harm, events=harm - 10))
-    assert BUG_ACTS not in before and "needed" not in before
+    assert BUG_ACTS not in before and "has 3 " not in before
 
 
 def test_only_a_running_node_of_a_blocked_run_shows_whom_it_has():

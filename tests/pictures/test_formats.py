@@ -16,11 +16,12 @@ from PIL import Image
 
 import protocols
 from protocols import pictures
-from protocols.graphics.text_width import text_width
-from protocols.pictures import PictureOptions, mermaid_diagram, raster
-from protocols.pictures.preview_card import HEIGHT, WIDTH, preview_svg
-from protocols.pictures.preview_summary import summarize
-from protocols.pictures.walls import find_crosses
+from protocols.pictures import PictureOptions, raster
+from protocols.pictures.content.walls import find_crosses
+from protocols.pictures.plain_text import mermaid_diagram
+from protocols.pictures.preview.preview_card import HEIGHT, WIDTH, preview_svg
+from protocols.pictures.preview.preview_summary import summarize
+from protocols.views.graphics.text_width import text_width
 from tests.support.library.preset_runs import annotated_presets, preset_run
 from tests.support.variants import sampled
 

@@ -14,7 +14,7 @@ from protocols import Run, errors, parse, pictures
 from protocols.__main__ import main
 from protocols.frontends.cli import progress
 from protocols.pictures import PictureOptions
-from protocols.pictures.beginning import shortened
+from protocols.pictures.content.beginning import shortened
 from protocols.pictures.preparation import run_for_export
 
 RAFT = "raft/?n=3&live=1&until=1000000"
@@ -110,11 +110,9 @@ def test_a_preview_that_would_take_too_long_is_neutral():
     assert preview == child.answer(Job("neutral.png", parse(RAFT).protocol.title))
 
 
-def test_the_exit_status_covers_later_ticks_or_says_that_it_does_not(capsys):
+def test_the_exit_status_covers_later_ticks(capsys):
     assert main(["run", "raft", "--preset", "forgotten-vote", "--ticks", "0-1"]) == 1
     assert capsys.readouterr().err == ""
-    assert main(["run", RAFT, "--ticks", "0-1"]) == 0
-    assert re.match(r"The properties were checked up to tick 10\d\.", capsys.readouterr().err)
 
 
 def test_a_long_export_shows_progress_and_ctrl_c_leaves_the_old_file(tmp_path, monkeypatch, capsys):

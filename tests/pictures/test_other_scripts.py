@@ -2,8 +2,6 @@
 
 import json
 import re
-import shutil
-import sys
 from io import BytesIO
 from pathlib import Path
 
@@ -13,32 +11,22 @@ from PIL import Image, ImageChops
 
 import protocols
 from protocols.__main__ import main
-from protocols.graphics.text_width import text_width
-from protocols.pictures import mermaid_diagram, raster
+from protocols.pictures import raster
+from protocols.pictures.plain_text import mermaid_diagram
+from protocols.views.graphics.text_width import text_width
 from scripts.local_servers import MissingProgram
 from tests.support.own_file.texts import GOOD
 
 ROOT = Path(__file__).parents[2]
 SHALOM, MARHABA = "\u05e9\u05dc\u05d5\u05dd", "\u0645\u0631\u062d\u0628\u0627"
 LIGATURE = "\u0644\u0627"
-linux = pytest.mark.skipif(sys.platform != "linux", reason="chooses the font folders of Linux")
 
 
 @pytest.fixture
-def no_fonts(tmp_path, monkeypatch):
-    for name in ("HOME", "XDG_DATA_HOME", "XDG_DATA_DIRS"):
-        monkeypatch.setenv(name, str(tmp_path))
-
-
-@pytest.fixture
-def dejavu(no_fonts, tmp_path):
+def dejavu():
     """The complete DejaVu Sans has Hebrew, Arabic, Vietnamese and some emoji."""
-    font = next(Path("/usr/share/fonts").rglob("DejaVuSans.ttf"), None)
-    if font is None:
+    if not any(Path("/usr/share/fonts").rglob("DejaVuSans.ttf")):
         raise MissingProgram("the font DejaVu Sans")
-    (tmp_path / "fonts").mkdir()
-    shutil.copy(font, tmp_path / "fonts")
-    (tmp_path / "fonts/broken.ttf").write_text("no font")
 
 
 @pytest.fixture
@@ -68,23 +56,6 @@ def ink(text, anchor="start"):
 
 
 @pytest.mark.slow
-@linux
-@pytest.mark.parametrize("name", ["run.png", "run.gif"])
-def test_the_command_warns_once_if_no_font_has_a_character(no_fonts, export, capsys, name):
-    assert export("完 {total}", name).stat().st_size
-    warning = capsys.readouterr().err
-    assert warning.count("完 (U+5B8C)") == 1 and "choose SVG" in warning
-
-
-@linux
-def test_svg_and_characters_of_the_shipped_font_need_no_other_font(no_fonts, export, capsys):
-    export("完 {total}", "run.svg")
-    export("Za\u0308hler\u200d ✓\ufe0f {total}", "run.png")
-    assert capsys.readouterr().err == ""
-
-
-@pytest.mark.slow
-@linux
 @pytest.mark.parametrize("name", ["run.png", "run.gif"])
 def test_a_font_of_the_system_draws_other_characters(dejavu, export, capsys, name):
     def last_frame(label):
@@ -97,7 +68,6 @@ def test_a_font_of_the_system_draws_other_characters(dejavu, export, capsys, nam
     assert capsys.readouterr().err == ""
 
 
-@linux
 @pytest.mark.parametrize(
     "text", [f"{SHALOM} (3)", f"to {MARHABA} 😀 {LIGATURE} 2", "Khách hàng số 1", "😀😀 a"]
 )
@@ -108,12 +78,23 @@ def test_a_line_keeps_its_anchor_and_its_estimated_width(dejavu, text):
     assert 197 <= ink(text, "end").getbbox()[2] <= 201
 
 
-@linux
-@pytest.mark.parametrize("between", [SHALOM, f"{LIGATURE} 😀"])
+@pytest.mark.parametrize("between", [LIGATURE, f"{LIGATURE} 😀"])
 def test_the_last_word_from_right_to_left_is_at_the_left_and_keeps_its_shape(dejavu, between):
     word = ink(MARHABA)
     box = word.getbbox()
     assert ink(f"{between} {MARHABA}").crop(box) == word.crop(box)
+
+
+def test_latin_words_leave_an_arabic_one_its_shape(dejavu):
+    word = ink(f"{LIGATURE} {MARHABA}")
+    box = word.getbbox()
+    assert word != ink(f"{LIGATURE} {MARHABA[::-1]}")  # empty boxes would be equal
+    assert ink(f"{LIGATURE} {MARHABA} in Raft").crop(box) == word.crop(box)
+
+
+def test_the_font_of_the_system_does_not_replace_the_shipped_one(dejavu):
+    text = "AV" * 8  # only the complete font has kerning
+    assert ink(text).getbbox()[2] == pytest.approx(200 + text_width(text, 16), abs=2)
 
 
 def test_accents_add_no_width():

@@ -7,7 +7,7 @@ import pytest
 
 import protocols
 from protocols.frontends.stage import RunStream, StartedRun
-from protocols.pictures.timeline import read_timeline
+from protocols.pictures.content.timeline import read_timeline
 from tests.frontends.stage.test_stream import folded, frames
 from tests.pictures.test_svg import BLOCKED, ROOT, run_of
 

@@ -1,6 +1,7 @@
 """A sender's title and notes in pictures: their direction, their line breaks, and too many."""
 
 import re
+from dataclasses import replace
 from io import BytesIO
 from urllib.parse import quote_plus
 
@@ -8,18 +9,25 @@ import pytest
 from PIL import Image, ImageChops
 
 from protocols import pictures
-from protocols.graphics.text_width import shorten, text_width, wrap
 from protocols.pictures import PictureOptions, raster
-from protocols.pictures.slide import slide_svg
-from protocols.pictures.storyboard import storyboard_svg
-from tests.pictures.test_other_scripts import MARHABA, SHALOM, dejavu, linux, no_fonts  # noqa: F401
+from protocols.pictures.slides.slide import slide_svg
+from protocols.pictures.slides.storyboard import storyboard_svg
+from protocols.views.graphics.text_width import shorten, text_width, wrap
+from tests.pictures.test_other_scripts import MARHABA, SHALOM, dejavu  # noqa: F401
 from tests.pictures.test_svg import run_of
 from tests.support.pictures.svg_geometry import defects, elements, texts
 
 RUN = "raft/?n=3&t=12&h=5&logs=empty&seed=1&until=40&do=crash:s1@20"
-PICTURES = [pictures.svg, slide_svg, storyboard_svg]
 RLE, PDF = "\u202b", "\u202c"
 WHY, PART = "\u05dc\u05de\u05d4", "\u05d7\u05dc\u05e7"
+
+
+def panels_svg(run, options):
+    """A challenge has no steps, so its storyboard has the notes in panels."""
+    return storyboard_svg(run, replace(options, challenge="goal=election_safety"))
+
+
+PICTURES = [pictures.svg, slide_svg, panels_svg]
 
 
 def sent(title="", notes=()):
@@ -39,6 +47,15 @@ def test_each_line_has_the_direction_of_the_first_letter_that_was_typed(write):
     assert f"Note: S2 {SHALOM}" in texts(picture)
 
 
+def test_a_storyboard_has_each_note_whole_as_a_step_with_its_lines_and_directions():
+    notes = [f"1 {MARHABA} S1\nSecond <b>line</b>", "完" * 600, "a" + "\u0301" * 50 + "z"]
+    picture = storyboard_svg(run_of(RUN), sent(notes=notes))
+    assert {f"{RLE}1 {MARHABA} S1{PDF}", "Second <b>line</b>"} <= set(texts(picture))
+    assert "完" * 600 in "".join(texts(picture))
+    assert "\u0301" * 3 not in "".join(texts(picture))
+    assert not defects(picture)
+
+
 def pixels(text):
     svg = (
         '<svg xmlns="http://www.w3.org/2000/svg" width="600" height="40" font-family="DejaVu Sans">'
@@ -47,7 +64,6 @@ def pixels(text):
     return Image.open(BytesIO(raster.rasterize(svg))).getchannel("A")
 
 
-@linux
 @pytest.mark.usefixtures("dejavu")
 @pytest.mark.parametrize(
     ("typed", "from_the_left"),
@@ -65,7 +81,7 @@ def test_a_png_orders_the_words_from_right_to_left(typed, from_the_left):
     assert difference.getextrema()[1] < 128
 
 
-@pytest.mark.parametrize("write", [slide_svg, storyboard_svg])
+@pytest.mark.parametrize("write", [slide_svg, panels_svg])
 @pytest.mark.parametrize("filling", ["完" * 199, "WWWW " * 39 + "WWWW"])
 def test_a_picture_says_how_many_notes_did_not_fit(write, filling):
     notes = [f"{number}{filling}" for number in range(6)]

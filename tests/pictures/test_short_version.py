@@ -5,15 +5,17 @@ from random import Random
 
 import pytest
 
+import protocols
 from protocols import Run, pictures
-from protocols.pictures.layout import NUMBER_PX
-from protocols.pictures.lifeline_shapes import WALL_PX
+from protocols.pictures.content.timeline import SENDS
+from protocols.pictures.diagram.layout import NUMBER_PX
+from protocols.pictures.diagram.lifeline_shapes import WALL_PX
 from protocols.pictures.options import DecisiveOptions, PictureOptions
-from protocols.pictures.timeline import SENDS
 from protocols.run import short_version_at
 from tests.pictures.test_explanations import FIGURE_8
 from tests.pictures.test_svg import SLUGS, arrows, run_of, tick_labels
 from tests.support.library.preset_runs import annotated_presets
+from tests.support.own_file.billing_incident import BILLING, MAIN, QUERY
 from tests.support.pictures.svg_geometry import defects, elements, size, texts
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
 from tests.support.variants import sampled
@@ -119,3 +121,14 @@ def test_it_is_legible_wherever_there_is_one(slug):
             )
             causes = {number for number, _ in short.causes}
             assert causes <= {number for number, _ in margin_numbers(picture)}, run.scenario.text
+
+
+def test_a_persons_own_protocol_gets_its_whole_run():
+    try:
+        run = run_of(f"{protocols.use_source(MAIN, {MAIN: BILLING})}/?{QUERY}")
+        assert short_version_at(run, len(run.events)).events
+        drawn = texts(pictures.svg(run, DECISIVE))
+    finally:
+        protocols.forget_source()
+    assert drawn.count("Charge $500") == 2 and "READONLY" in drawn
+    assert not [one for one in drawn if TITLE in one]

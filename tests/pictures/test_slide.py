@@ -9,8 +9,8 @@ from PIL import Image
 
 import protocols
 from protocols import Refused, pictures
-from protocols.comparison.costs import measure
 from protocols.pictures import PictureOptions, slide_svg
+from protocols.search.comparison.costs import measure
 from tests.pictures.test_svg import BLOCKED, SLUGS, arrows, run_of, words
 from tests.support.library.player import Player
 from tests.support.library.shown import final_situation

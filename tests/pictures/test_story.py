@@ -11,14 +11,14 @@ from PIL import Image
 import protocols
 from protocols import pictures
 from protocols.__main__ import main
-from protocols.graphics.shapes import element
 from protocols.kernel.scenario.link_notes import read_notes
 from protocols.pictures import PictureOptions
-from protocols.pictures.preview_card import preview_story, preview_svg
-from protocols.pictures.preview_faults import NODES_MAX, fault_map
-from protocols.pictures.preview_map import CROSS, draw_map
-from protocols.pictures.story import account_after
-from protocols.pictures.text_canvas import WALL
+from protocols.pictures.content.story import account_after
+from protocols.pictures.plain_text.text_canvas import WALL
+from protocols.pictures.preview.preview_card import preview_story, preview_svg
+from protocols.pictures.preview.preview_faults import NODES_MAX, fault_map
+from protocols.pictures.preview.preview_map import CROSS, draw_map
+from protocols.views.graphics.shapes import element
 from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import SLUGS, UNFOLDED, run_of, tick_labels, words
 from tests.support.kernel.campaign import harsh_scenario
@@ -30,7 +30,7 @@ PARTITION = (
     "&do=request:s5:submit:command=a@14&do=request:s5:submit:command=b@47"
 )
 DOUBLE_CHARGE = "payments/?keys=0&seed=1&live=1&until=60&do=drop:p1~gateway.Result"
-FOLD = "ticks 17\N{EN DASH}29: heartbeats"
+FOLD = "ticks 19\N{EN DASH}29: heartbeats"
 TITLE, NOTE = "Two <b>leaders</b> & more", 'a; #1 "<i>"'
 WORDS = f"title={quote_plus(TITLE)}&note=30f:{quote_plus(NOTE)}"
 SENT = PictureOptions(words=WORDS)
@@ -69,7 +69,7 @@ def test_every_format_has_the_account(name, capsys):
 
 def test_a_broadcast_ends_in_one_cross_at_the_wall():
     run = run_of(PARTITION)
-    assert "heartbeat · blocked" in texts(pictures.svg(run))
+    assert "heartbeat: index 1 is committed · blocked" in texts(pictures.svg(run))
     before, _, after = pictures.text(run).partition("A network partition")
     assert WALL not in before and WALL in after and "(to s1, s2, s3)" in after
     mermaid = pictures.mermaid(run)
@@ -81,7 +81,8 @@ def test_a_broadcast_ends_in_one_cross_at_the_wall():
 @pytest.mark.parametrize("write", [pictures.svg, pictures.slide_svg, pictures.storyboard_svg])
 def test_a_title_and_a_note_stay_text_in_svg(write):
     picture = write(run_of(PARTITION), SENT)
-    assert TITLE in texts(picture) and f"Note: {NOTE}" in words(picture)
+    lead = "link's author" if write is pictures.storyboard_svg else "Note:"
+    assert TITLE in texts(picture) and f"{lead} {NOTE}" in words(picture)
     assert "<b>" not in picture and "<i>" not in picture and defects(picture) == []
     assert read_notes(elements(picture, "metadata")[0].text).title == TITLE
 
@@ -114,7 +115,7 @@ def test_the_title_and_the_note_add_to_the_height_of_pixels(write, monkeypatch):
 def test_json_has_the_title_the_notes_and_the_folds():
     found = pictures.run_json(run_of(PARTITION), SENT)
     assert (found["title"], found["notes"]) == (TITLE, {"30f": NOTE})
-    assert {"ticks": [17, 29], "text": FOLD} in found["folds"]
+    assert {"ticks": [19, 29], "text": FOLD} in found["folds"]
     assert read_notes(found["link"]).notes == {"30f": NOTE}
 
 

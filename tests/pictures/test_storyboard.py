@@ -10,7 +10,7 @@ import protocols
 from protocols import Refused, pictures
 from protocols.kernel.scenario.intervention import Delay, Deliver
 from protocols.pictures import PictureOptions, storyboard_svg, view_picture, view_svg
-from protocols.pictures.storyboard_ticks import fault_events
+from protocols.pictures.slides.storyboard_ticks import fault_events
 from protocols.story.readers import view_changes
 from tests.pictures.test_story import PARTITION
 from tests.pictures.test_svg import SLUGS, run_of, words
@@ -30,7 +30,7 @@ FIGURE_8 = "raft/figure-8-broken"
 @pytest.fixture(autouse=True)
 def _without_captions(monkeypatch):
     """The long scenarios are the hardest cases for the panels that a changed run gets."""
-    monkeypatch.setattr("protocols.pictures.storyboard_steps.captions_of", lambda _: ())
+    monkeypatch.setattr("protocols.pictures.slides.storyboard_steps.captions_of", lambda _: ())
 
 
 def panels(document):
@@ -81,7 +81,8 @@ def test_the_panels_show_the_fault_with_its_number_and_its_reaction():
 
 
 def test_a_moment_with_a_note_is_sure_of_a_panel():
-    shown = panels(storyboard_svg(run_of(FIGURE_8), PictureOptions(words="note=33:Look")))
+    options = PictureOptions(words="note=33:Look", challenge="goal=election_safety")
+    shown = panels(storyboard_svg(run_of(FIGURE_8), options))
     assert {33, 46, 57, 61} < set(shown) and "Note: Look" in shown[33]
 
 

@@ -40,7 +40,7 @@ def run():
 def test_each_step_has_its_own_events_and_rings_and_only_the_last_the_verdict(run):
     picture = storyboard_svg(run)
     shown = rows(picture)
-    assert [n for n in shown if "RequestVote for term 3" in shown[n]] == [2]
+    assert [n for n in shown if "RequestVote for term 5" in shown[n]] == [5, 6]
     assert [n for n in shown if "bug acts here" in shown[n]] == [4, 6]
     assert [n for n in shown if "Broken: Entry 2b" in shown[n]] == [6]
     assert all("What is in each log?" in row for row in shown.values())
@@ -57,6 +57,22 @@ def test_the_captions_of_the_library_are_whole_and_legible(slug):
         for caption, row in zip(preset.captions, rows(picture).values(), strict=True):
             assert caption.text in row, preset.name
         assert defects(picture) == [], preset.name
+
+
+def test_a_step_has_its_remarks():
+    run = run_of("pbft/normal")
+    picture = storyboard_svg(run)
+    remarks = [(step.number, one.text) for step in caption_steps(run) for one in step.remarks]
+    assert remarks
+    assert all(text in rows(picture)[number] for number, text in remarks)
+    assert defects(picture) == []
+
+
+def test_a_view_that_is_the_main_picture_is_larger():
+    run = run_of("multi-paxos/three-commands")
+    steps, widths = caption_steps(run), iter(rings(storyboard_svg(run)))
+    width_in = {one.picture: float(next(widths).get("width")) for one in steps for _ in one.cells}
+    assert width_in["view"] > 1.5 * width_in["diagram"]
 
 
 def test_the_most_and_longest_captions_are_not_cut():
@@ -90,11 +106,12 @@ def test_a_part_of_the_run_has_the_steps_that_end_in_it(run):
     assert list(rows(storyboard_svg(run, PictureOptions(ticks=(20, 46))))) == [2, 3, 4]
 
 
-def test_a_note_stands_at_its_step_and_a_late_one_at_the_last(run):
-    picture = storyboard_svg(run, PictureOptions(words="title=Mine&note=33:Look&note=60:Late"))
+def test_a_note_is_a_step_among_the_captions_and_a_late_one_says_so(run):
+    picture = storyboard_svg(run, PictureOptions(words="title=Mine&note=33:Look&note=900:Late"))
     shown = rows(picture)
     assert words(picture).startswith("Mine")
-    assert [n for n in shown if "Note: " in shown[n]] == [3, 6]
+    assert [n for n in shown if "by the link's author" in shown[n]] == [3, 7]
+    assert "Look" in shown[3] and "has only reached tick" in shown[7]
     assert defects(picture) == []
 
 

@@ -14,17 +14,18 @@ import pytest
 import protocols
 from protocols import pictures
 from protocols.frontends.stage import RunStream, StartedRun
-from protocols.graphics import shapes
-from protocols.graphics.text_width import character_widths, shorten, text_width, wrap
 from protocols.kernel.common.errors import Malformed
-from protocols.pictures import arrow_shapes, arrow_styles, drawing, event_labels
-from protocols.pictures.cut_links import listed_links
-from protocols.pictures.lifeline_shapes import WALL_PX
+from protocols.pictures.content import event_labels
+from protocols.pictures.content.cut_links import listed_links
+from protocols.pictures.content.twins import withheld_arrows
+from protocols.pictures.content.walls import find_crosses
+from protocols.pictures.diagram import arrow_shapes, arrow_styles, drawing
+from protocols.pictures.diagram.lifeline_shapes import WALL_PX
 from protocols.pictures.options import PictureOptions
 from protocols.pictures.svg_picture import animation_frames, svg
 from protocols.pictures.themes import THEMES
-from protocols.pictures.twins import withheld_arrows
-from protocols.pictures.walls import find_crosses
+from protocols.views.graphics import shapes
+from protocols.views.graphics.text_width import character_widths, shorten, text_width, wrap
 from tests.frontends.stage.test_stream import folded, frames
 from tests.support.kernel.toys import office
 from tests.support.library.preset_runs import annotated_presets

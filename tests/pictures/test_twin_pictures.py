@@ -8,11 +8,12 @@ import pytest
 import protocols
 from protocols import pictures
 from protocols.pictures import PictureOptions
-from protocols.pictures.arrow_shapes import PROOF_PX
-from protocols.pictures.lifeline_shapes import WALL_PX
-from protocols.pictures.preview_card import preview_story, preview_svg
-from protocols.pictures.text_canvas import plain_letters
-from protocols.pictures.thumbnail import arrows_thumbnail
+from protocols.pictures.diagram.arrow_shapes import PROOF_PX
+from protocols.pictures.diagram.lifeline_shapes import WALL_PX
+from protocols.pictures.plain_text.text_canvas import plain_letters
+from protocols.pictures.preview.preview_card import preview_story, preview_svg
+from protocols.pictures.preview.thumbnail import arrows_thumbnail
+from protocols.views.graphics.text_width import character_widths
 from tests.pictures import test_svg
 from tests.pictures.test_formats import mermaid_errors
 from tests.pictures.test_svg import arrows, tick_labels, words
@@ -58,9 +59,9 @@ def test_the_other_formats_have_both_copies():
 
 
 @pytest.mark.slow
-@pytest.mark.filterwarnings("error::protocols.pictures.MissingFontWarning")
 def test_the_renderers_accept_a_twin():
     run, options = run_of(LATE), PictureOptions(ticks=(20, 20))
+    assert set(pictures.svg(run, options)) <= {*character_widths(False), "\n"}
     for export in (pictures.png, pictures.gif):
         assert b"twin:s2:s1/s3@20" in export(run, options)
     assert mermaid_errors([pictures.mermaid(run), pictures.mermaid(run_of(TWO_TWINS))]) == ["", ""]

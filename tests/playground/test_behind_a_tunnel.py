@@ -13,7 +13,7 @@ import pytest
 from websockets.sync.client import connect
 
 from playground.features.short_links.views import REQUESTS_PER_HOUR
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport.close_codes import CloseCode
 from tests.support.serving import ROOT, Site, environment
 from tests.support.short_link_client import request, shorten
 from tests.support.tunnel import KEEPS_HOST, USUAL, Tunnel, free_port
@@ -100,7 +100,16 @@ def test_the_local_address_keeps_working(public: Site, tunnel: Tunnel):
     assert shorten(public, RUN)
 
 
-def test_visitors_do_not_share_the_limits_of_the_proxy(public: Site):
+def test_a_visitor_cannot_claim_an_address(start, tunnel: Tunnel, tmp_path: Path):
+    site = start(PARLEY_PUBLIC=tunnel.origin)
+    claims = ({"X-Forwarded-For": f"192.0.2.{one}"} for one in range(2 * REQUESTS_PER_HOUR))
+    with tunnel.to(site.port, tmp_path / "nginx", KEEPS_HOST):
+        assert any(tunnel.request("/s/", "", **claim).status == 429 for claim in claims)
+
+
+def test_visitors_do_not_share_the_limits_of_a_named_proxy(start, tunnel: Tunnel):
+    public = start(PARLEY_PUBLIC=tunnel.origin, PARLEY_PROXY="127.0.0.1")
+
     def status(visitor: str) -> int:
         return request(public, "/s/", "", **{"X-Forwarded-For": visitor}).status
 
@@ -164,7 +173,10 @@ def test_the_command_serves_a_file_in_public(statics: Path, tunnel: Tunnel, tmp_
     file = tmp_path / "mine.py"
     file.write_text("import no_such_module\n")
     # As `parley`, but with the static files that the tests have collected already.
-    parley = "from playground import __main__, serve_command as s; s.prepare = s.create_tables; "
+    parley = (
+        "from playground import __main__; from playground.cli import serve_command as s; "
+        "s.prepare = s.create_tables; "
+    )
     options = ["--no-browser", "--port", str(free_port()), "--public"]
     pasted = f"{NAME.upper()}:{tunnel.port}/"
     with subprocess.Popen(

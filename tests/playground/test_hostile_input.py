@@ -13,7 +13,7 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 from protocols import catalogue
 from tests.support.serving import Site
 from tests.support.socket_client import SMALL, Page, page_on

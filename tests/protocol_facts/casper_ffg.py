@@ -39,4 +39,5 @@ FACTS = Facts(
     # In each of two epochs, a Block and n Votes go to n − 1 others. The second begins at tick 3.
     command_cost=(5, lambda n: 2 * (n + 1) * (n - 1)),
     shows_catch=lambda run: "accountable_safety" in run.violated() and not run.faulty(),
+    has_wide_view=True,
 )

@@ -1,7 +1,7 @@
 """What the shared tests cannot derive about chandy-lamport."""
 
 from tests.support.library.served import began_instance, running
-from tests.support.protocol_facts import Facts, Progress
+from tests.support.protocol_facts import Facts, Progress, Unreached
 
 
 def has_recorded(run, tick):
@@ -15,4 +15,14 @@ FACTS = Facts(
     progress=Progress(has_recorded, settles_in=40),
     counts_quorum=True,
     often_loses=True,
+    unreached=(
+        Unreached(
+            "Bank.on_restart", "if self.saved is not None:", "The algorithm tolerates no crash."
+        ),
+        Unreached(
+            "Bank.on_marker",
+            "self.because(narration.why_ignore_copy(self, sender))",
+            "Without duplicates, a channel has one Marker for each snapshot.",
+        ),
+    ),
 )

@@ -1,6 +1,6 @@
 """What the shared tests cannot derive about dynamo."""
 
-from tests.support.protocol_facts import Facts, Progress
+from tests.support.protocol_facts import Facts, Progress, Unreached
 
 
 def _has_reply(run, tick):
@@ -16,4 +16,11 @@ FACTS = Facts(
         "sloppy=0&do=request:c1:get:key=x@0": "No preset has a read with strict quorums."
     },
     counts_quorum=True,
+    unreached=(
+        Unreached(
+            "Server.on_handoff_timer",
+            "if self.hints:",
+            "Only the deliberate bug leaves this timer without a hint.",
+        ),
+    ),
 )

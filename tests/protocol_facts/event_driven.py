@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import much_later
 from tests.support.library.reading import state, status
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def user_is_known_everywhere(run, tick):
@@ -42,4 +42,12 @@ FACTS = Facts(
         ),
     ),
     gives_up_in=("news",),
+    unreached=(
+        Unreached(
+            "Owner.on_command",
+            "elif not self.at_work:",
+            "A command during another. The modes that set `at_work` tolerate no duplicate or delay,"
+            " and the client waits for the answer.",
+        ),
+    ),
 )

@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without, was_asked
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def call_is_answered(run, tick):
@@ -49,4 +49,9 @@ FACTS = Facts(
     ),
     left_to_user={"your-turn": "The user makes the calls."},
     decision_fields=("known",),
+    unreached=(
+        Unreached(
+            "Person.on_restart", "if self.turns():", "The telephone problem tolerates no crash."
+        ),
+    ),
 )

@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
 from tests.support.library.served import changes_by_request, honest_states
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def command_is_executed(run, tick):
@@ -52,4 +52,12 @@ FACTS = Facts(
     # Each working replica but the next leader sends it a NewView.
     leader_messages=lambda n: n - 2,
     shows_catch=lambda run: len(run.faulty()) == 1 and not run.commits,
+    has_wide_view=True,
+    unreached=(
+        Unreached(
+            "Replica.execute",
+            "new = [one for one in new if one not in self.executed]",
+            "Committed chains do not conflict (Total order).",
+        ),
+    ),
 )

@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
 from tests.support.library.served import has_received, states_of
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def needs_a_stopped_broker(run):
@@ -41,4 +41,11 @@ FACTS = Facts(
     gives_up_in=("waiting",),
     decision_fields=("role", "leader_epoch", "isr", "log", "confirmed"),
     counts_quorum=True,
+    unreached=(
+        Unreached(
+            "Broker.on_produce",
+            "self.confirm(offset, narration.why_confirm_at_once(self))",
+            "With acks=1, a confirmed record can be lost.",
+        ),
+    ),
 )

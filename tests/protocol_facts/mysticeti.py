@@ -30,4 +30,5 @@ FACTS = Facts(
     # In each of three rounds, n Blocks go to n − 1 others.
     command_cost=(3, lambda n: 3 * n * (n - 1)),
     shows_catch=lambda run: len(dict(run.commits[0].state)["final"]) > 1,
+    has_wide_view=True,
 )

@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.library.served import changes_by_request
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def payment_is_confirmed(run, tick):
@@ -32,4 +32,41 @@ FACTS = Facts(
     changes_after_goal="The miners go on finding blocks.",
     without_formula={"command": "The number of blocks until the sixth confirmation is random."},
     shows_catch=lambda run: run.violated() == ["paid"],
+    has_wide_view=True,
+    unreached=(
+        Unreached(
+            "Follower.follow",
+            'self.swap = f"{old[-1]} for {chain[-1]}"',
+            "Without a bug, each caller has a chain with more work.",
+        ),
+        Unreached(
+            "Attacker.on_start",
+            "self.set_own_chain([self.next_block()], published=0)",
+            "Nothing is guaranteed against a double spend.",
+        ),
+        Unreached("Attacker.on_block", "if self.over:", "Only a double spend ends."),
+        Unreached(
+            "Attacker.on_block",
+            "self.because(narration.why_keep_secret_despite(self, block))",
+            "Nothing is guaranteed against a double spend.",
+        ),
+        Unreached(
+            "Attacker.on_block_found", "super().on_block_found()", "Only a double spend ends."
+        ),
+        Unreached(
+            "Attacker.on_block_found",
+            "self.because(narration.why_keep_secret(self))",
+            "Nothing is guaranteed against a double spend.",
+        ),
+        Unreached(
+            "Attacker.try_double_spend",
+            "if has_delivered and self.beats(self.own, public):",
+            "Nothing is guaranteed against a double spend.",
+        ),
+        Unreached(
+            "Attacker.try_double_spend",
+            "elif behind >= self.protocol.patience:",
+            "Nothing is guaranteed against a double spend.",
+        ),
+    ),
 )

@@ -1,6 +1,8 @@
 """What the shared tests cannot derive about paxos."""
 
+from protocols.library._shared.paxos.paxos_acceptors import Acceptor
 from tests.support.campaigns.checks import FIRST_REQUEST, NEW_REQUEST
+from tests.support.campaigns.stalls import quorum_runs
 from tests.support.library.served import request_at, states_of
 from tests.support.protocol_facts import Excepted, Facts, Progress, Stall
 
@@ -20,6 +22,7 @@ def has_a_rival_that_proposes_again(run):
 
 FACTS = Facts(
     progress=Progress(has_learned, settles_in=55),
+    progress_condition=quorum_runs(Acceptor),
     stalls=(
         Stall(
             ("decided", NEW_REQUEST),
@@ -43,7 +46,6 @@ FACTS = Facts(
         ("agreement", "chosen_stays"),
         "A value is also chosen if one of its votes is from a traitor.",
     ),
-    growth_max=Excepted(1.8, "Its events repeat the lists of all votes, as in released links."),
     unheard_requests={
         2: Excepted(
             "request:p1:propose:value=z@113", "The second request goes to P1, which now stays down."

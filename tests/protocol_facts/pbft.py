@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
 from tests.support.library.served import changes_by_request, honest_states, states_of
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def operation_is_answered(run, tick):
@@ -50,4 +50,26 @@ FACTS = Facts(
     # n − 1 backups send ViewChange to n − 1 others, and the new primary n − 1 NewViews.
     leader_messages=lambda n: n * (n - 1),
     shows_catch=lambda run: run.commits[0].at > run.sent("NewView")[0].at,
+    unreached=(
+        Unreached(
+            "Replica.on_pre_prepare",
+            "self.because(narration.why_ignore_backup(self, message))",
+            "A lie changes neither the kind nor the view of a message.",
+        ),
+        Unreached(
+            "Replica.on_prepare",
+            "self.because(narration.why_ignore_prepare_of_primary(self, message))",
+            "A lie changes neither the kind nor the view of a message.",
+        ),
+        Unreached(
+            "Replica.on_new_view",
+            "self.because(narration.why_ignore_new_view_of_backup(self, sender, message))",
+            "No lie invents a NewView, and a forwarded one counts as the primary's.",
+        ),
+        Unreached(
+            "Replica.on_new_view",
+            "self.because(narration.why_ignore_unproved_new_view(self, message))",
+            "Both fields are signed, so no lie changes them.",
+        ),
+    ),
 )

@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST, is_tolerated
 from tests.support.campaigns.stalls import has_no_copy_in_memory
 from tests.support.library.served import LOGS_IN_MEMORY, records
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def has_no_running_client(run):
@@ -26,6 +26,18 @@ FACTS = Facts(
             (NEW_REQUEST,),
             "Every client has crashed, and this version tolerates no restart.",
             has_no_running_client,
+        ),
+    ),
+    unreached=(
+        Unreached(
+            "Client.on_reply_timeout",
+            "if self.tried == 2 and not self.protocol.rejoin:",
+            "One of the two servers replies in time.",
+        ),
+        Unreached(
+            "Server.forward",
+            "if update not in self.forwarded:",
+            "A repetition, as the Copy or the takeover precedes the client's timeout.",
         ),
     ),
 )

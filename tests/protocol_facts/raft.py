@@ -1,11 +1,14 @@
 """What the shared tests cannot derive about raft."""
 
+from protocols.library.raft.rules import Server
+from tests.support.campaigns.stalls import quorum_runs
 from tests.support.library.served import raft_has_committed
 from tests.support.protocol_facts import Facts, Progress
 
 FACTS = Facts(
     # The pending property also waits for servers that a working leader cannot reach.
     progress=Progress(raft_has_committed, settles_in=45, may_stay_pending=("settled",)),
+    progress_condition=quorum_runs(Server),
     decision_fields=("role", "term", "leader", "log", "commit"),
     counts_quorum=True,
     # The leader sends to n − 1 followers and each answers. The first answers commit.

@@ -1,18 +1,21 @@
 """What the shared tests cannot derive about raft-membership."""
 
 from protocols.library.raft_membership.configuration import configuration_from
+from protocols.library.raft_membership.rules import Server
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import was_asked
-from tests.support.library.served import raft_has_committed, states_of
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.library.served import raft_has_committed
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
-def has_too_few_voters(run):
-    for server in states_of(run).values():
-        for voters in configuration_from(server["configuration"]).sets:
-            if run.world.down and 2 * len(set(voters) - run.world.down) <= len(voters):
-                return True
-    return False
+def majority_of_voters_runs(view, down):
+    """Of the last committed configuration, and of each later one that may still be committed."""
+    servers = list(view.each(Server))
+    informed = max(servers, key=lambda one: max(one.applied, default=0))
+    index, committed = informed.configuration_at(max(informed.applied, default=0))
+    later = (one.configuration for one in servers if one.configuration_index > index)
+    running = {one.id for one in servers} - down
+    return all(configuration_from(one).is_quorum(running) for one in (committed, *later))
 
 
 def has_unguarded_removal(run):
@@ -24,12 +27,8 @@ def has_unguarded_removal(run):
 FACTS = Facts(
     # The pending property also waits for servers that a working leader cannot reach.
     progress=Progress(raft_has_committed, settles_in=45, may_stay_pending=("settled",)),
+    progress_condition=majority_of_voters_runs,
     stalls=(
-        Stall(
-            (NEW_REQUEST,),
-            "After a removal, fewer servers may crash than at the start.",
-            has_too_few_voters,
-        ),
         Stall(
             ("settled", NEW_REQUEST),
             "A removed server deposes every leader, unless the others ignore its vote requests.",
@@ -39,4 +38,11 @@ FACTS = Facts(
     gives_up_in=("wanted_voters",),
     decision_fields=("role", "term", "log", "commit", "configuration"),
     counts_quorum=True,
+    unreached=(
+        Unreached(
+            "Server.log_start",
+            "return self.snapshot_index, term_of(self.stale_entry)",
+            "Only a deliberate bug keeps a stale entry.",
+        ),
+    ),
 )

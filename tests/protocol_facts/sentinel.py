@@ -1,7 +1,7 @@
 """What the shared tests cannot derive about sentinel."""
 
 from tests.support.library.served import has_received
-from tests.support.protocol_facts import Facts, Progress
+from tests.support.protocol_facts import Facts, Progress, Unreached
 
 FACTS = Facts(
     # The pending property also waits for servers that a working leader cannot reach.
@@ -12,4 +12,11 @@ FACTS = Facts(
     ),
     decision_fields=("master", "data", "confirmed"),
     counts_quorum=True,
+    unreached=(
+        Unreached(
+            "Server.on_restart",
+            "self.because(narration.why_restart_empty(self))",
+            "Without persistence, one restart can delete all data.",
+        ),
+    ),
 )

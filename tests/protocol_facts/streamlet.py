@@ -39,4 +39,5 @@ FACTS = Facts(
     # In each of two epochs, the leader's proposal and n − 1 Votes go to n − 1 others.
     command_cost=(4, lambda n: 2 * n * (n - 1)),
     shows_catch=lambda run: run.commits[0].at > run.sent("Propose")[2 * 3].at,
+    has_wide_view=True,
 )

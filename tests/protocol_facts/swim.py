@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.stalls import loss_without
 from tests.support.library.reading import sends, state
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 
 def all_members_are_alive(run, tick):
@@ -15,4 +15,11 @@ def all_members_are_alive(run, tick):
 FACTS = Facts(
     progress=Progress(all_members_are_alive, settles_in=90, takes_requests=False),
     stalls=(Stall((), "A node that was declared dead stays out.", loss_without("rejoin")),),
+    unreached=(
+        Unreached(
+            "Member.on_ack_timeout",
+            "if self.target is None:",
+            "This timer outlasts its period only if a timer is moved.",
+        ),
+    ),
 )

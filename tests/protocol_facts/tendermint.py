@@ -3,7 +3,7 @@
 from tests.support.campaigns.checks import NEW_REQUEST
 from tests.support.campaigns.stalls import loss_without
 from tests.support.library.served import changes_by_request, honest_states
-from tests.support.protocol_facts import Excepted, Facts, Progress, Stall
+from tests.support.protocol_facts import Excepted, Facts, Progress, Stall, Unreached
 
 
 def height_is_decided(run, tick):
@@ -34,4 +34,11 @@ FACTS = Facts(
     # n − 1 validators send a Prevote and a Precommit for nil to n − 1 others.
     leader_messages=lambda n: 2 * (n - 1) ** 2,
     shows_catch=lambda run: run.sent("Proposal")[0].cause.startswith("fired"),
+    unreached=(
+        Unreached(
+            "Validator.on_proposal",
+            "if sender == self.proposer(proposal.round):",
+            "Another sender, because no lie changes a message's kind or round.",
+        ),
+    ),
 )

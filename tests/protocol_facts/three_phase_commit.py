@@ -2,7 +2,7 @@
 
 from tests.support.campaigns.checks import NEW_REQUEST, is_tolerated
 from tests.support.library.served import has_committed
-from tests.support.protocol_facts import Facts, Progress, Stall
+from tests.support.protocol_facts import Facts, Progress, Stall, Unreached
 
 FACTS = Facts(
     progress=Progress(has_committed, settles_in=60),
@@ -20,4 +20,11 @@ FACTS = Facts(
     ),
     counts_quorum=True,
     has_constant_state=True,
+    unreached=(
+        Unreached(
+            "Leader.on_inquiry",
+            "if all_have_restarted and self.protocol.keep_asking:",
+            "All nodes have crashed.",
+        ),
+    ),
 )

@@ -1,7 +1,7 @@
 """What the shared tests cannot derive about total-order-broadcast."""
 
 from tests.support.library.served import BROADCAST_LOST, request_at, states_of
-from tests.support.protocol_facts import Facts, Progress
+from tests.support.protocol_facts import Facts, Progress, Unreached
 
 
 def is_delivered_by_all(run, tick):
@@ -18,4 +18,11 @@ FACTS = Facts(
         settles_in=30,
     ),
     counts_quorum=True,
+    unreached=(
+        Unreached(
+            "IsisMember.on_agreed",
+            'self.narrate(f"{self.title} has not received {name}, and ignores its priority.")',
+            "Without twins, every member has proposed before an Agreed.",
+        ),
+    ),
 )

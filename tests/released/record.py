@@ -11,8 +11,7 @@ Before you run it:
   empty `UNRELEASED` there.
 - Add each new form of link to `TYPED` in test_runs.py, and for each new or changed format a sample
   that the release wrote.
-- For each changed service, add a link that edits only that service to
-  edited_code/COMMIT/links.json.
+- If links carry code in a new way, add some to edited_code/VERSION/links.json.
 - If the release stores rooms in a new way, run record_rooms.py too.
 """
 

@@ -10,9 +10,11 @@ release told these people. Both are named after the release's version.
 from __future__ import annotations
 
 import asyncio
+import json
 import sqlite3
 import subprocess
 import sys
+import time
 from contextlib import closing
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -20,7 +22,9 @@ from typing import Any, Final
 
 from websockets.asyncio.client import ClientConnection
 
+from protocols.frontends.stage import step_json
 from tests.released.keeping import HERE, Entries, save
+from tests.support.rooms.captioned_run import FIGURE_8, STEPS
 from tests.support.rooms.room_client import Person, ask, gathered, ids, new_room, people, upload
 from tests.support.serving import Site, migrate, static_root
 
@@ -224,9 +228,38 @@ async def hold(url: str) -> dict[str, Any]:
         return await group.told(url)
 
 
+async def own_steps(url: str) -> dict[str, Any]:
+    """The host has shown the first of two own steps."""
+    group = Group(url, await new_room(url, FIGURE_8), 1)
+    steps = [
+        step_json(step) | {"total": 2, "text": text}
+        for step, text in zip(STEPS, ("My first step", "My second step"), strict=False)
+    ]
+    body = {"scenario": FIGURE_8, "title": "My story", "steps": steps, "words": "title=My+story"}
+    async with people(group.host, *group.students):
+        sent = await upload(group.host, json.dumps(body).encode(), kind="steps")
+        await group.do(own_steps=sent["key"])
+        await group.do(playhead={"count": steps[0]["count"], "caption": 1})
+        told = [{key: one[key] for key in ("text", "count")} for one in steps]
+        return {**await group.told(url), "steps": told}
+
+
 async def rooms(url: str) -> Entries:
     kinds = (lesson, prepared_lesson, games, handed_over, free_play, offered_question, hold)
-    return {make.__name__: await make(url) for make in kinds}
+    return {make.__name__: await make(url) for make in (*kinds, own_steps)}
+
+
+def expired_class(site: Site, database: Path) -> dict[str, str]:
+    """A class that the server has deleted, except for its results."""
+    room = asyncio.run(lesson(site.url))
+    site.stop()
+    with closing(sqlite3.connect(database, isolation_level=None)) as rows:
+        aged = int(time.time()) - 25 * 3600
+        rows.execute("UPDATE playground_room SET touched = ? WHERE code = ?", [aged, room["code"]])
+        site.start()
+        while rows.execute("SELECT 1 FROM playground_room WHERE touched = ?", [aged]).fetchall():
+            time.sleep(0.05)
+    return {"code": room["code"], "secret": room["host"], "results": room["results"]}
 
 
 def main() -> None:
@@ -243,10 +276,13 @@ def main() -> None:
         site = Site(statics, folder / "log", root, DATABASE_URL=url)
         try:
             entries = asyncio.run(rooms(site.url))
+            entries["own_steps"]["expired"] = expired_class(site, folder / "rooms.sqlite3")
         finally:
             site.stop()
         with closing(sqlite3.connect(folder / "rooms.sqlite3")) as database:
-            target.write_text("\n".join(database.iterdump()) + "\n", "utf-8")
+            dump = "\n".join(database.iterdump()) + "\n"
+    # A CSV table has carriage returns, which reading the file as text would lose.
+    target.write_text(dump.replace("\r", "' || char(13) || '"), "utf-8")
     save(f"rooms/{target.stem}.json", entries)
 
 

@@ -63,7 +63,7 @@ WITH_OPTIONS = (
 )
 OTHERS = (
     "python -m playground.lab.worker",
-    *("python -m playground.lab.child", "./dev run", "./dev cluster", "manage.py check"),
+    *("./dev run", "./dev cluster", "manage.py check"),
     *("manage.py collectstatic", "manage.py migrate", "manage.py runserver", "manage.py wirejs"),
 )
 

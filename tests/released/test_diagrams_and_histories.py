@@ -13,7 +13,7 @@ import pytest
 
 import protocols
 from protocols import pictures
-from protocols.tools.history.answer import answer
+from protocols.exams.history.answer import answer
 from tests.released.corrections import NEVER_LINEARIZABLE
 from tests.released.keeping import load
 

@@ -17,9 +17,12 @@ import pytest
 
 import protocols
 from protocols.own_file.loading import use_file
+from protocols.own_file.migration import migrated
+from protocols.own_file.original_sources import original_sources
 from tests.released.corrections import UNRELEASED
 from tests.released.keeping import HERE, Entries, load
 from tests.released.test_runs import corrected_in, outcome, outcomes, with_correction
+from tests.support.own_file.imported import imported_by
 from tests.support.own_file.source_links import scenario_in, source_in
 from tests.support.reference_client import whole, wire_events
 
@@ -30,7 +33,6 @@ LINKS = {
     for name, entry in load(str(file)).items()
 }
 SERVICES = [name for name in LINKS if ":services/" in name]
-PACKAGE = Path(protocols.__file__).parent
 
 
 @pytest.fixture(autouse=True)
@@ -73,14 +75,6 @@ def released_text(name: str) -> str:
     return "\n".join([*lines[: number - 1], line, *lines[number:]])
 
 
-def imports(path: Path, service: str) -> bool:
-    """Whether a file, or a file of a folder, imports the service, also through other services."""
-    texts = [one.read_text("utf-8") for one in (path.glob("*.py") if path.is_dir() else [path])]
-    lines = re.findall(r"from protocols\.services(\.\w+| import (?:\([^)]*|.*))", "".join(texts))
-    named = (PACKAGE / f"services/{word}.py" for word in set(re.findall(r"\w+", " ".join(lines))))
-    return any(one == PACKAGE / service or imports(one, service) for one in named if one.exists())
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("name", LINKS)
 def test_a_link_with_edited_code_keeps_its_run(name: str):
@@ -114,16 +108,27 @@ def test_a_downloaded_package_keeps_its_run():
 @pytest.mark.parametrize("name", SERVICES)
 def test_every_protocol_runs_with_the_released_text_of_its_service(name: str, scale: int):
     """A link that edits only a service joins that old text with the current library."""
-    service, text = name.partition(":")[2], released_text(name)
-    if text == (PACKAGE / service).read_text("utf-8"):
+    source = {name.partition(":")[2]: released_text(name)}
+    ((path, text),) = migrated("library/any.py", source).items()
+    if text == original_sources()[path]:
         return  # the library's own tests run this text
-    folders = (PACKAGE / "library" / slug.replace("-", "_") for slug in protocols.catalogue())
-    users = [one.name for one in folders if imports(one, service)]
+    users = [slug for slug in protocols.catalogue() if path in imported_by(slug)]
     assert users
-    for user in users:
-        slug = protocols.use_source(f"library/{user}.py", {service: text})
+    for slug in users:
+        protocols.use_source(f"library/{slug.replace('-', '_')}.py", source)
         presets = protocols.describe(slug)["presets"]
         for preset in presets[:1] if scale == 1 else presets:
             events = wire_events(whole(preset["query"]))
             views = (view for one in events for view in one.get("views", {}).values())
             assert not [view["stopped"] for view in views if view.get("stopped")], preset["query"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [one for one in SERVICES if re.search("raft_(core|prop)", one)])
+def test_a_released_text_of_rafts_services_still_finds_a_violation(name: str):
+    """Properties that found no server would hold in every run."""
+    source, user = {name.partition(":")[2]: released_text(name)}, source_in(LINKS[name]["link"])
+    slug = protocols.use_source(user["main"], source)
+    runs = (whole(preset["query"]) for preset in protocols.describe(slug)["presets"])
+    verdicts = (one for run in runs for one in run.report()["properties"])
+    assert ("state_machine_safety", "violated") in ((v["name"], v["status"]) for v in verdicts)

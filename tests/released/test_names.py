@@ -2,7 +2,7 @@
 
 identifiers.json holds those of the protocols, which stand in links, scripts and stored rooms: what
 a link names but no preset uses stands there alone. Presets, the starts of challenges and accidents
-are in runs.json. python.json holds what other programs may import, and how it is called.
+are in runs.json. python.json holds the public names of the manual, and how it is called.
 """
 
 from __future__ import annotations
@@ -21,25 +21,24 @@ from typing import Any, get_origin
 import pytest
 
 import protocols
-from protocols import services
+from protocols import kernel, pictures, services
 from protocols.kernel import Message
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
+from protocols.kernel.scenario.link_parser import RETIRED_KEYS
 from protocols.own_file.loading import use_file
 from tests.released.keeping import Entries, canonical, keys_of, load, lost
+from tests.support.serving import ROOT
 
 IDENTIFIERS = load("identifiers.json")
 PYTHON = load("python.json")
 MODULES = (
     "protocols",
     "protocols.kernel",
-    "protocols.cards",
-    "protocols.playing",
     "protocols.pictures",
     "protocols.exercises",
     "playground",
 )
 SERVICES = tuple(one.name for one in iter_modules(services.__path__, "protocols.services."))
-FACES = {"protocols.errors": protocols.errors, "protocols.limits": protocols.limits}
 ANNOTATED = (
     "two-phase-commit/?tries=0&live=1&until=20&do=request:c:begin@7",
     "raft-kv/?live=1&until=1",
@@ -60,7 +59,8 @@ def identifiers() -> Entries:
         found[f"all/limit/{name}"] = {"hi": getattr(protocols.limits, name)}
     for slug in (*protocols.catalogue(), "diagram"):
         found |= {f"{slug}/{name}": value for name, value in of_protocol(slug)}
-    return found
+    retired = (f"{slug}/parameter/{key}" for slug, keys in RETIRED_KEYS.items() for key in keys)
+    return found | {name: IDENTIFIERS[name] for name in retired}
 
 
 def annotation_keys() -> dict[str, list[str]]:
@@ -118,11 +118,10 @@ def formulas(protocol: type[protocols.Protocol]) -> Iterator[tuple[str, Any]]:
 
 def python_names() -> Entries:
     """Everything public of the modules that others import, by its dotted name."""
-    modules = {name: import_module(name) for name in (*MODULES, *SERVICES)} | FACES
+    modules = {name: import_module(name) for name in (*MODULES, *SERVICES)}
     found = {"protocols.own_file.loading.use_file": called(use_file)}
     for place, module in modules.items():
-        names = defined_names(module) if place in SERVICES else own_names(module)
-        for name in getattr(module, "__all__", names):
+        for name in defined_names(module) if place in SERVICES else module.__all__:
             thing = getattr(module, name)
             found[f"{place}.{name}"] = called(thing)
             if inspect.isclass(thing):
@@ -133,13 +132,6 @@ def python_names() -> Entries:
                 }
                 found |= {f"{place}.{name}.{one}": how for one, how in members.items()}
     return found
-
-
-def own_names(module: Any) -> list[str]:
-    """The public names that a module without `__all__` defines, constants among them."""
-    own = (module.__name__, "builtins", None)
-    known = ((name, getattr(value, "__module__", None)) for name, value in vars(module).items())
-    return [name for name, place in known if not name.startswith("_") and place in own]
 
 
 def defined_names(module: Any) -> list[str]:
@@ -228,6 +220,20 @@ def test_identifiers_keep_their_meaning(part: str, identifiers_now: Entries):
 def test_python_names_are_there_and_are_called_the_same_way():
     gone = lost_python_names(PYTHON, python_names())
     assert not gone, "\n".join(["", *gone])
+
+
+@pytest.mark.parametrize(
+    ("page", "heading", "names"),
+    [
+        ("protocol-reference", "Public names", kernel.__all__),
+        ("protocol-reference", "Services", [one.rpartition(".")[2] for one in SERVICES]),
+        ("command-line", "Python", [*protocols.__all__, *pictures.__all__]),
+    ],
+)
+def test_the_manual_lists_every_public_name(page: str, heading: str, names: list[str]):
+    text = (ROOT / "docs" / f"{page}.md").read_text("utf-8")
+    section = text.partition(f"\n## {heading}\n")[2].partition("\n#")[0]
+    assert [name for name in names if f"`{name}`" not in section] == []
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 import protocols
+from protocols.kernel.scenario.link_parser import RETIRED_KEYS
 from tests.released.corrections import CORRECTED, UNRELEASED
 from tests.released.keeping import Entries, canonical, load
 from tests.support.random_scenarios import Occurring, edited, makers
@@ -126,18 +127,25 @@ def with_new_runs(recorded: Entries) -> Entries:
     return entries
 
 
+def without_retired_keys(link: str) -> str:
+    for key in RETIRED_KEYS.get(link.partition("/")[0], ()):
+        link = link.replace(f"&{key}=1", "")
+    return link
+
+
 def entries_of(slug: str) -> Entries:
     return {name: entry for name, entry in RUNS.items() if name.startswith(f"{slug}/")}
 
 
 @pytest.mark.parametrize("slug", SLUGS)
 def test_scenarios_keep_their_links(slug: str):
-    released = {name: entry["link"] for name, entry in entries_of(slug).items()}
+    recorded = {name: entry["link"] for name, entry in entries_of(slug).items()}
+    released = {name: without_retired_keys(link) for name, link in recorded.items()}
     now = {name: link for name, link in released.items() if "/free-play/" in name} | links(slug)
     changed = [
         f"{name}\n  was {link}\n  now {now.get(name)}"
         for name, link in released.items()
-        if now.get(name) != link or protocols.parse(link).text != link
+        if now.get(name) != link or protocols.parse(recorded[name]).text != link
     ]
     assert not changed, "\n".join(["", *changed])
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import csv
+import json
 import shutil
 import sqlite3
 import time
@@ -21,6 +22,7 @@ from typing import Any, Final
 import pytest
 
 from tests.released.keeping import HERE, Entries, load, lost
+from tests.support.rooms.listener import Listener
 from tests.support.rooms.room_client import Person, ask, people
 from tests.support.serving import Site, migrate
 
@@ -28,6 +30,9 @@ RELEASES: Final = sorted(path.stem for path in (HERE / "rooms").glob("*.sql"))
 WITH_LESSONS: Final = [name for name in RELEASES if "prepared_lesson" in load(f"rooms/{name}.json")]
 WITH_FREE_PLAY: Final = [name for name in RELEASES if "free_play" in load(f"rooms/{name}.json")]
 WITH_HOLDS: Final = [name for name in RELEASES if "hold" in load(f"rooms/{name}.json")]
+WITH_STEPS: Final = [name for name in RELEASES if "own_steps" in load(f"rooms/{name}.json")]
+WITH_LONG_GAMES: Final = [name for name in RELEASES if name < "1.3" or "." not in name]
+"""before 1.3.0, a game had other rules"""
 NOW: Final = int(time.time())
 Servers = Callable[[Path, str], str]
 
@@ -37,6 +42,8 @@ def stored(release: str, path: str) -> sqlite3.Connection:
     database = sqlite3.connect(path)
     database.executescript((HERE / "rooms" / f"{release}.sql").read_text("utf-8"))
     database.execute("UPDATE playground_room SET touched = ?", [NOW])
+    if release in WITH_STEPS:
+        database.execute("UPDATE playground_keptresults SET expired = ?", [NOW])
     database.commit()
     return database
 
@@ -48,8 +55,14 @@ def release(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture
 def rooms(release: str) -> Entries:
-    """What the release told the people in each room."""
-    return load(f"rooms/{release}.json")
+    """What the release told the people in each room, except that a long game has ended."""
+    told = load(f"rooms/{release}.json")
+    if release not in WITH_LONG_GAMES:
+        return told
+    state = told["games"]["state"]
+    start = {"count": 0, "playing": False}
+    ended = {"revision": state["revision"] + 1, "game": 0, "curtain": None, "playhead": start}
+    return told | {"games": told["games"] | {"state": state | ended}}
 
 
 @pytest.fixture(scope="module")
@@ -103,14 +116,32 @@ async def welcomed(url: str, room: dict[str, Any], **join: str) -> dict[str, Any
     return dict(answer["welcome"])
 
 
+def lost_rows(table: str, columns: list[str], then: list[Any], now: list[Any]) -> list[Any]:
+    """The rows that have changed or are gone. The JSON of a change or lesson may gain keys."""
+    if table not in ("playground_change", "playground_lesson"):
+        return [*(Counter(then) - Counter(now)), *(Counter(now) - Counter(then))]
+    at = columns.index("body")
+    old, new = ({(*r[:at], *r[at + 1 :]): json.loads(r[at]) for r in rows} for rows in (then, now))
+    return [row for row, body in old.items() if not contains(new.get(row), body)]
+
+
+def contains(now: Any, then: Any) -> bool:
+    if isinstance(then, dict) and isinstance(now, dict):
+        return all(key in now and contains(now[key], one) for key, one in then.items())
+    if isinstance(then, list) and isinstance(now, list):
+        return len(now) == len(then) and all(map(contains, now, then))
+    return bool(now == then)
+
+
 def test_the_migrations_keep_every_row(release: str, migrated: Path):
     with closing(stored(release, ":memory:")) as before, closing(sqlite3.connect(migrated)) as now:
         names = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'playground_%'"
         for (table,) in before.execute(names).fetchall():
             rows = before.execute(f"SELECT * FROM {table}")
-            columns = ", ".join(column[0] for column in rows.description)
-            kept = now.execute(f"SELECT {columns} FROM {table}")
-            assert Counter(kept) == Counter(rows), table
+            columns = [column[0] for column in rows.description]
+            quoted = ", ".join(f"[{column}]" for column in columns)
+            kept = now.execute(f"SELECT {quoted} FROM {table}").fetchall()
+            assert not lost_rows(table, columns, rows.fetchall(), kept), table
 
 
 async def test_everybody_returns_to_the_room_as_it_was(url: str, rooms: Entries):
@@ -232,6 +263,36 @@ async def test_a_class_halts_at_the_fault_until_the_host_goes_on(changed_url: st
         await student.until(lambda: student.run.events[-1]["at"] > 50)
 
 
+@pytest.mark.parametrize("release", WITH_STEPS, indirect=True)
+async def test_a_class_goes_on_to_the_hosts_next_step(changed_url: str, rooms: Entries):
+    room = rooms["own_steps"]
+    host = back(changed_url, room, room["people"][0]["seat"])
+    student = Listener([changed_url], room["code"], token=room["people"][1]["token"])
+    first, second = room["steps"]
+    async with people(host, student):
+        await student.until(lambda: first["text"] in student.heard)
+        assert second["text"] not in await student.all_after(host)
+        await host.do(playhead={"count": second["count"], "caption": 2})
+        await student.until(lambda: second["text"] in student.heard)
+
+
+@pytest.mark.parametrize("release", WITH_STEPS, indirect=True)
+def test_the_results_of_an_expired_class_open(url: str, rooms: Entries):
+    expired = rooms["own_steps"]["expired"]
+    key = json.dumps({"code": expired["code"], "secret": expired["secret"]}).encode()
+    with urllib.request.urlopen(f"{url}room/results/table", key) as answer:
+        assert json.load(answer)["text"] == expired["results"]
+
+
+@pytest.mark.parametrize("release", WITH_LONG_GAMES, indirect=True)
+async def test_a_long_game_has_ended_and_the_class_plays_again(changed_url: str, rooms: Entries):
+    room = rooms["games"]
+    host = back(changed_url, room, room["people"][0]["seat"])
+    async with people(host):
+        assert "ack" in await host.do(play={"seats": [int(seat) for seat in room["cards"]]})
+
+
+@pytest.mark.parametrize("release", sorted({*RELEASES} - {*WITH_LONG_GAMES}), indirect=True)
 async def test_a_game_goes_on(changed_url: str, rooms: Entries):
     room = rooms["games"]
     host = back(changed_url, room, room["people"][0]["seat"])

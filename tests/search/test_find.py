@@ -2,9 +2,10 @@
 
 import pytest
 
-from protocols import Fault, Finding, Progress, Run, find, narrate, parse
+from protocols import Fault, Finding, Progress, Run, find, parse
 from protocols.search import find as module
 from protocols.search.analysis.search import said
+from protocols.search.explain.violation import narrate
 from protocols.search.untimed import as_given
 
 DEEP = (

@@ -24,7 +24,7 @@ def no_shared_steps(monkeypatch):
 
 
 def test_rules_are_changed_but_not_texts_or_the_fields_of_properties():
-    method = "protocols.services.paxos_acceptors:Acceptor.vote"
+    method = "protocols.library._shared.paxos.paxos_acceptors:Acceptor.vote"
     changes = list(changes_of(get("paxos"), [method]))
     assert Change(method, "if breaks_promise:", "if False:") in changes
     assert not [one for one in changes if "because" in one.old or "self.votes" in one.old]

@@ -384,7 +384,7 @@ CUT_LOG = (
 def test_among_six_faults_a_bug_is_named_with_the_faults_that_it_needs():
     player = Player(f"{CUT_LOG}&do=pause:s3@10-11")
     assert player.situation["causes"]["parts"][0] == "Cause: "
-    assert any(line.endswith("Cause: 1, 2, 3 and 4 together.") for line in player.account)
+    assert any("Cause: 1, 2, 3 and 4 together. Also" in line for line in player.account)
     assert player.situation["way_out"]["label"] == "Fix the bug"
 
 
@@ -394,7 +394,7 @@ def test_a_bug_among_too_many_faults_to_try_is_only_involved():
         player = Player(CUT_LOG + pauses)
         assert player.causes.startswith("Involved: the deliberate bug")
         assert player.situation["causes"]["parts"] == ["Involved: ", 1, " the bug."]
-        assert any(line.endswith("is violated. Involved: 1.") for line in player.account)
+        assert any("is violated. Involved: 1. Also" in line for line in player.account)
         assert player.situation["way_out"]["label"] == "Fix the bug"
 
 
@@ -421,7 +421,7 @@ def test_a_wait_ends_when_the_client_is_served(link, first, served):
     run = Player(link).run
     account = account_of(run, len(run.events))
     for now, word in [
-        (served - 1, f"Was waiting at tick {first}"),
+        (served - 1, f"Began to wait at tick {first}"),
         (served, f"Was waiting from tick {first} to {served}"),
         (run.events[-1].at, f"Was waiting from tick {first} to {served}"),
     ]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from protocols.kernel.common.sentences import fitted
+from protocols.kernel.common.sentences import as_far_as_fits
 from protocols.story.readers.twin_sentences import _with_remark
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
@@ -77,7 +77,9 @@ def test_the_extra_power_of_a_second_miner_is_admitted():
 
 def test_a_full_stop_in_a_sentence_does_not_cost_it_the_remark():
     assert _with_remark("St. Anna leads.", ["Remark."]) == "St. Anna leads. Remark."
-    assert _with_remark(fitted("A leads.", "B is down."), ["Remark."]) == "A leads. B is down."
+    assert (
+        _with_remark(as_far_as_fits("A leads.", "B is down."), ["Remark."]) == "A leads. B is down."
+    )
 
 
 def test_nothing_is_said_of_unknown_causes():

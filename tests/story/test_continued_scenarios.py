@@ -3,7 +3,7 @@
 import pytest
 
 from protocols import Run, describe, header, parse
-from protocols.pictures.story import account_after
+from protocols.pictures.content.story import account_after
 from tests.support.selection import SLUGS
 from tests.support.variants import sampled
 

@@ -7,8 +7,8 @@ import pytest
 
 import protocols
 from protocols import Run
-from protocols.graphics.text_width import text_width
 from protocols.story.facts.folds import FOLD_MIN_TICKS, Fold, folds
+from protocols.views.graphics.text_width import text_width
 from tests.support.kernel.campaign import EVERY, scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
@@ -19,7 +19,7 @@ PARTITION = (
     "&do=request:s5:submit:command=a@14&do=request:s5:submit:command=b@47"
 )
 LATE_PRECOMMITS = (
-    "tendermint/?endless=1&distinct=1&live=1&until=215&do=crash:3@167"
+    "tendermint/?endless=1&live=1&until=215&do=crash:3@167"
     "&do=traitor:1:split@168&do=request:0:submit@169&do=request:0:submit@172"
 )
 ROUTINE = ("message-", "timer-", "coin-", "round-", "property-satisfied", "property-pending")
@@ -94,7 +94,7 @@ def test_a_band_names_its_heartbeats_and_retries():
     texts = [one.text for one in folds_of(Run(protocols.parse(PARTITION)).finish())]
     assert texts == [
         "ticks 9–13: heartbeats",
-        "ticks 17–29: heartbeats",
+        "ticks 19–29: heartbeats",
         "ticks 50–80: 11 retries of “AppendEntries”",
     ]
 

@@ -294,6 +294,20 @@ def test_blocked_says_how_many_are_needed_and_repairs_no_more(
     assert (shown["way_out"] and shown["way_out"]["do"]) == repairs
 
 
+@pytest.mark.parametrize(
+    "waits",
+    [
+        "view.in_flight(Message)",
+        'view.timers("c")',
+        "not view.idle",
+        'not view.nodes["c"].answered',
+    ],
+)
+def test_a_trial_notices_a_later_change_of_whatever_the_situation_reads(play, waits):
+    player = play("live=1&retry=1", declared(f'Problem("Waiting", "No.") if {waits} else "Fine."'))
+    assert player.situations()[1] == (0, "", "A message from the Client is still on its way to S1.")
+
+
 def test_a_message_is_in_flight_from_the_end_of_the_step_that_sends_it(play):
     count = 'f"{len(view.in_flight(Message))} {[one.cause for one in view.lost(Answer)]}"'
     texts = [text for *_, text in play("live=1&do=crash:c@2", declared(count)).situations()]

@@ -3,7 +3,7 @@
 import pytest
 
 from protocols import Run, parse
-from protocols.pictures.event_labels import notes_of
+from protocols.pictures.content.event_labels import notes_of
 from protocols.story.words.events import intervention_sentence
 
 

@@ -6,7 +6,7 @@ from protocols import preset
 from tests.support.library.player import Player
 
 OVERLAPPING_CUTS = (
-    "crdt/?data=g-counter&n=3&start=apart&every=20&distinct=1&seed=1&live=1&until=39"
+    "crdt/?data=g-counter&n=3&start=apart&every=20&seed=1&live=1&until=39"
     "&do=crash:c@15&do=cut:a,c/b@19&do=cut:a/b@19&do=recover:c@27"
     "&do=request:a:increment:by=1@14"
 )

@@ -1,7 +1,8 @@
-"""Runs deploy/database.sh, and starts a PostgreSQL whose roles need their passwords."""
+"""Runs the commands for backups, and starts a PostgreSQL whose roles need their passwords."""
 
 import os
 import subprocess
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -12,23 +13,30 @@ from tests.support.local_servers import PostgresServer
 from tests.support.serving import ROOT
 
 PASSWORD = "Sec@r/et 4711"
-TYPED_PASSWORD = "Sec@r%2Fet 4711"
-"""with only the escape that the manual asks for"""
+TYPED_PASSWORD = "Sec%40r%2Fet%204711"
 
 
 def script(*arguments: str | Path, folder: Path, **variables: str):
-    return subprocess.run(
-        [ROOT / "deploy/database.sh", *arguments],
-        cwd=folder, env={"PATH": os.environ["PATH"], **variables}, stdin=subprocess.DEVNULL,
-        capture_output=True, text=True, errors="replace", check=False, start_new_session=True,
-    )  # fmt: skip
+    return _run([ROOT / "deploy/database.sh", *arguments], folder, variables)
 
 
-def succeed(*arguments: str | Path, folder: Path, **variables: str) -> str:
-    """Run the script, and return what it prints."""
-    done = script(*arguments, folder=folder, **variables)
+def parley(action: str, url: str, *arguments: str | Path, folder: Path, **variables: str):
+    """Run `parley ACTION ARGUMENTS` with this DATABASE_URL."""
+    variables |= {"DATABASE_URL": url, "PYTHONPATH": str(ROOT)}
+    return _run([sys.executable, "-m", "playground", action, *arguments], folder, variables)
+
+
+def succeed(action: str, url: str, file: str | Path, *, folder: Path, **variables: str) -> None:
+    done = parley(action, url, file, folder=folder, **variables)
     assert done.returncode == 0, done.stderr
-    return done.stdout
+
+
+def _run(command: list[str | Path], folder: Path, variables: dict[str, str]):
+    return subprocess.run(
+        command, cwd=folder, env={"PATH": os.environ["PATH"], **variables},
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False,
+        start_new_session=True,
+    )  # fmt: skip
 
 
 @dataclass(frozen=True)

@@ -8,6 +8,7 @@ from random import Random
 
 import protocols
 from protocols import pictures
+from protocols.exams.diagram.names import Names, named
 
 IDS = "abcdefgh"
 Place = tuple[int, int]
@@ -15,7 +16,7 @@ Place = tuple[int, int]
 
 
 def figure_at(link: str) -> dict:
-    return protocols.header(protocols.parse(link))["figure"]
+    return named(protocols.header(protocols.parse(link))["figure"], Names())
 
 
 def answer_to(figure: dict, question: str) -> dict:

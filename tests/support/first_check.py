@@ -2,6 +2,25 @@
 
 It reads files and imports none, because importing all tests takes longer than running the core.
 All names are relative to the repository, with forward slashes.
+
+The core is CORE_FOLDERS and the tests with the marker `core`, among them every protocol's
+scenarios, the released runs and one real server. A file counts as changed if it is new, or differs
+from the last commit or from the upstream branch. Without git, only the core runs.
+
+A change adds these short tests:
+
+- A protocol's package, or its file in tests/protocol_facts/: those of that protocol, its goldens,
+  and those of the shared files in tests/library/ that name it.
+- A service, or library/_shared/: those of each protocol that imports it, also indirectly.
+- Another folder of protocols/ or playground/: those of its mirror in tests/, or of the nearest
+  folder above that has tests.
+- Any Python module, also a helper of the tests: those of the test files that import it.
+- A test file: its own.
+- A script, a style sheet or a JSON file: those in tests/js/, which `./dev` starts.
+- Any file: those that TABLE lists for it.
+
+The sweeps in these files run for SWEEP_SAMPLE. After a change of protocols, they and the sweeps of
+the core run for the first SWEPT_PROTOCOLS_MAX of those protocols.
 """
 
 import re
@@ -14,7 +33,7 @@ from pathlib import Path, PurePosixPath
 CORE_FOLDERS = (
     "tests/frontends/",
     "tests/kernel/",
-    "tests/playground/infrastructure/wire/",
+    "tests/playground/runs/wire/",
     "tests/services/",
     "tests/story/",
     "tests/views/",

@@ -38,9 +38,6 @@ SYSTEM_IMPORTS = (
     ("protocols/teaching/homework/marking.py", "time"),
     ("protocols/teaching/lessons/tasks.py", "time"),
     ("protocols/teaching/lessons/checker.py", "pathlib"),
-    ("protocols/pictures/raster.py", "pathlib"),
-    ("protocols/pictures/system_fonts.py", "os"),
-    ("protocols/pictures/system_fonts.py", "pathlib"),
 )
 
 
@@ -84,7 +81,8 @@ def relative_imports(name: str, text: str) -> list[str]:
     """
     if not name.endswith(".py"):
         return []
-    allowed = r"\.\w*|\.\._shared(\.\w+)?" if name.startswith(PACKAGES) else ""
+    above = r"\.\.\w+(\.\w+)?" if "/_shared/" in name else r"\.\._shared\.\w+(\.\w+)?"
+    allowed = rf"\.\w*|{above}" if name.startswith(PACKAGES) else ""
     return [
         f"{name}:{node.lineno} has a relative import"
         for node in nodes(text)
@@ -104,15 +102,16 @@ def standard(module: str) -> bool:
 def pure_imports(name: str, text: str) -> list[str]:
     """protocols/ imports the standard library and itself, and nothing that must be installed.
 
-    The exceptions write PNG and GIF, read lessons and limit processes. `import protocols` loads
-    none of them.
+    The exceptions write PNG and GIF, read lessons and tables, and limit processes.
+    `import protocols` loads none of them.
     """
     pywin32 = ("pywintypes", "win32api", "win32job", "win32pipe", "win32process")
     packages = {
         "protocols/operating_system/windows_limits.py": pywin32,
         "protocols/pictures/raster.py": ("resvg_py", "PIL"),
-        "protocols/pictures/system_fonts.py": ("PIL",),
+        "protocols/teaching/homework/table_file.py": ("webencodings",),
         "protocols/teaching/lessons/blocks.py": ("markdown_it",),
+        "protocols/teaching/lessons/file_text.py": ("webencodings",),
     }.get(name, ())
     if not name.endswith(".py") or not name.startswith("protocols/"):
         return []

@@ -44,7 +44,8 @@ def safe_pages(name: str, text: str) -> list[str]:
             "playground/features/lessons/views.py",
             "playground/features/history/views.py",
             "playground/features/pictures/views.py",
-            "playground/features/rooms/lesson_upload.py",
+            "playground/features/rooms/uploads.py",
+            "playground/features/rooms/results_views.py",
         ),
         "mark_safe": ("playground/features/pages/markdown.py",),  # the parser escapes all HTML
     }

@@ -1,8 +1,8 @@
 """Which folder of Python may import which others. tests/test_house.py applies the tables.
 
-Imports go one way: a folder stands below every row that names it. A module directly in protocols/
-(cards, playing, glossary, loader) is a row of its own; `protocols` is the public interface, that is
-protocols/__init__.py. The files directly in playground/ may import all of its folders, unless they
+Imports go one way: a folder stands below every row that names it. A single module can be a row
+too; `protocols` is the public interface, that is protocols/__init__.py.
+The files directly in playground/ may import all of its folders, unless they
 have a row of their own. An import under TYPE_CHECKING counts like any other.
 """
 
@@ -11,12 +11,11 @@ from collections.abc import Iterator
 from tests.support.house import ROOT, imports, within
 
 # From the bottom up. The standard library is free for all; house.py names what is banned.
-SENTENCES = "protocols.kernel.common.sentences"
-COMMON = ("protocols.kernel.common", SENTENCES)
+COMMON = ("protocols.kernel.common",)
 AUTHORING = (*COMMON, "protocols.kernel.authoring")
 EXECUTION = (*AUTHORING, "protocols.kernel.scenario", "protocols.kernel.execution")
 SIMULATION = (*EXECUTION, "protocols.kernel.simulation")
-VIEWS = ("protocols.graphics", "protocols.views", "protocols.views.layout")
+VIEWS = ("protocols.views.graphics", "protocols.views", "protocols.views.layout")
 FACTS = (*SIMULATION, "protocols.story.facts")
 READERS = (*FACTS, *VIEWS, "protocols.story.readers")
 STORY = (
@@ -36,24 +35,27 @@ METHODS = (
     "protocols.search.untimed",
 )
 KERNEL = (*SEARCH, *METHODS, *STORY, "protocols.search")
-RUN = ("protocols.kernel.declaration_checks", "protocols.run", "protocols.measures")
+RUN = ("protocols.kernel.declaration_checks", "protocols.run", "protocols.search.measures")
 JOBS = ("protocols.search.analysis", "protocols.search.jobs", "protocols")
 GAME = (
-    "protocols.cards",
-    "protocols.playing",
+    "protocols.teaching.game",
     "protocols.teaching.classroom",
     "protocols.search.explain",
 )
+OWN_FILES = tuple(
+    f"protocols.own_file.{name}"
+    for name in ("import_lines", "migration_table", "migration", "original_sources", "shared_files")
+)
+"""These read a person's files, and load none."""
 
 MAY_IMPORT: dict[str, tuple[str, ...]] = {
-    SENTENCES: (),
     "protocols.operating_system": (),
     "protocols.kernel.common": (),
     "protocols.kernel.authoring": COMMON,
     "protocols.kernel.scenario": AUTHORING,
     "protocols.kernel.execution": AUTHORING,
     "protocols.kernel.simulation": EXECUTION,
-    "protocols.graphics": (),
+    "protocols.views.graphics": (),
     "protocols.views": SIMULATION,
     "protocols.views.layout": (*AUTHORING, *VIEWS[:2]),
     "protocols.story": (),
@@ -63,7 +65,11 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.story.replay": READERS,
     "protocols.story.bug": (*READERS, "protocols.story.words"),
     "protocols.story.short_version": (*READERS, "protocols.story.bug"),
-    "protocols.story.captions": (*READERS, "protocols.story.short_version"),
+    "protocols.story.captions": (
+        *READERS,
+        "protocols.story.short_version",
+        "protocols.story.words",
+    ),
     "protocols.story.report": STORY[:-1],
     "protocols.search.counterexample": (*SIMULATION, "protocols.kernel.own_protocols"),
     "protocols.search.exhaustive": SEARCH,
@@ -75,15 +81,15 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
     "protocols.kernel.own_protocols": (*AUTHORING, "protocols.kernel.declaration_checks"),
     "protocols.own_file.lint": (*SEARCH, *STORY[:-1]),
     "protocols.run": STORY,
-    "protocols.measures": (*SIMULATION, "protocols.run"),
+    "protocols.search.measures": (*SIMULATION, "protocols.run", "protocols.story.report"),
     "protocols.kernel": AUTHORING,  # what a protocol file may use
     "protocols.frontends.stage": (*KERNEL, *RUN),
-    "protocols.tools.diagram": (*SIMULATION, "protocols.kernel"),
-    "protocols.pictures": (*KERNEL, *RUN, "protocols.tools.diagram"),
-    "protocols.glossary": (),
-    "protocols.tools.history": (),
+    "protocols.exams.diagram": (*SIMULATION, "protocols.kernel"),
+    "protocols.pictures": (*KERNEL, *RUN, "protocols.exams.diagram"),
+    "protocols.story.glossary": (),
+    "protocols.exams.history": (),
     "protocols.teaching.link_fragment": ("protocols.kernel.scenario",),
-    "protocols.services": ("protocols.kernel", SENTENCES),
+    "protocols.services": ("protocols.kernel",),
     # Also library/_shared/, which a package imports relatively: see `relative_imports` in house.py.
     "protocols.library": ("protocols.kernel", "protocols.services"),
     "protocols.search.explain": (*KERNEL, *RUN),
@@ -94,29 +100,28 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.kernel.own_protocols",
         "protocols.search.explain",
     ),
-    "protocols.cards": KERNEL,
-    "protocols.playing": (*KERNEL, *RUN, "protocols.cards"),
+    "protocols.teaching.game": (*KERNEL, *RUN),
     "protocols.loader": (
         *KERNEL,
         *RUN,
         "protocols.kernel.own_protocols",
         "protocols.own_file.lint",
-        "protocols.tools.diagram",
+        "protocols.exams.diagram",
         "protocols.library",
-        "protocols.own_file.shared_files",
+        *OWN_FILES,
     ),
     "protocols": (
         *KERNEL,
         *RUN,
         *GAME,
-        "protocols.glossary",
+        "protocols.story.glossary",
         "protocols.loader",
         "protocols.frontends.notebook",
         "protocols.pictures",
     ),
     "protocols.search.analysis": (*KERNEL, *RUN, "protocols.search.explain", "protocols"),
     "protocols.search.bug_parameters": (*AUTHORING, "protocols"),
-    "protocols.comparison": (
+    "protocols.search.comparison": (
         *AUTHORING,
         "protocols.kernel.scenario",
         "protocols.library",
@@ -127,7 +132,6 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *SIMULATION,
         "protocols.story.words",
         "protocols.library",
-        "protocols.services",
     ),
     "protocols.search.jobs": (
         *KERNEL,
@@ -135,10 +139,14 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.search.undecided",
         "protocols",
     ),
-    "protocols.own_file.shared_files": COMMON,
+    "protocols.own_file.import_lines": COMMON,
+    "protocols.own_file.migration_table": (),
+    "protocols.own_file.original_sources": (),
+    "protocols.own_file.migration": (*COMMON, *OWN_FILES[:2]),
+    "protocols.own_file.shared_files": (*COMMON, OWN_FILES[0]),
     "protocols.own_file": (
         *COMMON,
-        "protocols.own_file.shared_files",
+        *OWN_FILES,
         "protocols.loader",
         "protocols",
     ),
@@ -153,6 +161,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *KERNEL,
         "protocols.search.analysis",
         "protocols.exercises",
+        "protocols.frontends.stage",
         "protocols",
     ),
     "protocols.teaching.spreadsheet": (),
@@ -162,6 +171,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         *JOBS,
         "protocols.teaching.lessons",
         "protocols.teaching.spreadsheet",
+        *OWN_FILES,
     ),
     "protocols.frontends.cli": (
         *KERNEL,
@@ -170,6 +180,7 @@ MAY_IMPORT: dict[str, tuple[str, ...]] = {
         "protocols.pictures",
         "protocols.teaching.homework",
         "protocols.teaching.link_fragment",
+        "protocols.exams.diagram",
         "protocols.own_file",
     ),
     "protocols.frontends.browser": (
@@ -199,14 +210,14 @@ SERVER_MAY_IMPORT = (
     "protocols.frontends.cli.output_file",
     "protocols.frontends.cli.progress",
     "protocols.search.bug_parameters",
-    "protocols.cards",
-    "protocols.comparison",
-    "protocols.tools.diagram",
+    "protocols.search.comparison",
+    "protocols.exams.diagram",
     "protocols.exercises",
-    "protocols.glossary",
+    "protocols.story.glossary",
     "protocols.kernel.common.event_kinds",
     "protocols.kernel.common.fault_words",
-    "protocols.tools.history",
+    "protocols.kernel.common.pauses",
+    "protocols.exams.history",
     "protocols.teaching.classroom",
     "protocols.teaching.homework",
     "protocols.search.jobs",
@@ -216,7 +227,7 @@ SERVER_MAY_IMPORT = (
     "protocols.operating_system",
     "protocols.own_file",
     "protocols.pictures",
-    "protocols.playing",
+    "protocols.teaching.game",
     "protocols.frontends.reference",
     "protocols.teaching.spreadsheet",
     "protocols.frontends.stage",
@@ -232,7 +243,8 @@ def features(*names: str) -> tuple[str, ...]:
 
 
 BASE = infrastructure("config", "monitoring")
-SOCKETS = (*BASE, *infrastructure("security", "wire"))
+WIRE = "playground.runs.wire"
+SOCKETS = (*BASE, *infrastructure("security", "transport"), WIRE)
 INFRASTRUCTURE: dict[str, tuple[str, ...]] = {
     "playground.infrastructure": (),
     "playground.infrastructure.body_store": (),
@@ -242,17 +254,15 @@ INFRASTRUCTURE: dict[str, tuple[str, ...]] = {
     "playground.infrastructure.static_files": BASE,
     "playground.infrastructure.database": BASE,
     "playground.infrastructure.security": BASE,
-    "playground.infrastructure.wire": BASE,
-    "playground.infrastructure.simulator": (*BASE, *infrastructure("wire")),
-    "playground.infrastructure.transport": SOCKETS,
-    "playground.infrastructure.long_polling": (*SOCKETS, *infrastructure("transport")),
+    "playground.infrastructure.transport": (*BASE, *infrastructure("security")),
+    "playground.infrastructure.long_polling": (*BASE, *infrastructure("security", "transport")),
     "playground.infrastructure.render_pool": (
         *BASE,
         *infrastructure("security", "body_store", "child_processes"),
     ),
 }
 
-RUNS = (*SOCKETS, *infrastructure("simulator"))
+RUNS = (*SOCKETS, "playground.runs.simulator")
 RENDERING = infrastructure("body_store", "render_pool")
 DATABASE = ("playground.models", *infrastructure("database"))
 ROOMS = (*RUNS, *infrastructure("database"), *features("rooms.model"))
@@ -261,12 +271,12 @@ FEATURES: dict[str, tuple[str, ...]] = {
     "playground.features.stage_socket": RUNS,
     "playground.features.lab": (*SOCKETS, *infrastructure("child_processes")),
     "playground.features.lessons": (*infrastructure("security"), *RENDERING),
-    "playground.features.sandbox": infrastructure("config", "static_files", "wire"),
+    "playground.features.sandbox": (*infrastructure("config", "static_files"), WIRE),
     "playground.features.pages": (*RUNS, *RENDERING, *features("sandbox")),
     "playground.features.pages.catalogue": (*BASE, *features("pages")),
     "playground.features.history": (*infrastructure("security"), *RENDERING, *features("pages")),
     "playground.features.pictures": (*RUNS, *RENDERING, *features("pages")),
-    "playground.features.rooms.model": (*BASE, *infrastructure("wire")),
+    "playground.features.rooms.model": (*BASE, WIRE),
     "playground.features.rooms.storage": (*BASE, *DATABASE, *features("rooms.model")),
     "playground.features.rooms.live": (*ROOMS, *features("rooms.storage")),
     "playground.features.rooms.session": (*ROOMS, *features("rooms.storage", "rooms.live")),
@@ -291,14 +301,19 @@ FEATURES: dict[str, tuple[str, ...]] = {
 
 SERVER: dict[str, tuple[str, ...]] = {
     **INFRASTRUCTURE,
+    "playground.runs": (),
+    WIRE: (*BASE, *infrastructure("transport")),
+    "playground.runs.simulator": (*BASE, *infrastructure("transport"), WIRE),
     **FEATURES,
     "playground.models": (),
     "playground.settings": BASE,
-    "playground.lab": (*BASE, *infrastructure("child_processes"), *features("lab")),
+    "playground.lab": (*BASE, *features("lab")),
 }
 SERVER |= {"playground.urls": tuple(SERVER)}
 # `parley FILE` extends the settings and the addresses of the ordinary server.
 SERVER |= {"playground.features.watched_file": tuple(SERVER)}
+for entry_point in ("playground.asgi", "playground.server", "playground.cli"):
+    SERVER |= {entry_point: tuple(SERVER)}
 MAY_IMPORT |= {**SERVER, "playground": tuple(SERVER)}
 MAY_IMPORT |= {"playground.management": (*SERVER, "playground")}
 

@@ -33,6 +33,27 @@ def nginx(*worker_ports: int) -> Iterator[str]:
     shutil.rmtree(folder)
 
 
+@contextmanager
+def pgbouncer(postgres: "PostgresServer", *settings: str) -> Iterator[str]:
+    """PgBouncer with its default settings and these, before a new database; its URL there."""
+    name = urlsplit(postgres.database()).path[1:]
+    folder = postgres.folder / name
+    folder.mkdir()
+    local_servers.give(folder)
+    (folder / "users").write_text(f'"{local_servers.OWNER}" ""\n', "utf-8")
+    lines = ["[databases]", f"{name} = host={postgres.folder}", "[pgbouncer]", *settings]
+    lines += [f"unix_socket_dir = {folder}", "auth_type = trust", f"auth_file = {folder}/users"]
+    (folder / "pgbouncer.ini").write_text("\n".join([*lines, ""]), "utf-8")
+    user = ["-u", local_servers.OWNER] if os.geteuid() == 0 else []
+    command = [local_servers.program("pgbouncer"), "-q", *user, str(folder / "pgbouncer.ini")]
+    with subprocess.Popen(command) as process:
+        try:
+            local_servers.wait_for((folder / ".s.PGSQL.6432").exists, "pgbouncer")
+            yield f"{local_servers.postgres_url(folder, name)}&port=6432"
+        finally:
+            process.kill()
+
+
 class RedisServer:
     """One redis-server on a socket file; `kill` and `start` again keep the address."""
 

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from protocols import Run
+from protocols.kernel import View
 
 FOLDER = Path(__file__).parents[1] / "protocol_facts"
 
@@ -45,6 +46,15 @@ class Stall(NamedTuple):
     applies: Callable[[Run], object]
 
 
+class Unreached(NamedTuple):
+    """A branch that no run with tolerated faults takes. `method` is `Class.name`, and `line` is the
+    code of the branch's condition or first line, without indentation and comment."""
+
+    method: str
+    line: str
+    reason: str
+
+
 class Excepted(NamedTuple):
     """A value that a test accepts in place of the usual one."""
 
@@ -63,6 +73,9 @@ class Facts:
     number."""
     stalls: tuple[Stall, ...] = ()
     """Where the algorithm itself makes no progress after all repairs."""
+    progress_condition: Callable[[View, set[str]], bool] | None = None
+    """Whether its description promises progress in this state if these nodes stay down, however
+    many faults came before."""
     unsafe_after_rolling_restarts: tuple[Stall, ...] = ()
     """Where it needs more than its disks. This excuses nothing within the tolerated faults."""
     never_waits: str = ""
@@ -88,8 +101,12 @@ class Facts:
     unheard_requests: Mapping[int, Excepted] = field(default_factory=dict)
     """By the place of a suggestion under “Try this”: the request that has no effect when the
     suggestion replays a run with two requests."""
+    has_wide_view: bool = False
+    """Its first state view is a chain or a DAG of blocks, and so must be declared as wide."""
     changes_after_goal: str = ""
     """Why a run that has reached a property with `ends=True` may have other results later."""
+    unreached: tuple[Unreached, ...] = ()
+    """The branches of its handlers that the campaigns cannot reach; see campaigns/reach.py."""
 
     # Further checks, which no protocol needs.
 
@@ -111,7 +128,7 @@ class Facts:
     without_formula: Mapping[str, str] = field(default_factory=dict)
     """Why the column "command" or "leader" has no such formula."""
     shows_catch: Callable[..., object] | None = None
-    """Whether the run of the row's catch, a `Seen` of tests/comparison/test_claims.py, shows it."""
+    """Whether the run of the row's catch, a `Seen` of test_claims.py, shows it."""
 
 
 @cache

@@ -14,7 +14,7 @@ from threading import Thread
 
 from playground.features.web_page.recorded_runs import recording_key
 from protocols import parse
-from protocols.tools.diagram import OwnDiagram
+from protocols.exams.diagram import OwnDiagram
 from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.serving import ROOT
 from tests.support.variants import SAMPLE

@@ -9,7 +9,7 @@ from typing import Any
 from prometheus_client import REGISTRY
 
 from playground.features.stage_socket.session import Session, attempt
-from playground.infrastructure.wire.frames import Down, write
+from playground.runs.wire.frames import Down, write
 from protocols import Run, parse
 from protocols.frontends.stage import KeptLinks
 from protocols.run import account_of, count_after_tick, short_version_at, with_untagged
@@ -94,6 +94,10 @@ class TraceClient:
             first = trace.get("account", {}).get("first", 0)
             self.account = [one for one in self.account if one["tick"] < first]
         self.account += trace.get("account", {}).get("changes", ())
+        if short := trace.get("short"):
+            for change in (one for one in self.account if one["tick"] == short["tick"]):
+                change.pop("omits_short", None)
+                change.update(short)
         assert trace["keep"] <= len(self.events), "a gap"
         self.events = self.events[: trace["keep"]]
         for entry in trace["events"]:

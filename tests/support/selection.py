@@ -4,6 +4,18 @@ Without arguments or with folders, these are the short tests, which need only Py
 the others. A file, `-k`, `-m` and `--protocol` give all that they name. In place of the short
 tests, `--golden` gives those that write goldens, and `--core-and-changed` those of
 `./dev check`. Most markers follow from a test's fixtures.
+
+A sweep is a test with a case for each protocol, and counts as slow. The longest sweeps run only
+with `--protocol` or in the soak. The soak also searches for every deliberate bug, proves the
+challenges, and takes all protocols where variants.py otherwise takes ten.
+
+After `pip install -r requirements-dev.txt`, a bare `pytest` does what `./dev test` does. A test
+whose program is missing fails, and the last line names the program. If only tests with a browser or
+a server fail, `./dev check --all` retries them once and says so. `./dev check` retries only its
+browser tests.
+
+Property tests draw the same examples every time, except in the soak. `./dev check` also fixes the
+order of the tests and Python's hashes; the other commands shuffle them.
 """
 
 from collections import defaultdict

@@ -41,14 +41,14 @@ def once(path: Path, make: Callable[[Path], object]) -> Path:
 def output_of_module(script: str) -> str:
     """What this JavaScript prints. Node comes from its wheel, so the machine needs none."""
     options = {"input": script, "stdout": subprocess.PIPE, "encoding": "utf-8", "check": True}
-    return node(["--input-type=module"], return_completed_process=True, **options).stdout
+    return str(node(["--input-type=module"], return_completed_process=True, **options).stdout)
 
 
 def run_bundler(option: str) -> str:
     arguments = ["scripts/bundle.js", option]
     done = node(arguments, return_completed_process=True, cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
-    return done.stdout
+    return str(done.stdout)
 
 
 @cache

@@ -20,7 +20,7 @@ SENDS = ("message-sent", "message-duplicated")
 EFFECTS = (*SENDS, "message-withheld", "timer-set", "timer-cancelled")
 
 
-class Moment(NamedTuple):
+class WorldState(NamedTuple):
     """The nodes by id, as tests/js/node-states.mjs describes them, and the messages in flight."""
 
     nodes: dict[str, dict[str, Any]]
@@ -49,7 +49,7 @@ class Recording(list[Event]):
         return self.worlds[count]
 
 
-def moments(scenario: Scenario) -> Iterator[Moment]:
+def moments(scenario: Scenario) -> Iterator[WorldState]:
     """The state after each event of the run."""
     recording = Recording(scenario)
     machine = recording.simulation.live.machine
@@ -80,4 +80,4 @@ def moments(scenario: Scenario) -> Iterator[Moment]:
         # The simulation records a send just before it puts the message in flight.
         if event.kind != "coin-tossed":
             leaving = {str(event.message)} if event.kind in SENDS else set()
-        yield Moment(nodes, world.flights.keys() | leaving)
+        yield WorldState(nodes, world.flights.keys() | leaving)

@@ -10,8 +10,8 @@ import pytest
 
 import protocols
 from playground.features.pages.table_cells import row_cells
-from protocols.comparison.costs import FAULT_COUNTS, steps
-from protocols.comparison.rows import rows
+from protocols.search.comparison.costs import FAULT_COUNTS, steps
+from protocols.search.comparison.rows import rows
 
 TOURS = Path(protocols.__file__).parent / "teaching/lessons/tours"
 

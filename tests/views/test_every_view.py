@@ -10,13 +10,13 @@ import msgspec
 import pytest
 
 import protocols
-from playground.infrastructure.wire.view_shapes import ViewChange
+from playground.runs.wire.view_shapes import ViewChange
 from protocols import Run
-from protocols.graphics.shapes import Box, Line, Text
-from protocols.graphics.text_width import text_width
 from protocols.kernel import Grid, Intervals, Tally, Tree
 from protocols.story.readers import annotations
 from protocols.story.readers.annotations import Annotations
+from protocols.views.graphics.shapes import Box, Line, Text
+from protocols.views.graphics.text_width import text_width
 from protocols.views.layout.parts import WIDTH_PX
 from protocols.views.layout.view_layout import HEIGHT_PX, lay_out
 from protocols.views.past import Past

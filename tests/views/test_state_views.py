@@ -10,23 +10,28 @@ from protocols.kernel import (
     Budget,
     Cell,
     Dag,
+    Fault,
     Grid,
     Intervals,
     Ledger,
+    Message,
     Node,
     Protocol,
     Seat,
     Tally,
     Tree,
     Violation,
+    faults,
     safety,
     started,
     state_view,
     timeout,
+    upon,
 )
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.views.layout.view_layout import lay_out
 from tests.support.library.shown import cells_at
+from tests.support.protocol_facts import facts_of
 
 X = Cell("x")
 
@@ -146,9 +151,9 @@ def test_colours_follow_the_branches_in_the_view_and_on_the_arrows():
     assert arrows["Block a3 after a1"] == arrows["Vote a1→empty 2"] == hues["a3"]
 
 
-def test_chains_and_dags_are_wide(golden):
+def test_chains_and_dags_are_wide():
     wide = {slug for slug in protocols.catalogue() if protocols.describe(slug)["views"][0]["wide"]}
-    golden("wide_views.txt", "".join(f"{slug}\n" for slug in sorted(wide)))
+    assert wide == {slug for slug in protocols.catalogue() if facts_of(slug).has_wide_view}
 
 
 def test_an_empty_log_has_numbered_slots():
@@ -238,6 +243,8 @@ def test_a_protocol_without_a_view_shows_its_fields():
         (lambda _: Grid({Clock(): {1: X}}), "write `node.id`"),
         (lambda _: Grid({"a": {Clock(): X}}), "write `node.id`"),
         (lambda _: Tree({1: (1, Cell("x"), ())}), "its own ancestor"),
+        (lambda _: Tree({1: (None, X)}, levels={1: "2"}), "`levels` of Tree as `{key: level"),
+        (lambda _: Tree({1: (None, X)}, levels={1: 10**9}), "levels without a cell"),
         (lambda _: Dag({1: (1, [], X)}), "`{row: {key: (column number, [parent, …], Cell(…))}}`"),
         (lambda _: Dag({"a": {1: ("one", [], X)}}), "(column number, "),
         (lambda _: Dag({"a": {1: (1, "a1", X)}}), "[parent, …]"),
@@ -291,11 +298,63 @@ def test_searches_and_reports_call_no_view():
     assert calls == [0]
 
 
+def test_messages_call_a_view_only_while_it_reads_them():
+    calls = []
+
+    class Beat(Message):
+        says = "I am here."
+
+    class Beating(Node):
+        @started
+        @timeout("beat")
+        def beat(self):
+            self.send(self.others[0], Beat())
+            self.set_timer("beat", 1)
+
+        @upon(Beat)
+        def on_beat(self, sender, beat):
+            pass
+
+    class Beats(Protocol):
+        title, roles, messages = "Beats", (Beating,), (Beat,)
+        faults = faults(Fault.CRASH)
+
+        def seats(self):
+            return [Seat("a", Beating, "A"), Seat("b", Beating, "B")]
+
+        def tolerates(self):
+            return Budget()
+
+        @state_view("How many beats are known?")
+        def beats(self, view):
+            calls.append(view)
+            count = len(view.sent("a")) if "b" not in view.down else "unknown"
+            return Grid({"a": {0: Cell(count)}})
+
+    def shown_and_calls(link):
+        calls.clear()
+        run = Run(parse_scenario(f"beats/?net=1&{link}", lambda _: Beats)).finish()
+        return run.views_at(-1)["beats"].rows["a"].cells[0].text, len(calls)
+
+    assert shown_and_calls("until=9")[0] == "10"
+    assert shown_and_calls("until=9&do=crash:b@3") == shown_and_calls("until=90&do=crash:b@3")
+
+
 def test_a_long_chain_keeps_its_newest_final_and_noted_cells_in_sight():
     chain = {at: (at - 1, Cell(at, state=FINAL) if at < 9 else Cell(at)) for at in range(20)}
     chain[3] = (2, Cell(3, note="paid"))
     shown = names(run_with(lambda _: Tree(chain)))
     assert {"child of 2, 3, paid", "child of 7, 8, final", "child of 18, 19"} <= set(shown)
+
+
+def test_a_cell_of_a_tree_can_skip_levels():
+    fork = {"a": (None, Cell("a")), "b": ("a", Cell("b")), "c": ("a", Cell("c")), "d": ("c", X)}
+    run = run_with(lambda _: Tree(fork, list("01234"), {"c": 3, "d": 1}))
+    groups = lay_out(run.views_at(-1)["time"]).groups
+    lefts = [groups[f"cell {key}/"].x for key in fork]
+    before = [sum(one.x < left for one in groups["headings"].shapes) for left in lefts]
+    assert before == [0, 1, 3, 4]
+    assert groups["cell c/"].name == "child of a, c"
 
 
 def test_inputs_with_only_a_note_belong_to_their_cell():

@@ -1,7 +1,7 @@
 """The time axis of Intervals stretches for its texts, and must not mislead about ticks."""
 
 from protocols import Run, parse
-from protocols.graphics.shapes import Box, Line, Text
+from protocols.views.graphics.shapes import Box, Line, Text
 from protocols.views.layout.view_layout import lay_out
 
 

@@ -17,8 +17,8 @@ from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused, own_slugs
-from protocols.tools.history import limits
-from protocols.tools.history.examples import EXAMPLES, FIRST_EXAMPLE
+from protocols.exams.history import limits
+from protocols.exams.history.examples import EXAMPLES, FIRST_EXAMPLE
 
 _BODY_MAX_BYTES: Final = limits.LOG_MAX_BYTES + 1
 """enough of a longer text for the parser to refuse it"""

@@ -18,7 +18,6 @@ from kombu.exceptions import OperationalError
 from redis.exceptions import RedisError
 
 from playground.features.lab import lab_limits
-from playground.features.lab.job_request import write_request
 from playground.features.lab.process_pool import ProcessPool, too_many_waiting
 from playground.features.lab.redis_results import ANSWER_S, RedisResults
 from playground.features.lab.run_job import run_job
@@ -27,9 +26,6 @@ from playground.infrastructure.monitoring.health import Readiness
 from protocols import errors
 
 QUEUE: Final = "parley:lab:jobs"
-EARLIER_QUEUE: Final = "parley:lab:work"
-"""Earlier releases queue command lines here. Their lab workers read only this queue, so they never
-take a request that they cannot read."""
 NOBODY: Final = errors.Refused(
     "No worker for searches and statistics is running.", "Try again in a minute."
 )
@@ -43,10 +39,6 @@ app.conf.update(
     broker_transport_options=TIMEOUTS | BROKER.options,
     broker_use_ssl=BROKER.ssl,
     task_default_queue=QUEUE,
-    task_queues={
-        QUEUE: {},
-        EARLIER_QUEUE: {"exchange": EARLIER_QUEUE, "routing_key": EARLIER_QUEUE},
-    },
     task_ignore_result=True,
     worker_disable_prefetch=True,  # a waiting job goes to the first worker with a free place
     worker_hijack_root_logger=False,
@@ -57,12 +49,6 @@ app.conf.update(
 def answer(key: str, request: str) -> None:
     """Do one job, in this thread of a lab worker."""
     asyncio.run(_answer(key, request))
-
-
-@app.task(name="lab.answer")
-def answer_words(key: str, words: list[str]) -> None:
-    """Do a job that a worker of an earlier release has queued during an update."""
-    asyncio.run(_answer(key, write_request(words)))
 
 
 async def _answer(key: str, request: str) -> None:

@@ -17,9 +17,9 @@ from playground.features.lab.jobs import Jobs, the_jobs
 from playground.features.lab.run_job import FAILED
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.wire.close_codes import CloseCode
-from playground.infrastructure.wire.consumer import SocketConsumer
-from playground.infrastructure.wire.frames import Pong, Refusal, id_of
+from playground.infrastructure.transport.close_codes import CloseCode
+from playground.runs.wire.consumer import SocketConsumer
+from playground.runs.wire.frames import Pong, Refusal, id_of
 from protocols import errors
 from protocols.search.jobs import job_of_page
 

@@ -8,7 +8,7 @@ import msgspec
 from msgspec import UNSET, Meta, Raw, Struct, UnsetType
 
 from playground.features.lab import lab_limits
-from playground.infrastructure.wire.frames import Id, Pong, Refusal, Text, asked_in
+from playground.runs.wire.frames import Id, Pong, Refusal, Text, asked_in
 from protocols import limits
 from protocols.search.jobs import DEFAULT_SECONDS, DEFAULT_SEEDS
 

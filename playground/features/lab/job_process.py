@@ -23,7 +23,10 @@ class JobProcess:
 
     def __init__(self, request: str) -> None:
         self._child = start_module(
-            "playground.lab.child", "--job", stdout=PIPE, stderr=PIPE, cwd=settings.BASE_DIR
+            "playground.features.lab.child",
+            stdout=PIPE,
+            stderr=PIPE,
+            cwd=settings.BASE_DIR,
         )
         self._ended = _in_thread(self._ask_and_wait, request)
 

@@ -36,19 +36,20 @@ def solve(request: ASGIRequest) -> JsonResponse:
 def respond(request: ASGIRequest, answer: Callable[[str, str], object]) -> JsonResponse:
     """Responds with `answer(text of the body, client's address)`, or with its refusal."""
     if not allowed(dict(request.scope)):
-        return _refusal(403, "Only the pages of this server can open tours.")
+        return refusal(403, "Only the pages of this server can open tours.")
     try:
         text = decode(request.read(FILE_MAX_BYTES + 1))
         return JsonResponse(answer(text, request_address(request)))
     except BadLesson as bad:
         return JsonResponse({"errors": bad.errors}, status=400)
     except Unavailable as refused:
-        return _refusal(429 if isinstance(refused, TooManyPictures) else 503, str(refused))
+        return refusal(429 if isinstance(refused, TooManyPictures) else 503, str(refused))
     except Refused as refused:
-        return _refusal(400, str(refused))
+        return refusal(400, str(refused))
     except RenderBug:
-        return _refusal(500, "Reading this tour failed. The server has logged the error.")
+        return refusal(500, "Reading this tour failed. The server has logged the error.")
 
 
-def _refusal(status: int, sentence: str) -> JsonResponse:
+def refusal(status: int, sentence: str) -> JsonResponse:
+    """A refusal for which no line of a file is at fault."""
     return JsonResponse({"errors": [{"line": 1, "sentence": sentence}]}, status=status)

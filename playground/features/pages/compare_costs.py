@@ -20,8 +20,8 @@ from playground.features.pages.errors import problem_page
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.protocol_list import description
 from protocols import link_text
-from protocols.comparison.costs import FAULT_COUNTS, WORKLOADS
-from protocols.comparison.rows import rows
+from protocols.search.comparison.costs import FAULT_COUNTS, WORKLOADS
+from protocols.search.comparison.rows import rows
 
 WORKLOAD: Final = "workload"
 CHOICES: Final = {WORKLOAD: WORKLOADS, "f": tuple(map(str, FAULT_COUNTS))}

@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 from playground.features.pages.prebuilt import prebuilt
 from protocols import Run, header
-from protocols.comparison.costs import Cost, measure
 from protocols.kernel.common.event_kinds import ARRIVALS
+from protocols.search.comparison.costs import Cost, measure
 
 
 class Arrow(NamedTuple):

@@ -14,6 +14,7 @@ from playground.features.pages.protocol_list import description, families
 from playground.features.pages.source_files import FirstSource, library_source
 from playground.features.sandbox import allows_sandbox
 from protocols import catalogue, own_slugs
+from protocols.own_file.migration_table import TABLE
 from protocols.own_file.template import protocol_text
 
 NEW_NAME: Final = "my_protocol"
@@ -56,6 +57,7 @@ def edit(request: HttpRequest, slug: str) -> HttpResponse:
 def new(request: HttpRequest) -> HttpResponse:
     """The editor with the protocol that `parley new` writes."""
     main = f"library/{NEW_NAME}.py"
-    template = FirstSource(main=main, files={main: protocol_text(NEW_NAME)}, rule_services=[])
+    files = {main: protocol_text(NEW_NAME)}
+    template = FirstSource(main=main, files=files, rule_files=[], migration=TABLE)
     page = {"page_title": "Write a protocol · Parley", "first_source": template}
     return cached_page(request, "editor.html", lambda: sandbox_stage(None) | page)

@@ -13,7 +13,7 @@ import msgspec
 
 from playground.features.pages.protocol_list import description
 from playground.infrastructure.monitoring.bug_log import log_bug
-from playground.infrastructure.wire.frames import encode, trace_frame
+from playground.runs.wire.frames import encode, trace_frame
 from protocols import Run, parse
 from protocols.frontends.stage import RunStream, StartedRun
 

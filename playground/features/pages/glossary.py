@@ -11,8 +11,9 @@ from django.views.decorators.http import require_safe
 
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.protocol_list import description
-from protocols import catalogue, glossary
-from protocols.glossary import Term
+from protocols import catalogue
+from protocols.story import glossary
+from protocols.story.glossary import Term
 
 READ: Final = (
     *("subtitle", "timing", "links", "tolerates", "essay", "parameters", "messages", "strategies"),

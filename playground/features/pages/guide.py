@@ -1,4 +1,4 @@
-"""The page /write/: the tutorial and the reference from docs/, and all public names."""
+"""The page /write/: the tutorial and the reference from docs/, and the editor's help."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from protocols.frontends.reference import definitions
 
 FORMER_ANCHORS: Final = {
     "free-play-and-the-situation": "free-play",
+    "public-names": "all-names",
     "6-write-your-own": "5-write-your-own",
 }
 """by the anchor of a heading, another one that released links have"""
@@ -51,6 +52,7 @@ def guide_text() -> str:
     # The page has its own title and table of contents.
     reference_sections = reference[reference.index("\n## ") :]
     guide = LINK_WITHIN_GUIDE.sub("](#", tutorial + reference_sections)
+    guide = guide.replace("](../protocols/services/", "](/source/services/")
     titles = {title for title, _ in LINK_TO_SECTION.findall(guide)}
     sections = [one for one in links.split("\n## ") if one.partition("\n")[0] in titles]
     text = LINK_TO_SECTION.sub(r"[\1](\2)", "\n## ".join([guide, *sections]))
@@ -58,12 +60,7 @@ def guide_text() -> str:
 
 
 def _context() -> dict[str, Any]:
-    return {
-        "guide": render_markdown(guide_text(), FORMER_ANCHORS),
-        "definitions": [
-            one._asdict() | {"doc": render_markdown(one.doc).html} for one in definitions()
-        ],
-    }
+    return {"guide": render_markdown(guide_text(), FORMER_ANCHORS)}
 
 
 @require_safe

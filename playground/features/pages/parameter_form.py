@@ -40,9 +40,9 @@ class Switch(forms.CheckboxInput):
 
 
 class Told:
-    """A field with one error message: its name, what is allowed, and what came."""
+    """A field with one error message: its label, what is allowed, and what came."""
 
-    name: str
+    label: Any
     allowed: str
 
     def clean(self, value: Any) -> Any:
@@ -51,7 +51,8 @@ class Told:
             return super().clean(value)  # type: ignore[misc]
         except (ValidationError, ValueError, ArithmeticError):
             came = str(value)[:40]
-            raise ValidationError(f"{self.name} must be {self.allowed}; got “{came}”.") from None
+            sentence = f"“{self.label}” must be {self.allowed}; got “{came}”."
+            raise ValidationError(sentence) from None
 
 
 class Whole(Told, forms.IntegerField):
@@ -121,7 +122,7 @@ class GivenState(forms.CharField):
 
     def fixes_nodes(self, text: str) -> bool:
         """Whether the number of nodes follows from this value."""
-        return bool(self.nodes and text and self.declared.is_text(text))
+        return bool(self.nodes and text and self.declared.state_of(text))
 
 
 class ScenarioForm(forms.Form):
@@ -140,11 +141,10 @@ class ScenarioForm(forms.Form):
             self.fields.setdefault(name, field)  # a protocol may have a parameter `live`
 
     def template_context(self) -> dict[str, Any]:
-        """For parameter-form.html. In a template, `form.changes` would be the field of a parameter
+        """For parameter-form.html. In a template, `form.errors` would be the field of a parameter
         with that name.
         """
         parts = {
-            "changes": self.changes,
             "errors": self.non_field_errors,
             "parameters": self._parameter_rows,
             "world": self._world_rows,
@@ -228,8 +228,8 @@ def _literal(value: Any) -> str:
     return format(value, "f") if isinstance(value, Decimal) else str(value)
 
 
-def _told(field: Any, name: str, allowed: str, **about: Any) -> Any:
-    field.name, field.allowed = name, allowed
+def _told(field: Any, allowed: str, **about: Any) -> Any:
+    field.allowed = allowed
     for key, value in about.items():
         setattr(field, key, value)
     return field
@@ -238,23 +238,23 @@ def _told(field: Any, name: str, allowed: str, **about: Any) -> Any:
 def _field(slug: str, parameter: dict[str, Any]) -> forms.Field:
     if "example" in parameter:
         return GivenState(slug, parameter)
-    name, lo, hi = parameter["name"], parameter.get("lo"), parameter.get("hi")
+    lo, hi = parameter.get("lo"), parameter.get("hi")
     common = {"required": False, "label": parameter["label"], "help_text": parameter["help"]}
     match parameter["type"]:
         case "int":
             whole = Whole(min_value=lo, max_value=hi, **common)
-            return _told(whole, name, f"a whole number from {lo} to {hi}")
+            return _told(whole, f"a whole number from {lo} to {hi}")
         case "decimal":
             lowest, highest = Decimal(str(lo)), Decimal(str(hi))
             number = Number(min_value=lowest, max_value=highest, **common)
-            return _told(number, name, f"a number from {lo} to {hi}")
+            return _told(number, f"a number from {lo} to {hi}")
         case "switch":
             return forms.BooleanField(widget=Switch(), **common)
         case _:
             words = [str(choice) for choice in parameter["choices"]]
             labels = parameter.get("labels", {})
             one = OneOf(choices=[(word, labels.get(word, word)) for word in words], **common)
-            return _told(one, name, f"one of {', '.join(words)}")
+            return _told(one, f"one of {', '.join(words)}")
 
 
 def _world() -> dict[str, forms.Field]:
@@ -267,17 +267,15 @@ def _world() -> dict[str, forms.Field]:
     until = Whole(min_value=1, required=False, label="Stop at tick")
     return {
         "seed": _told(
-            seed, "seed", whole, help_text="The same seed gives the same random delays and losses."
+            seed, whole, help_text="The same seed gives the same random delays and losses."
         ),
         "net": _told(
             net,
-            "net",
             "ticks such as 2 or 1-3",
             help_text="The shortest and the longest time that a message takes, such as 1-3.",
         ),
         "loss": _told(
             loss,
-            "loss",
             "a number from 0 to 1",
             help_text="The probability that the network loses a message, from 0 to 1.",
         ),
@@ -288,5 +286,5 @@ def _world() -> dict[str, forms.Field]:
             help_text="The run gets longer while you play it, also after it has reached its goal.",
             widget=Switch(),
         ),
-        "until": _told(until, "until", "a whole number from 1 up"),
+        "until": _told(until, "a whole number from 1 up"),
     }

@@ -8,7 +8,7 @@ from playground.features.pages.compare_link import partners
 from playground.features.pages.protocol_list import description
 from playground.features.pages.site_links import table_address
 from playground.features.pages.tour_list import tour_cards
-from protocols.comparison.rows import rows
+from protocols.search.comparison.rows import rows
 
 
 class Link(NamedTuple):

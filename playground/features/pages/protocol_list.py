@@ -8,7 +8,7 @@ from typing import Any, Final
 from playground.features.pages.card_facts import CAVEATS, timing_phrase
 from playground.infrastructure.monitoring.bug_log import logger
 from protocols import catalogue, describe, mistakes, own_slugs
-from protocols.tools.diagram import OwnDiagram
+from protocols.exams.diagram import OwnDiagram
 
 OWN_FAMILY: Final = "Your protocols"
 """those of `parley FILE`, whatever family they declare"""

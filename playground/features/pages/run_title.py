@@ -30,8 +30,10 @@ def name_of_run(scenario: Scenario) -> str:
 
 
 def details_of_run(scenario: Scenario) -> str:
-    """A sentence on how the run differs from the defaults; empty if it has a name of its own."""
-    if _own_name(scenario):
+    """A sentence on how the run differs from the defaults; empty if it has a name of its own,
+    or is a drawn diagram.
+    """
+    if _own_name(scenario) or description(scenario.slug).get("drawn"):
         return ""
     made = header(scenario)["do"]
     changes = [one["sentence"] for one in made if not one["text"].startswith("request:")]

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cache
-from importlib.resources import files
-from importlib.resources.abc import Traversable
 from typing import Any, TypedDict
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -14,46 +12,28 @@ from django.views.decorators.http import require_safe
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, conditional_response
 from playground.infrastructure.body_store import Body, compressed
 from protocols import Protocol, get
+from protocols.own_file.migration_table import TABLE, MigrationTable
+from protocols.own_file.original_sources import original_sources
 from protocols.own_file.shared_files import with_shared_files
 
 
 class FirstSource(TypedDict):
     """What the editor starts from.
 
-    `files` has the protocol's files, the shared files that they import, and the `rule_services`.
+    `files` has the protocol's files, the shared files that they import, and the `rule_files`.
     """
 
     main: str
     files: dict[str, str]
-    rule_services: list[str]
-
-
-@cache
-def original_sources() -> dict[str, str]:
-    """The text of each file by its path below protocols/, such as "library/raft/rules.py"."""
-    library, services = files("protocols") / "library", files("protocols") / "services"
-    texts = _texts_in(library, "library") | _texts_in(services, "services")
-    for folder in library.iterdir():
-        if folder.is_dir():
-            texts |= _texts_in(folder, f"library/{folder.name}")
-    for path in ("library", "library/_shared", "services"):
-        del texts[f"{path}/__init__.py"]
-    return texts
-
-
-def _texts_in(folder: Traversable, path: str) -> dict[str, str]:
-    return {
-        f"{path}/{file.name}": file.read_text("utf-8")
-        for file in sorted(folder.iterdir(), key=lambda one: one.name)
-        if file.name.endswith(".py") and not file.name.startswith(".")
-    }
+    rule_files: list[str]
+    migration: MigrationTable
 
 
 def library_source(slug: str) -> FirstSource:
     """A protocol of the library. Its `main` is library/NAME.py, also if it is a package."""
-    main, services = f"library/{slug.replace('-', '_')}.py", _rule_services(get(slug))
-    texts = _protocol_files(main) | {path: original_sources()[path] for path in services}
-    return {"main": main, "files": texts, "rule_services": services}
+    main, rules = f"library/{slug.replace('-', '_')}.py", _rule_files(get(slug))
+    texts = _protocol_files(main) | {path: original_sources()[path] for path in rules}
+    return {"main": main, "files": texts, "rule_files": rules, "migration": TABLE}
 
 
 def _protocol_files(main: str) -> dict[str, str]:
@@ -65,11 +45,11 @@ def _protocol_files(main: str) -> dict[str, str]:
     return with_shared_files(main, own)
 
 
-def _rule_services(protocol: type[Protocol]) -> list[str]:
-    """The paths of the services that define a handler of one of the protocol's roles."""
+def _rule_files(protocol: type[Protocol]) -> list[str]:
+    """The services and shared files that define a handler of one of the protocol's roles."""
     modules = (method.__module__ for role in protocol.roles for method in _handlers_of(role))
-    services = (name for name in modules if name.startswith("protocols.services."))
-    return list(dict.fromkeys(f"services/{name.rpartition('.')[2]}.py" for name in services))
+    paths = (f"{name.removeprefix('protocols.').replace('.', '/')}.py" for name in modules)
+    return list(dict.fromkeys(one for one in paths if one.startswith(("services/", "library/_"))))
 
 
 def _handlers_of(role: Any) -> list[Callable[..., None]]:

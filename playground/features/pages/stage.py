@@ -77,7 +77,7 @@ def on_stage(scenario: Scenario) -> dict[str, Any]:
 
 @require_safe
 def parameters(request: HttpRequest, slug: str) -> HttpResponse:
-    """The parameter form for htmx: its errors, or the scenario that it stands for.
+    """The parameter form with its errors, or with the scenario that it stands for.
 
     The status is always 200, because the page takes any other for a failed request.
     """

@@ -7,10 +7,10 @@ from typing import Final, NamedTuple
 
 from playground.features.pages.prebuilt import prebuilt
 from protocols import parse
-from protocols.comparison.claims import COLUMNS as CLAIM_COLUMNS
-from protocols.comparison.claims import claim, last_commit
-from protocols.comparison.costs import Command, Cost, LeaderChange, Row, measure
-from protocols.comparison.rows import rows
+from protocols.search.comparison.claims import COLUMNS as CLAIM_COLUMNS
+from protocols.search.comparison.claims import claim, last_commit
+from protocols.search.comparison.costs import Command, Cost, LeaderChange, Row, measure
+from protocols.search.comparison.rows import rows
 
 COLUMNS: Final = {
     "faults": "Faults tolerated",

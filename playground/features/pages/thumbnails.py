@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString
 from playground.features.pages.prebuilt import prebuilt
 from playground.infrastructure.monitoring.bug_log import log_bug
 from protocols import Refused, Run, parse
-from protocols.pictures import thumbnail as drawing
+from protocols.pictures.preview import thumbnail as drawing
 
 EVENTS_MAX: Final = 400
 """that are simulated for one thumbnail; more would be neither quick nor legible"""

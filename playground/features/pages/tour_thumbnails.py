@@ -11,8 +11,8 @@ from playground.features.pages.prebuilt import prebuilt
 from playground.features.pages.thumbnails import thumbnail
 from playground.features.pages.tour_list import TourCard
 from protocols import Run, parse
-from protocols.pictures.messages import Arrow
-from protocols.pictures.timeline import read_timeline
+from protocols.pictures.content.messages import Arrow
+from protocols.pictures.content.timeline import read_timeline
 
 VISIBLE_FAULT: Final = re.compile(r"do=(?:drop|crash|cut|traitor|twin|powerloss):")
 EVENTS_MAX: Final = 250

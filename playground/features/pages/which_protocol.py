@@ -17,8 +17,8 @@ from playground.features.pages.stage import stage
 from playground.features.pages.table_cells import COLUMNS, cells, row_cells
 from playground.features.pages.thumbnails import thumbnail
 from protocols import own_slugs
-from protocols.comparison.costs import FAULT_COUNTS
-from protocols.comparison.rows import group_of, rows
+from protocols.search.comparison.costs import FAULT_COUNTS
+from protocols.search.comparison.rows import group_of, rows
 
 TEMPLATE: Final = "which-protocol.html"
 

@@ -29,7 +29,7 @@ from playground.infrastructure.render_pool.renderer import RENDERER
 from playground.infrastructure.security.address_limits import request_address
 from playground.infrastructure.security.origin import allowed
 from protocols import Refused, errors, get, parse
-from protocols.pictures.options import PictureOptions, sender_notes
+from protocols.pictures.options import PictureOptions, sender_fields
 
 TEXT: Final = "text/plain; charset=utf-8"
 CONTENT_TYPES: Final = {
@@ -47,8 +47,10 @@ NEUTRAL_TITLES: Final = {
     "class": "Join the class",
 }
 """by the page's name, so that nobody can put a text of their own on a picture"""
-CACHE_SECONDS: Final = 3_600
-"""how long browsers and proxies keep a picture, also after an update"""
+PROXY_SECONDS: Final = 1
+"""how long nginx answers with a picture before it asks a worker whether that has changed"""
+REVALIDATE: Final = {"X-Accel-Expires": str(PROXY_SECONDS), "Cache-Control": "no-cache"}
+"""An update can correct a run. In this order: nginx 1.22 stores nothing after `no-cache`."""
 RETRY_SECONDS: Final = 60
 WORDS_MAX_BYTES: Final = 65_536
 """enough for the longest title and notes, and as much as nginx passes on"""
@@ -155,7 +157,7 @@ def preview_texts(request: HttpRequest, slug: str) -> HttpResponse:
         "title": name_of_run(parsed),
         "description": story.description(parsed),
     }
-    return JsonResponse(texts, headers={"Cache-Control": f"public, max-age={CACHE_SECONDS}"})
+    return JsonResponse(texts, headers=REVALIDATE)
 
 
 @picture_view
@@ -192,7 +194,7 @@ def _words(request: HttpRequest) -> str:
     if len(body) > WORDS_MAX_BYTES:
         sentence = f"The title and the notes may have {WORDS_MAX_BYTES:,} bytes together."
         raise errors.LimitReached(sentence, "Shorten some notes.")
-    return sender_notes(PictureOptions(words=body.decode(errors="replace"))).fields
+    return sender_fields(PictureOptions(words=body.decode(errors="replace")))
 
 
 def _check_protocol(slug: str) -> None:
@@ -211,8 +213,9 @@ def _file(request: HttpRequest, job: Job, name: str) -> HttpResponse:
     body = RENDERER.render(job, request_address(request))
     response = conditional_response(request, body, CONTENT_TYPES[job.kind.partition(".")[2]])
     if response.has_header("ETag"):  # 200 or 304, not 412
-        is_public = request.method != "POST"
-        response["Cache-Control"] = f"public, max-age={CACHE_SECONDS}" if is_public else "no-store"
+        caching = {"Cache-Control": "no-store"} if request.method == "POST" else REVALIDATE
+        for header, value in caching.items():
+            response[header] = value
         response["Content-Disposition"] = f'inline; filename="{name}-{job.kind}"'
     return response
 

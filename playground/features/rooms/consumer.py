@@ -28,11 +28,12 @@ from playground.features.rooms.session.rate_limits import (
     host_frames,
     viewer_limits,
 )
+from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.security.address_limits import address_of
 from playground.infrastructure.security.frame_limits import Verdict
-from playground.infrastructure.wire.close_codes import CloseCode
-from playground.infrastructure.wire.consumer import SocketConsumer
+from playground.infrastructure.transport.close_codes import CloseCode
+from playground.runs.wire.consumer import SocketConsumer
 from protocols import errors
 
 logger = logging.getLogger("parley.rooms")
@@ -139,6 +140,7 @@ class RoomSocket(SocketConsumer):
             while not self.gone:
                 await self.news.wait()
                 self.news.clear()
+                await self._read_own_steps(member)
                 while frame := member.news():
                     self.limits.frames.give()  # its acknowledgement does not count
                     await self.put(frame)
@@ -147,6 +149,13 @@ class RoomSocket(SocketConsumer):
         except Exception:
             logger.exception("an error while sending to a room's socket")
             await self.end(CloseCode.BUG)
+
+    async def _read_own_steps(self, member: Member) -> None:
+        """While the database does not answer, the class goes on without the teacher's steps."""
+        try:
+            await member.own_steps.catch_up(self.hub, member.room)
+        except Busy:
+            asyncio.get_running_loop().call_later(LOOK_S, self.news.set)
 
     def _promoted(self, member: Member) -> None:
         if member.role != "viewer" and self.limits.frames.rate != room_limits.host_per_second:

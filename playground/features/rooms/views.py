@@ -25,6 +25,7 @@ from playground.features.pages.site_links import teach_address
 from playground.features.pages.stage import on_stage
 from playground.features.pages.teach import listed_tracks
 from playground.features.rooms.consumer import RoomSocket
+from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.live.process_hub import the_hub
 from playground.features.rooms.model import access_codes
 from playground.features.rooms.model.refusals import NoRoom, no_room
@@ -49,7 +50,7 @@ async def join(request: HttpRequest) -> HttpResponse:
     if not typed:
         return _join_page(request, {"code": ""})
     try:
-        await _state(request, typed)
+        await _find(request, typed)
     except errors.Refused as why:
         return _no_way_in(request, why, typed)
     return HttpResponseRedirect(reverse("viewer", args=[access_codes.normalise(typed)]))
@@ -76,25 +77,31 @@ async def screen(request: HttpRequest, code: str) -> HttpResponse:
 @require_safe
 def privacy(request: HttpRequest) -> HttpResponse:
     """The page that says what is stored, for how long, and what is not stored."""
-    return cached_page(request, "privacy.html", lambda: {"hours": settings.ROOM_HOURS})
+    return cached_page(request, "privacy.html", _lifetimes)
+
+
+def _lifetimes() -> dict[str, int]:
+    return {"hours": settings.ROOM_HOURS, "days": settings.RESULTS_DAYS}
 
 
 async def _room(request: HttpRequest, code: str, mode: Mode) -> HttpResponse:
     code = _code_in(code)
     try:
-        state = await _state(request, code)
+        found = await _find(request, code)
     except errors.Refused as why:
         return _no_way_in(request, why, code)
+    state = found.state
     tidy = access_codes.normalise(code)
     link = public_origin(request) + reverse("viewer", args=[tidy])
     place = (public_origin(request) + reverse("join")).split("://", 1)[1].rstrip("/")
     room: dict[str, Any] = {"code": tidy, "mode": mode, "link": link, "place": place}
-    room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", "hours": settings.ROOM_HOURS}
+    room |= {"spelt": f"{tidy[:4]} {tidy[4:]}", **_lifetimes()}
     room["qr"] = qr_code(link.upper())  # capitals need fewer squares
     if mode != "viewer":
         room["phones"] = phone_access(request)
     if mode == "host":
         room["tracks"] = listed_tracks()
+        room["keeps_results"] = found.row.keeps_results
     room["count"] = _place(state, mode)
     return render(request, "stage.html", on_stage(parse(state.scenario)) | {"room": room})
 
@@ -111,14 +118,14 @@ def _place(state: RoomState, mode: Mode) -> int:
     return count if mode == "host" or curtain is None else min(count, curtain)
 
 
-async def _state(request: HttpRequest, typed: str) -> RoomState:
-    """The room's state now. Raises NoRoom, also for a closed room, TOO_MANY_CODES or Busy."""
+async def _find(request: HttpRequest, typed: str) -> LiveRoom:
+    """The room as it is now. Raises NoRoom, also for a closed room, TOO_MANY_CODES or Busy."""
     code = access_codes.normalise(typed)
     try:
         if not access_codes.is_code(code):
             raise no_room()
-        state = await _read(code)
-        if state.closed:
+        room = await _read(code)
+        if room.state.closed:
             raise no_room()
     except NoRoom:
         if await RoomSocket.join_limits.wrong_codes.take(
@@ -126,10 +133,10 @@ async def _state(request: HttpRequest, typed: str) -> RoomState:
         ):
             raise
         raise TOO_MANY_CODES from None
-    return state
+    return room
 
 
-async def _read(code: str) -> RoomState:
+async def _read(code: str) -> LiveRoom:
     hub = the_hub()
 
     def nobody() -> None:
@@ -137,7 +144,7 @@ async def _read(code: str) -> RoomState:
 
     room = await hub.enter(code, nobody)
     hub.leave(room, nobody)
-    return room.state
+    return room
 
 
 def _no_way_in(request: HttpRequest, why: errors.Refused, typed: str) -> HttpResponse:

@@ -1,4 +1,9 @@
-"""Serves what a browser needs to run a visitor's protocol. The server never runs that code."""
+"""Serves what a browser needs to run a visitor's protocol. The server never runs that code.
+
+A module's bytecode is sent only if the digests of its source and of Pyodide match. The browser
+keeps Python's files and a snapshot of its memory, about 70 MB. The snapshot has up to eight
+unedited protocols, and is taken before a worker gets any visitor's code.
+"""
 
 from playground.features.sandbox.views import allows_sandbox
 

@@ -11,8 +11,8 @@ from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 from msgspec import Meta
 from msgspec.json import schema_components
 
-from playground.infrastructure.wire.frames import FrameTrace
-from playground.infrastructure.wire.protocol_shapes import Description
+from playground.runs.wire.frames import FrameTrace
+from playground.runs.wire.protocol_shapes import Description
 from protocols import KINDS, limits
 from protocols.exercises.worksheet import Worksheet
 from protocols.frontends.browser.example import ExampleRun
@@ -59,7 +59,7 @@ class Nearest(TypedDict):
     offer: NotRequired[BugOffer]
 
 
-class Moment(TypedDict):
+class ToldLine(TypedDict):
     text: str
     seq: int
 
@@ -67,7 +67,7 @@ class Moment(TypedDict):
 class Explained(TypedDict):
     scenario: Link
     property: str
-    told: list[Moment]
+    told: list[ToldLine]
 
 
 class Attack(Explained):

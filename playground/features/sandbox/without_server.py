@@ -121,5 +121,5 @@ def _runtime() -> dict[str, Packed]:
 
 def _licences() -> str:
     python = (pyodide_folder() / "LICENSE").read_text("utf-8")
-    font = (PACKAGE / "graphics/fonts/LICENSE").read_text("utf-8")
+    font = (PACKAGE / "views/graphics/fonts/LICENSE").read_text("utf-8")
     return f"{python}\n\nParley's pictures use the letter widths of this font:\n\n{font}"

@@ -12,7 +12,7 @@ from typing import Final
 from urllib.parse import parse_qsl
 
 from playground.features.pages.protocol_list import first_scenario
-from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
+from playground.runs.simulator.simulation_thread import Pace, perform_on, simulate
 from protocols import Run, Scenario, errors, header, link_text, parse
 from protocols.teaching.homework.rules import RULE_KEYS, free_text_in, read_rules
 
@@ -103,7 +103,7 @@ async def _without_unused_choices(scenario: Scenario) -> Scenario:
     unused = {str(one) for one in scenario.do if str(one).startswith("choose:")}
     if not unused:
         return scenario
-    run, spent = await perform(Run, scenario)
+    run, spent = await perform_on([scenario], Run, scenario)
     pace = Pace()
     while unused and not run.done:
         if spent > SIMULATION_MAX_S:
@@ -111,7 +111,7 @@ async def _without_unused_choices(scenario: Scenario) -> Scenario:
                 "This run is too long to check its random choices for a short link.",
                 "Use the full link, or choose a smaller “Stop at tick” under Parameters.",
             )
-        _, seconds = await perform(simulate, run, pace.count)
+        _, seconds = await perform_on([scenario], simulate, run, pace.count)
         pace.took(seconds)
         spent += seconds
         unused -= run.world.effective.keys()

@@ -14,11 +14,11 @@ from playground.features.stage_socket.session import Session, attempt, kept_link
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.frame_limits import FrameLimits, Verdict
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.simulator.simulation_thread import Pace, perform
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
-from playground.infrastructure.wire.consumer import SocketConsumer
-from playground.infrastructure.wire.frames import Down, hello, id_of, refusal, write
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
+from playground.runs.simulator.simulation_thread import Pace, perform_on
+from playground.runs.wire.consumer import SocketConsumer
+from playground.runs.wire.frames import Down, hello, id_of, refusal, write
 from protocols import errors
 from protocols.frontends.stage import KeptLinks, RunStream
 
@@ -97,7 +97,9 @@ class RunSocket(SocketConsumer):
                 if stream.run is None:  # a new revision; an extension keeps its pace
                     self.pace = Pace(stream.first)
                     is_change = stream.base is not None or stream.effect_at is not None
-                outcome, seconds = await perform(attempt, stream, self.pace.count)
+                outcome, seconds = await perform_on(
+                    self.session.scenarios, attempt, stream, self.pace.count
+                )
                 self.pace.took(seconds, is_unseen=stream.is_catching_up)
                 frame = self.session.settle(stream, outcome)
                 await self._make_room()

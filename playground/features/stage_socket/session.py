@@ -10,17 +10,17 @@ from collections import OrderedDict
 from functools import partial
 from typing import Final
 
-from msgspec import UNSET
+from msgspec import UNSET, to_builtins
 
-from playground.infrastructure.simulator.shared_runs import (
+from playground.infrastructure.transport import socket_limits
+from playground.runs.simulator.shared_runs import (
     nearest_class_run,
     report_broken,
     start_first_run,
     start_run,
 )
-from playground.infrastructure.simulator.simulation_thread import simulate
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.frames import (
+from playground.runs.simulator.simulation_thread import simulate
+from playground.runs.wire.frames import (
     Ack,
     Command,
     Down,
@@ -32,7 +32,7 @@ from playground.infrastructure.wire.frames import (
     refusal,
     trace_frame,
 )
-from protocols import errors, get
+from protocols import Scenario, errors, get
 from protocols.frontends.stage import KeptLinks, Revisions, RunStream, parse_changed
 
 Outcome = FrameTrace | Exception | None
@@ -65,6 +65,13 @@ class Session(Revisions):
     def busy(self) -> bool:
         """Whether a run is under way."""
         return self.stream is not None
+
+    @property
+    def scenarios(self) -> list[Scenario]:
+        """Those of the runs that the next turn works on."""
+        lists = (self.held, self.stream.base if self.stream else None)
+        runs = (self.run, *(one.run for one in lists if one))
+        return [one for one in (self.scenario, *(run.scenario for run in runs if run)) if one]
 
     def receive(self, frame: str | bytes | None) -> Down:
         """The answer to a frame: ack, refusal or pong. The same command again gets the
@@ -129,6 +136,10 @@ class Session(Revisions):
             self.move(command.move)
         elif command.views is not UNSET:
             self.lay_out(command.views)
+        elif command.short is not UNSET:
+            self.shorten(command.short)
+        elif command.steps is not UNSET:
+            self.draw_notes(to_builtins(command.steps))
         return Down(ack=Ack(command.id, self.revision))
 
     def _broken(self, stream: RunStream, error: Exception) -> Down:

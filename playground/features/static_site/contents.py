@@ -1,4 +1,8 @@
-"""Says which parts a published folder has, and what each of them depends on."""
+"""Says which parts a published folder has, and what each of them depends on.
+
+An update makes only the parts whose inputs have changed, so a page that reads tours must name them
+here.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,6 @@ from playground.features.pages.exercises import OWN
 from playground.features.pages.protocol_links import protocol_links
 from playground.features.pages.protocol_list import slugs_with_runs
 from playground.features.pages.site_links import teach_address
-from playground.features.pages.source_files import original_sources
 from playground.features.pages.teach import teach_context
 from playground.features.pages.tour_list import TOURS, TourCard, tour_cards
 from playground.features.pages.tours import tracks_context
@@ -46,6 +49,7 @@ from playground.infrastructure.config.folders import PACKAGE, folders
 from protocols import own_slugs
 from protocols.exercises.worksheet import NAMES
 from protocols.own_file.loading import loaded_source
+from protocols.own_file.original_sources import original_sources
 
 LIBRARIES: Final = ("django", "markdown-it-py", "msgspec")
 """whose output is in the folder"""

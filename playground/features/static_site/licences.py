@@ -11,7 +11,7 @@ from playground.infrastructure.config.folders import folders
 
 LIBRARIES: Final = {"codemirror": "CodeMirror", "fflate": "fflate", "pyodide": "Pyodide and Python"}
 """by their folders in static/vendor/; htmx needs the server"""
-FONT_LICENCE: Final = files("protocols") / "graphics/fonts/LICENSE"
+FONT_LICENCE: Final = files("protocols") / "views/graphics/fonts/LICENSE"
 
 
 def licences() -> str:

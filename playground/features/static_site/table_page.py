@@ -9,8 +9,8 @@ from playground.features.pages.table_cells import COLUMNS, row_cells
 from playground.features.pages.which_protocol import picture_path
 from playground.features.static_site.site import Site, served
 from protocols import own_slugs
-from protocols.comparison.costs import FAULT_COUNTS
-from protocols.comparison.rows import rows
+from protocols.search.comparison.costs import FAULT_COUNTS
+from protocols.search.comparison.rows import rows
 
 
 def add_table(site: Site) -> None:

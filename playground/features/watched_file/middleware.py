@@ -31,10 +31,3 @@ class WatchedFileMiddleware(MiddlewareMixin):
         if isinstance(error, Refused | errors.ProtocolMistake):
             return problem_page(409, "This run does not work with your file", error.sentence, HINT)
         return None
-
-    def process_response(self, _request: HttpRequest, response: HttpResponse) -> HttpResponse:
-        """A picture changes with the file, so browsers must ask again."""
-        lifetime = response.get("Cache-Control", "")
-        if lifetime.startswith("public") and "immutable" not in lifetime:
-            response["Cache-Control"] = "no-cache"
-        return response

@@ -15,7 +15,7 @@ from playground.features.watched_file.watcher import WATCHER
 from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.config.local_network import is_this_machine
 from playground.infrastructure.monitoring.bug_log import log_bug
-from playground.infrastructure.simulator.simulation_thread import perform
+from playground.runs.simulator.simulation_thread import perform
 from protocols import Refused, Run, describe, errors, salvage
 from protocols.search.bug_parameters import offer_for_bug
 

@@ -17,7 +17,7 @@ from django.urls import resolve
 from playground.features.watched_file.caches import clear_caches
 from playground.infrastructure.child_processes import own_source
 from playground.infrastructure.monitoring.bug_log import logger
-from playground.infrastructure.simulator.simulation_thread import perform
+from playground.runs.simulator.simulation_thread import perform
 from protocols import Refused, errors, own_slugs, own_warnings, use_source
 from protocols.own_file.loading import Source, first_slug, read_source
 from protocols.own_file.watchdog import start_watchdog

@@ -7,6 +7,7 @@ from typing import Final
 
 from playground.features.web_page.saved_page import leaves_out_challenge, saved_page, subject_of
 from protocols import Scenario
+from protocols.exams.diagram.names import read_names
 from protocols.frontends.cli.output_file import write_output
 from protocols.teaching.link_fragment import read_notes
 
@@ -21,7 +22,7 @@ def export(scenario: Scenario, link: str, output: str, *, changes: bool, embed: 
 
     Raises Refused, and what the protocol raises.
     """
-    for problem in read_notes(link).problems:
+    for problem in (*read_notes(link).problems, *read_names(link).problems):
         sys.stderr.write(f"Left out: {problem}\n")
     if leaves_out_challenge(link, changes=changes, embed=embed):
         sys.stderr.write(CHALLENGE_LEFT_OUT)

@@ -9,6 +9,7 @@ from protocols import Scenario, limits, parse
 from protocols.frontends.cli.progress import tick_progress
 from protocols.frontends.stage import Recording, record
 from protocols.frontends.stage.recording import EXTENSION_TICKS
+from protocols.teaching.link_fragment import Notes
 
 MINUTE_TICKS: Final = 240
 """of a live run at normal speed"""
@@ -31,16 +32,17 @@ def runs_to_record(
     return [scenario, *map(read, texts)]
 
 
-def recordings(scenarios: Iterable[Scenario]) -> dict[str, Recording]:
+def recordings(scenarios: Iterable[Scenario], notes: Notes | None = None) -> dict[str, Recording]:
     """By `recording_key`; of the runs with one key, the first counts. Raises like `record`.
 
-    A long run shows its progress on standard error.
+    The first run has the steps of the `notes`. A long run shows its progress on standard error.
     """
     found: dict[str, Recording] = {}
     for scenario in scenarios:
         if (key := recording_key(scenario)) not in found:
             with tick_progress("Recording") as reached:
-                found[key] = record(scenario, last_tick(scenario), reached)
+                declared = notes.declared if notes and not found else None
+                found[key] = record(scenario, last_tick(scenario), reached, declared)
     return found
 
 

@@ -19,11 +19,12 @@ from playground.features.sandbox.without_server import inline_python
 from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
 from playground.features.web_page.shell import shell
 from protocols import Refused, Scenario, pictures
+from protocols.exams.diagram.names import read_names
 from protocols.frontends.cli.progress import follow
 from protocols.frontends.stage import Recording
 from protocols.own_file.loading import Source, loaded_source
 from protocols.pictures.preparation import prepare, run_for_export
-from protocols.teaching.link_fragment import Notes, fragment_fields, read_notes
+from protocols.teaching.link_fragment import fragment_fields, read_notes
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
 KEPT_KEYS: Final = (
@@ -87,12 +88,12 @@ def page_with_picture(subject: Subject, link: str, *, changes: bool, embed: bool
     if fields.get("vs"):
         runs.append(_compared(subject, fields["vs"]))
         fields["vs"] = runs[-1].query
-    recorded = recordings(runs)
+    notes = read_notes(link)
+    recorded = recordings(runs, notes)
     recording = recorded[recording_key(scenario)]
     if not recording["ends"][0]["digest"].startswith(fields.get("b", "")):
         del fields["b"]  # readers would be told of a difference that only the author can judge
-    notes = read_notes(link)
-    fragment = _fragment(notes, fields)
+    fragment = _fragment(f"{notes.fields}&{read_names(link).fields}".strip("&"), fields)
     own_link = f"/{protocols.link_text.escape_markup(scenario.text)}{fragment}"
     data = {
         "link": own_link,
@@ -120,11 +121,11 @@ def title_of(subject: Subject, senders: str = "") -> str:
     return " · ".join([*([senders] if senders else presets[:1]), about["title"]])
 
 
-def _fragment(notes: Notes, fields: Mapping[str, str]) -> str:
+def _fragment(words: str, fields: Mapping[str, str]) -> str:
     parts = (
         f"{key}={quote(value, safe='~:@,/=*')}" if value else key for key, value in fields.items()
     )
-    joined = "&".join(filter(None, (notes.fields, *parts)))
+    joined = "&".join(filter(None, (words, *parts)))
     return f"#{joined}" if joined else ""
 
 

@@ -6,22 +6,17 @@ import re
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote, unquote, urlsplit
+from urllib.parse import unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
-POSTGRES = re.compile(r"(?is)postgres(?:ql)?:(?://(?:([^/]*)@)?|(?=/))([^?]*)\??(.*)")
-"""the groups are user and password, hosts and name, and the parameters"""
+POSTGRES = re.compile(r"postgres(ql)?://([^@/]*@)?[^@]*")
+"""An @ may only end the login. libpq ends a password at its first @ or /, takes the rest for a
+host, a port or a name, and quotes those in its errors."""
 WAIT_S = 20
 """seconds that a writer of SQLite waits for another"""
 CONNECT_S = 3
 """seconds to reach PostgreSQL"""
-STATEMENT_MS = 5_000
-"""milliseconds of one statement in PostgreSQL"""
-SERVER_TIMEOUTS = (
-    f"-c statement_timeout={STATEMENT_MS} -c idle_in_transaction_session_timeout={2 * STATEMENT_MS}"
-)
-"""the second releases the locks of a worker that has vanished in a transaction"""
 TCP_TIMEOUTS = {
     "keepalives_idle": 4,  # seconds
     "keepalives_interval": 2,  # seconds
@@ -36,18 +31,37 @@ def database(url: str, fallback: Path) -> dict[str, Any]:
 
     Raises ImproperlyConfigured for a URL that cannot be read.
     """
-    if not url:
-        return _sqlite(str(fallback))
-    with suppress(ValueError):  # not passed on, because its text may quote the password
-        if found := POSTGRES.fullmatch(url):
-            return _postgres(_parameters(*found.groups("")))
+    if name := sqlite_file(url) if url else str(fallback):
+        return _sqlite(name)
+    return _postgres(postgres_parameters(url))
+
+
+def sqlite_file(url: str) -> str:
+    """The name of the file, or nothing if this is no address of SQLite."""
+    with suppress(ValueError):
         parts = urlsplit(url)
-        if parts.scheme == "sqlite" and len(parts.path) > 1:
-            return _sqlite(unquote(parts.path[1:]))
+        if parts.scheme == "sqlite":
+            return unquote(parts.path[1:])
+    return ""
+
+
+def postgres_parameters(url: str) -> dict[str, str]:
+    """What psycopg reads from the address. Raises ImproperlyConfigured, which quotes none of it."""
+    if POSTGRES.fullmatch(url):
+        from psycopg import ProgrammingError  # noqa: PLC0415 - only PostgreSQL needs the package
+        from psycopg.conninfo import conninfo_to_dict  # noqa: PLC0415
+
+        with suppress(ProgrammingError, ValueError):  # their texts may quote the password
+            found = {name: str(value) for name, value in conninfo_to_dict(url).items()}
+            # Without @host, libpq takes the password for the port.
+            ports = filter(None, found.get("port", "").split(","))
+            if found.get("dbname") and all(0 <= int(one) < 65536 for one in ports):
+                return found
     raise ImproperlyConfigured(
         "DATABASE_URL must look like sqlite:////folder/file or "
-        "postgres://user:password@host:port/name, with only parameters that PostgreSQL knows, "
-        "and with %2F for each / in the password."
+        "postgres://user:password@host:port/name, with only parameters that PostgreSQL knows. "
+        "In the password and the other parts, write %40 for @, %2F for /, %25 for %, %3D for = "
+        "and %20 for a space."
     )
 
 
@@ -71,8 +85,6 @@ def _sqlite(name: str) -> dict[str, Any]:
 
 
 def _postgres(parameters: dict[str, Any]) -> dict[str, Any]:
-    """The URL's own `options` come last, so they can replace a timeout."""
-    options = f"{SERVER_TIMEOUTS} {parameters.pop('options', '')}".rstrip()
     return {
         "ENGINE": "django.db.backends.postgresql",
         "NAME": parameters.pop("dbname"),
@@ -81,40 +93,6 @@ def _postgres(parameters: dict[str, Any]) -> dict[str, Any]:
         "HOST": parameters.pop("host", ""),
         "PORT": parameters.pop("port", ""),
         "CONN_MAX_AGE": None,
-        "OPTIONS": {"connect_timeout": CONNECT_S, "options": options, **TCP_TIMEOUTS, **parameters},
+        "DISABLE_SERVER_SIDE_CURSORS": True,  # they outlive a transaction, which poolers break
+        "OPTIONS": {"connect_timeout": CONNECT_S, **TCP_TIMEOUTS, **parameters},
     }
-
-
-def _parameters(login: str, place: str, query: str) -> dict[str, Any]:
-    """What libpq reads from the parts of a URL. Raises ValueError.
-
-    Released versions accept more than libpq does, so that is first rewritten: characters without
-    an escape, + for a space in `options`, empty parameters, and Django's `assume_role`.
-    """
-    from psycopg import ProgrammingError  # noqa: PLC0415 - only PostgreSQL needs the package
-    from psycopg.conninfo import conninfo_to_dict  # noqa: PLC0415
-
-    # libpq would read a password with / as a port and a name, and quote both in its errors.
-    if re.search("@.*/" if login else ":.*@", place):
-        raise ValueError("a / in the password")
-    pairs, for_django = [], {}
-    for name, equals, value in (one.partition("=") for one in query.split("&")):
-        if name == "assume_role":
-            for_django[name] = unquote(value)
-        elif value or (name and not equals):
-            spaced = value.replace("+", " ") if name == "options" else value
-            pairs.append(name + equals + _escaped(spaced))
-    try:
-        found = conninfo_to_dict(
-            f"postgresql://{_escaped(login)}@{_escaped(place)}?{'&'.join(pairs)}"
-        )
-    except ProgrammingError:
-        raise ValueError("refused by libpq") from None
-    ports = filter(None, str(found.get("port", "")).split(","))
-    if not found.get("dbname") or not all(0 <= int(one) < 65536 for one in ports):
-        raise ValueError("no name, or a wrong port")
-    return {**found, **for_django}
-
-
-def _escaped(text: str) -> str:
-    return re.sub("[ @=]|%(?![0-9A-Fa-f]{2})", lambda sign: quote(sign[0]), text)

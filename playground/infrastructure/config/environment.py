@@ -21,7 +21,6 @@ from playground.infrastructure.config.public_address import pasted_origin
 
 Networks = tuple[IPv4Network | IPv6Network, ...]
 LOCAL_HOSTS = ("localhost", "127.0.0.1", "[::1]")
-LOOPBACK = (ip_network("127.0.0.0/8"), ip_network("::1"))
 
 
 class Environment(NamedTuple):
@@ -35,7 +34,8 @@ class Environment(NamedTuple):
     """PARLEY_BASE_URL=https://parley.example: the one public address, no path."""
     tunnel: bool
     """PARLEY_PUBLIC=ADDRESS, or `parley serve --public`: a tunnel or a proxy on this machine has
-    that address. It replaces `base_url`; the proxy is believed, and local names keep working."""
+    that address. It replaces `base_url`; local names keep working. Its X-Forwarded-For is believed
+    only with `proxies`, because some tunnels pass on what a visitor has written there."""
     listen: str
     """PARLEY_LISTEN: the address that `parley serve` listens at. This machine alone by default;
     0.0.0.0 is for the whole network, and :: adds IPv6."""
@@ -70,6 +70,8 @@ class Environment(NamedTuple):
     """PARLEY_METRICS_TOKEN: what must be brought to read /metrics; none, and there is none."""
     room_hours: int
     """PARLEY_ROOM_HOURS: a room is deleted so long after its last use; 24 by default."""
+    results_days: int
+    """PARLEY_RESULTS_DAYS: a room's results are kept so much longer; 180 by default."""
 
     @property
     def https(self) -> bool:
@@ -99,17 +101,23 @@ def read() -> Environment:
         class_command=_text("CLASS_COMMAND"),
         hosts=public + local + [_host("HOSTS", one) for one in _listed("HOSTS")],
         hsts=_hsts(),
-        proxies=_networks("PROXY") + (_this_machine(listen) if tunnel else ()),
+        proxies=_networks("PROXY"),
         static_root=_text("STATIC_ROOT"),
         static_archive=_text("STATIC_ARCHIVE"),
         log_level=(_text("LOG_LEVEL") or "INFO").upper(),
-        database_url=_server("DATABASE_URL", "postgres", "psycopg"),
+        database_url=database_url(),
         redis_url=redis_url,
         lab_workers=_lab_workers(redis_url),
         log=_text("LOG").lower(),
         metrics_token=_text("METRICS_TOKEN"),
-        room_hours=_hours("ROOM_HOURS", 24),
+        room_hours=_duration("ROOM_HOURS", 24, "hours", 24 * 366),
+        results_days=_duration("RESULTS_DAYS", 180, "days", 3_660),
     )
+
+
+def database_url() -> str:
+    """The variable DATABASE_URL. Raises ImproperlyConfigured if its driver is not installed."""
+    return _server("DATABASE_URL", "postgres", "psycopg")
 
 
 def assigned_port(default: int) -> int:
@@ -141,10 +149,10 @@ def _networks(name: str) -> Networks:
         ) from None
 
 
-def _hours(name: str, default: int) -> int:
+def _duration(name: str, default: int, unit: str, most: int) -> int:
     text = _text(name) or str(default)
-    if not text.isdecimal() or not 0 < int(text) <= 24 * 366:
-        raise ImproperlyConfigured(f"PARLEY_{name} must be hours from 1 up; got {text!r}.")
+    if not text.isdecimal() or not 0 < int(text) <= most:
+        raise ImproperlyConfigured(f"PARLEY_{name} must be {unit} from 1 to {most}; got {text!r}.")
     return int(text)
 
 
@@ -209,14 +217,6 @@ def _class_addresses() -> list[str]:
             "PARLEY_DEBUG would show the server's settings to everybody. Unset it to use --class."
         )
     return [_host("CLASS", one) for one in _listed("CLASS")]
-
-
-def _this_machine(listen: str) -> Networks:
-    """The addresses from which a program on this machine connects to `listen`."""
-    with suppress(ValueError):  # a name
-        if listen not in EVERYWHERE:
-            return (*LOOPBACK, ip_network(listen))
-    return LOOPBACK
 
 
 def _host(name: str, text: str) -> str:

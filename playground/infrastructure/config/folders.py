@@ -17,7 +17,7 @@ class Folders(NamedTuple):
     code: Path
     """holds the packages `playground` and `protocols`"""
     files: Path
-    """holds templates/ and static/"""
+    """holds templates/, static/ and deploy/database.sh"""
     data: Path
     """for the database, the secret key and the collected static files"""
     installed: bool

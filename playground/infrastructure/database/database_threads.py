@@ -47,18 +47,28 @@ class JobConnection:
     @contextmanager
     def in_use(self) -> Iterator[None]:
         """Surrounds the job, on its thread."""
-        if default.vendor == "postgresql":
-            _close_if_dead()
-            default.ensure_connection()
-            # A copy: psycopg may close its descriptor, whose number then goes to another socket.
-            with default.wrap_database_errors:
-                self.socket = socket.socket(fileno=os.dup(default.connection.fileno()))
         try:
+            if default.vendor == "postgresql":
+                _close_if_dead()
+                # A new connection sets its timeouts, and a pooler can keep that statement waiting.
+                with default.execute_wrapper(self._execute_with_socket):
+                    default.ensure_connection()
+                self._copy_socket()
             yield
         finally:
             with self.lock:
                 if self.socket:
                     self.socket.close()
+
+    def _execute_with_socket(self, execute: Callable[..., Any], *statement: Any) -> Any:
+        self._copy_socket()
+        return execute(*statement)
+
+    def _copy_socket(self) -> None:
+        """A copy: psycopg may close its descriptor, whose number then goes to another socket."""
+        if self.socket is None:
+            with default.wrap_database_errors:
+                self.socket = socket.socket(fileno=os.dup(default.connection.fileno()))
 
     def disconnect(self) -> None:
         """Make the job fail with a DatabaseError. Does nothing if it has ended."""

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
 from typing import ClassVar, Final
 
 from django.core.management import call_command
-from django.db import connection
+from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 
 from playground.infrastructure.database.database_threads import the_database
 from playground.infrastructure.database.refusals import Busy
+from playground.infrastructure.database.server_timeouts import TIMEOUTS
 
 MIGRATION_LOCK: Final = int.from_bytes(b"parley")
 """the key of PostgreSQL's advisory lock"""
@@ -20,13 +23,22 @@ def create_tables() -> None:
     by a lock here, and on SQLite by `lock_database` before. Raises DatabaseError.
     """
     try:
-        if connection.vendor == "postgresql":
-            with connection.cursor() as cursor:
-                cursor.execute("SET statement_timeout = 0")  # it would end the wait for the lock
-                cursor.execute("SELECT pg_advisory_lock(%s)", [MIGRATION_LOCK])
-        call_command("migrate", interactive=False, verbosity=0)
+        with _migration_lock() if connection.vendor == "postgresql" else nullcontext():
+            call_command("migrate", interactive=False, verbosity=0)
     finally:
-        connection.close()  # releases the lock
+        connection.close()
+
+
+@contextmanager
+def _migration_lock() -> Iterator[None]:
+    """One transaction: a pooler would pass a session's lock and settings on to other clients."""
+    with transaction.atomic(), connection.cursor() as cursor:
+        for name in TIMEOUTS:  # they would end the wait for the lock, or a long migration
+            cursor.execute("SELECT set_config(%s, '0', true)", [name])
+        cursor.execute("SELECT pg_advisory_xact_lock(%s)", [MIGRATION_LOCK])
+        # A table with deferred checks from one migration could not be altered by the next.
+        cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
+        yield
 
 
 class Tables:

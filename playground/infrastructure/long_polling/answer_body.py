@@ -11,13 +11,13 @@ from typing import Final
 from msgspec import json
 
 from playground.infrastructure.long_polling.connection import Answer
+from playground.infrastructure.transport import socket_limits
 from playground.infrastructure.transport.deflation import (
     LAST_BLOCK,
     WORTHWHILE_CHARS,
     DeflationCache,
     deflate,
 )
-from playground.infrastructure.wire import socket_limits
 
 GZIP_HEADER: Final = b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\xff"
 """deflate, without a name, a time or a system (RFC 1952)"""

@@ -16,13 +16,13 @@ from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.monitoring.bug_log import log_bug
 from playground.infrastructure.security.origin import Application, Scope
 from playground.infrastructure.security.token_bucket import TokenBucket
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 from playground.infrastructure.transport.guarded_socket import (
     FRAMES_BURST,
     FRAMES_PER_S,
     ROOM_BURST,
 )
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
 
 NORMAL_CLOSURE: Final = 1000
 ABNORMAL_CLOSURE: Final = 1006

@@ -35,8 +35,8 @@ from playground.infrastructure.long_polling.connection import (
 )
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.security.origin import Application, Scope, allowed
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 
 PREFIX: Final = "/poll/"
 HEADERS: Final = (

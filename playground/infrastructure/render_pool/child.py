@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import sys
 import traceback
-import warnings
 from collections.abc import Callable
 from contextlib import suppress
 from time import process_time
@@ -21,14 +20,14 @@ from playground.infrastructure.render_pool import render_limits
 from playground.infrastructure.render_pool.job import Job, RenderBug
 from playground.infrastructure.render_pool.qr_code import qr_file
 from protocols import Refused, Run, Scenario, errors, parse, pictures
+from protocols.exams.history.answer import answer as history_answer
 from protocols.operating_system.process_limits import limit_this_process
 from protocols.operating_system.processes import PipeEnd
-from protocols.pictures.beginning import shortened
+from protocols.pictures.content.beginning import shortened
 from protocols.pictures.preparation import STEADY_TICKS, prepare, run_for_export, within
-from protocols.pictures.preview_card import preview_file, preview_words
+from protocols.pictures.preview.preview_card import preview_file, preview_words
 from protocols.teaching.lessons.reader import read_lesson
 from protocols.teaching.lessons.tasks import solution_steps
-from protocols.tools.history.answer import answer as history_answer
 
 GZIP_LEVEL: Final = 6
 SIZE_SAMPLE_EVENTS: Final = 2_000
@@ -70,10 +69,7 @@ def answer(job: Job) -> Body | Refused | RenderBug:
     """The job's file, or the exception that the parent shall raise."""
     try:
         own_source.load_in_child()
-        # Only the person who serves a file of their own reads the warnings about its pictures.
-        action: Final = "default" if job.version else "ignore"
-        with warnings.catch_warnings(action=action, category=pictures.MissingFontWarning):
-            return compressed(_render(job), GZIP_LEVEL)
+        return compressed(_render(job), GZIP_LEVEL)
     except Refused as refused:
         return refused
     except MemoryError:

@@ -17,6 +17,8 @@ from daphne.ws_protocol import WebSocketProtocol
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.monitoring.health import Readiness
 from playground.infrastructure.security.token_bucket import TokenBucket
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 from playground.infrastructure.transport.socket_compression import (
     BoundedInflater,
     Compression,
@@ -24,8 +26,6 @@ from playground.infrastructure.transport.socket_compression import (
     asks_for_payloads,
 )
 from playground.infrastructure.transport.websocket_writer import FrameSender, send_now
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
 
 logger = logging.getLogger("parley.requests")
 FRAMES_PER_S: Final = 60.0

@@ -6,6 +6,8 @@ NSURLSession since version 15, which are reported to fail with it: in 15.0 to 15
 (https://github.com/warmcat/libwebsockets/issues/3065), and still at the end of 2025
 (https://github.com/oven-sh/bun/issues/25673). There the page asks for compressed payloads, and
 inflates them itself: see static/js/connection/packed-frames.js.
+
+Other browsers get that extension, and answers of long polling are compressed with gzip.
 """
 
 # mypy: allow-untyped-calls
@@ -20,7 +22,7 @@ from typing import Any, Final
 
 from autobahn.websocket.compress import PerMessageDeflateOffer, PerMessageDeflateOfferAccept
 
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 
 APPLE_WEBKIT: Final = re.compile(r"AppleWebKit/(?!537\.36)")
 """the user agent of Safari and of every browser on iOS; Chromium's always names version 537.36"""

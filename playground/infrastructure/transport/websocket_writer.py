@@ -15,6 +15,7 @@ from concurrent.futures import Future
 from functools import lru_cache
 from typing import Any, Final
 
+from playground.infrastructure.transport import socket_limits
 from playground.infrastructure.transport.deflation import (
     LAST_BLOCK,
     WORTHWHILE_CHARS,
@@ -23,7 +24,6 @@ from playground.infrastructure.transport.deflation import (
     DeflationStream,
 )
 from playground.infrastructure.transport.socket_compression import Compression
-from playground.infrastructure.wire import socket_limits
 
 FRAMES: Final = 32
 """texts kept as uncompressed frames: those that a class is being sent just now"""

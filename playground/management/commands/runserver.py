@@ -16,12 +16,12 @@ from django.core.management import CommandError
 from django.db import DatabaseError
 from django.utils.autoreload import raise_last_exception
 
+from playground.cli.serve_command import prepare
 from playground.infrastructure.config.environment import LOCAL_HOSTS
 from playground.infrastructure.config.host_names import browser_host
 from playground.infrastructure.config.local_network import EVERYWHERE
 from playground.infrastructure.database.single_process import lock_database
 from playground.infrastructure.transport.listening import listen_at
-from playground.serve_command import prepare
 
 PORT_MAX: Final = 65_535
 

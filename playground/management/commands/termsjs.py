@@ -6,12 +6,12 @@ import json
 from typing import Final
 
 from playground.management.generated_file import GeneratesFile
-from protocols import glossary
 from protocols.kernel.common.fault_words import FAULT_WORDS
+from protocols.story import glossary
 
 HEAD: Final = """/**
- * The terms of the glossary. Generated from protocols/glossary.py by `python manage.py termsjs`; do
- * not edit.
+ * The terms of the glossary. Generated from protocols/story/glossary.py by
+ * `python manage.py termsjs`; do not edit.
  *
  * @typedef {object} Term
  * @property {string} name

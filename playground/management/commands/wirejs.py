@@ -15,19 +15,19 @@ import msgspec
 
 from playground.features.rooms.model import frames as room_frames
 from playground.features.rooms.model import lesson_shapes as room_lesson_shapes
-from playground.features.rooms.model import poll_shapes, presence, state
+from playground.features.rooms.model import own_steps, poll_shapes, presence, state
 from playground.features.rooms.model.game import shapes as game_shapes
-from playground.infrastructure.wire import frames, protocol_shapes, run_shapes, view_shapes
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport.close_codes import CloseCode
 from playground.management.generated_file import GeneratesFile
+from playground.runs.wire import frames, protocol_shapes, run_shapes, view_shapes
 from protocols import KINDS, report_shapes
+from protocols.exams.diagram import shapes as diagram_shapes
 from protocols.frontends.stage.stream import LONG_TICKS
 from protocols.frontends.stage.view_windows import WINDOW_EVENTS
 from protocols.teaching.lessons import shapes as lesson_shapes
-from protocols.tools.diagram import shapes as diagram_shapes
 
 HEAD = """/**
- * The shapes of the wire. Generated from playground/infrastructure/wire/ and
+ * The shapes of the wire. Generated from playground/runs/wire/ and
  * playground/features/rooms/model/ by `python manage.py wirejs`; do not edit.
  */
 """
@@ -87,7 +87,7 @@ def _literal(value: Any) -> str:
 
 def _classes() -> Iterator[Any]:
     """Every shape of the modules, in the order in which they are written."""
-    rooms = (poll_shapes, room_lesson_shapes, state, presence, game_shapes, room_frames)
+    rooms = (poll_shapes, room_lesson_shapes, own_steps, state, presence, game_shapes, room_frames)
     runs = (view_shapes, diagram_shapes, run_shapes, report_shapes)
     for home in (*runs, protocol_shapes, lesson_shapes, frames, *rooms):
         for name, thing in vars(home).items():

@@ -66,6 +66,10 @@ def command(connection: int, asked: dict[str, Any], revision: int, scenario: str
             revisions.move(asked["move"])
         elif "views" in asked:
             revisions.lay_out(asked["views"])
+        elif "short" in asked:
+            revisions.shorten(asked["short"])
+        elif "steps" in asked:
+            revisions.draw_notes(asked["steps"])
         else:
             revisions.remove(asked["remove"], near)
     assert revisions.scenario is not None

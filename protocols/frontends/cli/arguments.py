@@ -161,7 +161,7 @@ def _add_time_limit(parser: Parser, meaning: str = "the time limit") -> None:
 def _add_check_options(parser: Parser) -> None:
     add = parser.add_argument
     add("--output", metavar="FILE", default=STANDARD_OUTPUT, help="write the marks to this file")
-    add("--column", metavar="NAME", help="mark only this column; also its number, from 1")
+    add("--column", metavar="NAME", help="the answers' column; also numbers from 1, as 2,3")
     add("--format", choices=("csv", "csv-semicolon"), help="the separator (default: that of FILE)")
     _add_time_limit(parser, "the processor time for one run")
 

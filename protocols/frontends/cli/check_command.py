@@ -42,7 +42,7 @@ def check_answers(
     own_code: frozenset[str] = frozenset()
     if protocol_file:
         use_file(protocol_file)
-        own_code = comparable(read_source(existing_file(protocol_file)).files.values())
+        own_code = comparable(*read_source(existing_file(protocol_file)))
     assignment = read_assignment(challenge)
     name = "The standard input" if answers == STANDARD_INPUT else f"“{answers[:200]}”"
     table = read_table(_content(answers, name), name)
@@ -94,8 +94,11 @@ def _summary(marks: list[Mark]) -> str:
     counts = Counter(one.solved for one in marks if one != NO_LINK)
     parts = {
         "not solved": counts[Solved.NO],
-        "without a link": marks.count(NO_LINK),
         "unknown (see the column “why”)": counts[Solved.UNKNOWN],
     }
     others = "".join(f", {count} {what}" for what, count in parts.items() if count)
-    return f"{counts[Solved.YES]} of {len(marks)} solved{others}."
+    said = f"{counts[Solved.YES]} of {counts.total()} solved{others}."
+    # Such a row need not be a student's: it may have a total, or the points possible.
+    if unlinked := marks.count(NO_LINK):
+        said += f" {unlinked} {'row has' if unlinked == 1 else 'rows have'} no link."
+    return said

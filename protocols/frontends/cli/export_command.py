@@ -43,8 +43,10 @@ SaveWebPage = Callable[[Scenario, str, argparse.Namespace], int]
 The page needs templates, so `playground` brings this function."""
 
 
-def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | None) -> str:
-    """Writes the file, and returns the line to print, if any. Raises Refused."""
+def export(
+    options: argparse.Namespace, plain: list[str], save: SaveWebPage | None
+) -> tuple[str, int]:
+    """Writes the file. Returns the line to print, if any, and the run's status. Raises Refused."""
     plain = [_outside_editor(word) for word in plain]
     for word in plain:
         _refuse_other_pages(word)
@@ -66,7 +68,7 @@ def export(options: argparse.Namespace, plain: list[str], save: SaveWebPage | No
         run = run_output.prepared_run(scenario, name, DEFAULT_OPTIONS)
         mistakes = run_output.display_mistakes(run)
         sys.stderr.writelines(f"Warning: {one}\n" for one in mistakes)
-    return _written(options.output, size)
+    return _written(options.output, size), run_output.check_to_end(protocols.Run(scenario))
 
 
 def _outside_editor(word: str) -> str:
@@ -101,16 +103,19 @@ def _first_given(options: argparse.Namespace, names: tuple[str, ...]) -> str | N
     return next((name for name, value in values if value or type(value) is int), None)
 
 
-def _write_picture(scenario: Scenario, options: argparse.Namespace, plain: list[str]) -> str:
+def _write_picture(
+    scenario: Scenario, options: argparse.Namespace, plain: list[str]
+) -> tuple[str, int]:
     if given := _first_given(options, PAGE_OPTIONS):
         hint = "Leave it out, or use --output run.html."
         raise Refused(f"--{given} is only for a web page.", hint)
     options.theme = options.theme or "light"
     name, picture = run_output.export_name(options), run_output.picture_options(options, plain)
     run = run_output.prepared_run(scenario, name, picture)
+    status = run_output.check_to_end(run)
     content = run_output.exported(run, name, picture, options.width)
     write_output(content, options.output)
-    return _written(options.output, len(content))
+    return _written(options.output, len(content)), status
 
 
 def _written(output: str, size: int) -> str:

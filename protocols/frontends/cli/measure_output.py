@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
 import protocols
-from protocols.pictures.text_canvas import Row
+from protocols.pictures.plain_text.text_canvas import Row
 from protocols.search.analysis.svg_chart import chart
 
 COLUMNS: Final = ("name", "unit", "runs", "mean", "error", "min", "p50", "p95", "max", "theory")

@@ -6,10 +6,10 @@ import argparse
 import json
 import re
 import sys
-import warnings
 from typing import Final
 
 from protocols import Refused, Run, Scenario, errors, own_slugs, pictures
+from protocols.exams.diagram.names import read_names
 from protocols.frontends.cli.output_file import STANDARD_OUTPUT
 from protocols.frontends.cli.progress import follow, tick_progress
 from protocols.kernel.authoring.declarations import declared_in
@@ -18,10 +18,11 @@ from protocols.kernel.authoring.free_play import usual_requests_of
 from protocols.kernel.authoring.situation import DeclaredSituation
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.scenario.link_notes import read_notes
-from protocols.pictures.beginning import shortened
+from protocols.pictures.content.selection import ExportRun
 from protocols.pictures.options import CHALLENGE
 from protocols.pictures.preparation import prepare, run_for_export
-from protocols.pictures.selection import ExportRun
+from protocols.run import report_without_premises
+from protocols.story.report.cut import cut_sentence, is_cut
 from protocols.teaching.link_fragment import fragment_fields
 
 FORMAT_OF_SUFFIX: Final = {
@@ -35,6 +36,8 @@ FORMAT_OF_SUFFIX: Final = {
     "html": "html",
     "htm": "html",
 }
+VIOLATED: Final = 1
+CUT_SHORT: Final = 3
 BINARY_FORMATS: Final = ("png", "gif")
 WEB_PAGE: Final = "html"
 WEB_PAGE_HINT: Final = "Use `parley export`."
@@ -78,10 +81,14 @@ def picture_options(options: argparse.Namespace, plain: list[str]) -> pictures.P
         raise Refused(f"--ticks must be a range such as 10-40, not “{options.ticks[:40]}”.")
     panels = pictures.parse_panels(options.panels)
     link = next((word for word in plain if not re.match(r"[^\W\d]\w*=", word)), "")
-    sent = read_notes(link)
+    sent, names = read_notes(link), read_names(link)
     fields = fragment_fields(link)
     unshown = {"sees": SEES_LEFT_OUT, "goal": CHALLENGE_LEFT_OUT}
-    left_out = (*sent.problems, *(said for key, said in unshown.items() if fields.get(key)))
+    left_out = (
+        *sent.problems,
+        *names.problems,
+        *(said for key, said in unshown.items() if fields.get(key)),
+    )
     sys.stderr.writelines(f"Warning: Part of the link is left out. {one}\n" for one in left_out)
     return pictures.PictureOptions(
         options.theme,
@@ -89,7 +96,7 @@ def picture_options(options: argparse.Namespace, plain: list[str]) -> pictures.P
         options.events,
         view=options.view,
         panels=panels,
-        words=sent.fields,
+        words="&".join(filter(None, (sent.fields, names.fields))),
         show_all=options.show_all,
         challenge=_challenge(fields),
     )
@@ -127,23 +134,20 @@ def prepared_run(scenario: Scenario, name: str, options: pictures.PictureOptions
     return run
 
 
-def violates_safety(run: Run, options: pictures.PictureOptions) -> bool:
-    """Also after the part that was drawn. If the options select a part of a live run that goes on
-    long after its last intervention, only the beginning counts, and standard error says so.
+def check_to_end(run: Run) -> int:
+    """Simulates the rest of the run, whatever part is drawn, and returns its exit status.
+
+    Standard error says if a limit has cut the run short.
     """
-    is_part = run.scenario.live and not run.done and (options.ticks or options.events is not None)
-    last = (shortened(run.scenario) if is_part else run.scenario).until
     with tick_progress("Checking the properties") as reached:
-        while run.world.now <= last and run.extend(1):
-            reached(run.world.now, last)
-    rows = run.report()["properties"]
-    is_violated = any((one["type"], one["status"]) == ("safety", "violated") for one in rows)
-    if not (run.done or is_violated):
-        sys.stderr.write(
-            f"The properties were checked up to tick {run.world.now}. "
-            "To check the whole run, use --format json.\n"
-        )
-    return is_violated
+        while run.extend(1):
+            reached(run.world.now, run.scenario.until)
+    if cut := cut_sentence(run.scenario, run.world):
+        sys.stderr.write(f"Warning: {cut}\n")
+    rows = report_without_premises(run)["properties"]
+    if any((one["type"], one["status"]) == ("safety", "violated") for one in rows):
+        return VIOLATED
+    return CUT_SHORT if is_cut(run.world) else 0
 
 
 def display_mistakes(run: Run) -> list[str]:
@@ -178,19 +182,7 @@ def display_mistakes(run: Run) -> list[str]:
 
 
 def exported(run: Run, name: str, options: pictures.PictureOptions, width: int) -> bytes:
-    """The file in the format of that name. Text is UTF-8, whatever the terminal's encoding.
-
-    Warnings, such as that about a missing font, go to standard error.
-    """
-    with warnings.catch_warnings(record=True) as caught:
-        warnings.simplefilter("always", pictures.MissingFontWarning)
-        content = _content(run, name, options, width)
-    for warning in caught:
-        sys.stderr.write(f"Warning: {warning.message}\n")
-    return content
-
-
-def _content(run: Run, name: str, options: pictures.PictureOptions, width: int) -> bytes:
+    """The file in the format of that name. Text is UTF-8, whatever the terminal's encoding."""
     match name:
         case "png":
             return pictures.png(run, options)

@@ -11,7 +11,7 @@ from protocols.frontends.cli.text_pages import paragraph
 from protocols.kernel.authoring.mutation import NONE
 from protocols.kernel.scenario.timing_faults import at_will
 from protocols.operating_system.shell import quoted
-from protocols.pictures.text_canvas import Row
+from protocols.pictures.plain_text.text_canvas import Row
 from protocols.search.analysis.search import Attack, Line
 from protocols.search.guided.requests import declared_requests
 
@@ -21,6 +21,12 @@ def story_page(found: Attack, width: int, run: str) -> Iterator[Row]:
     for one in found["told"]:
         yield from paragraph(one["text"], width, 2)
     yield Row(f"See it: {run} {quoted(found['scenario'])}", "faint")
+
+
+def link_to_violation(found: Attack) -> str:
+    """Opens at the property that was searched for, even if the run violates another one first."""
+    count = max((one["seq"] + 1 for one in found["told"]), default=0)
+    return f"/{found['scenario']}" + (f"#e={count}" if count else "")
 
 
 def page(asked: dict[str, Any], finding: dict[str, Any], width: int, run: str) -> Iterator[Row]:

@@ -10,8 +10,8 @@ from typing import Any, Final
 from protocols.kernel.scenario.intervention_grammar import GRAMMAR
 from protocols.kernel.scenario.scenario import lifelines
 from protocols.operating_system.shell import quoted
-from protocols.pictures.story import account_after
-from protocols.pictures.text_canvas import Row
+from protocols.pictures.content.story import account_after
+from protocols.pictures.plain_text.text_canvas import Row
 from protocols.run import Run
 from protocols.story.report.protocol_json import header
 
@@ -202,10 +202,13 @@ def summary(finished: Run, width: int, run: str) -> Rows:
     for one in report["properties"]:
         yield from _verdict(one, width)
     yield from _budget(report, width)
-    if warning := scenario.get("given_state"):
+    if warning := scenario.get("unreachable"):
         yield from paragraph(warning, width, 0, "warn")
     for one in report["ineffective"]:
         yield from paragraph(f"Had no effect: {one['text']} ({one['sentence']})", width, 0, "warn")
+    for one in report.get("unreached", ()):
+        said = f"Not reached before the run was cut short: {one['text']} ({one['sentence']})"
+        yield from paragraph(said, width, 0, "warn")
     yield Row(f"To run it again: {run} {quoted(scenario['text'])}", "faint")
     yield Row(f"Digest: {finished.digest()}", "faint")
 
@@ -234,11 +237,14 @@ def _verdict(one: dict[str, Any], width: int) -> Rows:
 def _budget(report: dict[str, Any], width: int) -> Rows:
     budget = report["budget"]
     used, tolerated = budget["used"]["nodes"], budget["tolerated"]["nodes"]
-    others = "".join(f", {kind} {n}" for kind, n in budget["used"].items() if kind != "nodes")
-    tone = "" if budget["inside"] else "warn"
-    beyond = "" if budget["inside"] else "; more than the protocol tolerates"
-    line = f"Faulty nodes: {used}, tolerated: {tolerated}{others}{beyond}"
-    yield from paragraph(line, width, 0, tone)
+    faults = [f"{kind} {n}" for kind, n in budget["used"].items() if kind != "nodes"]
+    if budget["inside"]:
+        line = ", ".join([f"Faulty nodes: {used}, tolerated: {tolerated}", *faults])
+        yield from paragraph(line, width, 0)
+    else:  # the count of nodes leaves out faults of a kind that is never tolerated
+        line = f"Faults: {', '.join(faults) or 'none'}."
+        line += " The protocol's guarantees do not cover this run:"
+        yield from paragraph(line, width, 0, "warn")
     for sentence in budget["broken"]:
         yield from paragraph(sentence, width, 4, "warn")
 

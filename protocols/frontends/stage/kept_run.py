@@ -25,6 +25,7 @@ SPARE_SNAPSHOTS: Final = 32
 class KeptRun(RollingRun):
     """Keeps every event, and snapshots that make a branch cheap, above all near the end."""
 
+    _forgets = False
     _thinning_due = SPARE_SNAPSHOTS  # a number of snapshots
 
     def forget(self, received: int) -> None:

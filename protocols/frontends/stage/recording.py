@@ -9,11 +9,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
-from typing import Any, Final, TypedDict
+from collections.abc import Callable, Mapping
+from typing import Any, Final, NotRequired, TypedDict
 
+from protocols.frontends.stage.note_steps import step_json
 from protocols.frontends.stage.revisions import Revisions
+from protocols.kernel.scenario.link_notes import Declared
 from protocols.kernel.scenario.scenario import Scenario
+from protocols.run import note_steps
 
 EXTENSION_TICKS: Final = 20
 """by which the page extends a live run at normal speed"""
@@ -30,16 +33,23 @@ class End(TypedDict):
 
 
 class Recording(TypedDict):
-    """Holds header, events and account as /ws/ sends them. Only a live run has several `ends`."""
+    """Holds header, events and account as /ws/ sends them. Only a live run has several `ends`.
+
+    `noted` has the `notes` of a command `steps`, and the `steps` that answer it.
+    """
 
     header: dict[str, Any]
     events: list[dict[str, Any]]
     account: list[dict[str, Any]]
     ends: list[End]
+    noted: NotRequired[dict[str, Any]]
 
 
 def record(
-    scenario: Scenario, until: int = 0, progress: Callable[[int, int], None] | None = None
+    scenario: Scenario,
+    until: int = 0,
+    progress: Callable[[int, int], None] | None = None,
+    notes: Mapping[str, Declared] | None = None,
 ) -> Recording:
     """Simulates and records a run. Extends a live one as the page would, at least to tick `until`.
 
@@ -67,6 +77,11 @@ def record(
         recording["ends"].append(
             End(until=reached, count=count, digest=frame.digest, report=report)
         )
+        if notes and stream.run and "noted" not in recording:
+            recording["noted"] = {
+                "notes": [{"key": key, **one._asdict()} for key, one in notes.items()],
+                "steps": [step_json(step) for step in note_steps(stream.run, notes)],
+            }
         if scenario.live and reached < until and report["end"]["reason"] == "horizon":
             revisions.extend(reached + EXTENSION_TICKS)
     return recording

@@ -10,11 +10,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Final
+from collections.abc import Callable, Mapping
+from typing import Any, Final
 
 from protocols.frontends.stage.diff import Claim, Held
 from protocols.frontends.stage.kept_run import KeptRun
+from protocols.frontends.stage.note_steps import StepsRequest
 from protocols.frontends.stage.rolling_run import KEPT_EVENTS, RollingRun
 from protocols.frontends.stage.stream import FIRST_EVENTS, Lender, RunStream, StartedRun
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out
@@ -118,6 +119,14 @@ class Revisions:
         """Asks for the state views around the event with this number. Raises Refused."""
         stream = self._resume()
         stream.window = ViewWindow(number, stream.window)
+
+    def shorten(self, tick: int) -> None:
+        """Asks for the short version that the account has left out in this tick. Raises Refused."""
+        self._resume().short_ticks.append(tick)
+
+    def draw_notes(self, command: Mapping[str, Any]) -> None:
+        """Asks for the steps of the notes in a command `steps`. Raises Refused."""
+        self._resume().notes = StepsRequest(command)
 
     def advanced(self, stream: RunStream) -> None:
         """Notes that the stream has made a turn, and that the client gets its frame."""

@@ -12,12 +12,13 @@ True
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from functools import lru_cache
 from hashlib import sha256
 from itertools import islice, pairwise, takewhile
 from operator import eq
 from typing import Any, Final, Self
+from weakref import ref
 
 from protocols.frontends.stage.digests import Hash, continued_digest
 from protocols.kernel.common.long_runs import LIVE_EVENTS_MAX
@@ -29,6 +30,7 @@ from protocols.kernel.simulation.property_check import is_idle
 from protocols.kernel.simulation.simulation import Simulation
 from protocols.kernel.simulation.world_state import World
 from protocols.run import Run, changed_interventions, count_after_tick, omit_layouts
+from protocols.story.captions.notes import Part
 from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.network_views import ends_step
 from protocols.story.report.run_report import counts, end, report_basis
@@ -54,6 +56,12 @@ FORKS_KEPT: Final = 12
 """faults and repairs before which a snapshot stays"""
 UNDOS_KEPT: Final = 3
 """the same for the latest interventions of any kind"""
+AGAIN_TICKS_MAX: Final = 400
+"""forgotten ticks that the step of one note can show"""
+AGAIN_TURN_EVENTS: Final = 250
+"""of these, that are simulated again in one turn"""
+COPY_EVENTS: Final = 20_000
+"""simulated again for notes, after which the next note begins anew, to save memory"""
 
 
 class RollingRun(Run):
@@ -66,6 +74,9 @@ class RollingRun(Run):
     _last_report: tuple[object, dict[str, Any]] = (None, {})  # with its `report_basis`
     _last_hash: tuple[int, Hash] = (0, sha256())  # with its number of events
     _changed_at = -TICKS_AFTER_CHANGE  # the first tick that differs from the run before
+    _forgets = True
+    _origin: tuple[ref[RollingRun], int] | None = None
+    """a run that forgets nothing, and how many events this one shares with it"""
 
     def __init__(self, scenario: Scenario) -> None:
         """Takes the first snapshot, and simulates nothing yet."""
@@ -159,6 +170,8 @@ class RollingRun(Run):
             made._adopt(source, count)
             common = made._while_equal(lambda: made.extend(1), old, stop)
         made._changed_at, made._snapshot_due = made.world.now, 0
+        if origin := source._origin if source._forgets else (ref(source), common):
+            made._origin = origin[0], min(origin[1], common)
         return made, common
 
     def shared_count(self, other: Scenario) -> int:
@@ -188,6 +201,10 @@ class RollingRun(Run):
         """Returns how many events the last snapshot before the event with this number has."""
         return max(at for at in self._hashes if at <= number)
 
+    def origin_with(self, count: int) -> RollingRun | None:
+        """Gives a link's or a class's run with the first `count` events, if it is still kept."""
+        return self._origin[0]() if self._origin and count <= self._origin[1] else None
+
     def rewound(self, number: int) -> RollingRun:
         """Copies the run at its last snapshot before that event. The copy omits all layouts."""
         made = RollingRun._resumed_at(self, self.scenario, self.snapshot_before(number))
@@ -195,9 +212,27 @@ class RollingRun(Run):
         omit_layouts(made, LIVE_EVENTS_MAX)
         return made
 
+    def _part(self, first: int, last: int, copy: list[RollingRun]) -> Generator[None, None, Part]:
+        first = max(first, last - AGAIN_TICKS_MAX)
+        if not self.forgotten or first > self.events[self.forgotten].at:
+            return (yield from super()._part(first, last, []))
+        start = max((at for at, one in self._snapshots if one.now < first), default=0)
+        if not any(o.forgotten <= start <= len(o.events) < o.forgotten + COPY_EVENTS for o in copy):
+            copy[:] = [self.rewound(start)]
+        (again,) = copy
+        again._snapshot_due = LIVE_EVENTS_MAX
+        while not again.done and again.world.now <= last:
+            again.extend(AGAIN_TURN_EVENTS)
+            again.beside(len(again.events) - 1)
+            yield
+        part = yield from Run._part(again, first, last, [])
+        return part._replace(window=part.window._replace(start=min(start, self.forgotten)))
+
     def _window(self, start: int, stop: int) -> Window:
         if start >= self.forgotten:
             return super()._window(start, stop)
+        if origin := self.origin_with(stop):
+            return origin._window(start, stop)
         again = self.rewound(start)
         again._snapshot_due = LIVE_EVENTS_MAX
         again.extend(stop - len(again.events))

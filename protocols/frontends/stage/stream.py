@@ -11,8 +11,8 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable
-from dataclasses import asdict
 from enum import Enum, auto
 from hashlib import sha256
 from typing import Any, Final, NamedTuple
@@ -21,7 +21,9 @@ from protocols.frontends.stage.diff import Claim, Entry, Held, RunDiff
 from protocols.frontends.stage.digests import continued_digest
 from protocols.frontends.stage.kept_links import KeptLink
 from protocols.frontends.stage.kept_run import BorrowedRun, KeptRun
+from protocols.frontends.stage.note_steps import StepsRequest, step_json
 from protocols.frontends.stage.rolling_run import FAR_SPACING, RollingRun
+from protocols.frontends.stage.short_versions import short_fields, short_json
 from protocols.frontends.stage.view_windows import ViewWindow, first_laid_out, whole_views
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.kernel.simulation.common_past import is_ahead
@@ -32,8 +34,6 @@ from protocols.run import (
     caption_steps,
     count_after_tick,
     omit_layouts,
-    short_version_at,
-    short_version_of,
 )
 from protocols.story.captions.declared import captions_of
 from protocols.story.report.account import is_full, line_json
@@ -85,7 +85,8 @@ class Frame(NamedTuple):
     says from which tick on the account of the revision before is replaced.
 
     `partial`: the run is done only as far as the client's playhead needs it. `views` has the state
-    views of events that came without them.
+    views of events that came without them, and `short` a short version that was left out. `steps`
+    answers a request for the steps of notes.
     """
 
     revision: int
@@ -100,6 +101,8 @@ class Frame(NamedTuple):
     explaining: bool = False
     partial: bool = False
     views: dict[str, Any] | None = None
+    steps: dict[str, Any] | None = None
+    short: dict[str, Any] | None = None
 
 
 def final_report(run: Run) -> dict[str, Any]:
@@ -119,10 +122,13 @@ class AccountProgress(NamedTuple):
     explaining: bool
 
 
-def account_part(run: Run, explained: int, sent: int, max_events: int) -> AccountProgress:
+def account_part(
+    run: Run, explained: int, sent: int, max_events: int, playhead: int = 0
+) -> AccountProgress:
     """Computes the next part of the account, from the tick `explained` on.
 
-    It ends at the latest with the last tick that is whole among the first `sent` events.
+    It ends at the latest with the last tick that is whole among the first `sent` events. Harms
+    that are over before the tick `playhead` come without their short versions.
     """
     events = run.events
     last = events[sent - 1].at if sent else -1
@@ -134,18 +140,16 @@ def account_part(run: Run, explained: int, sent: int, max_events: int) -> Accoun
         return AccountProgress(None, explained, explaining=True)
     account = account_of(run, sent)
     part = account.part(explained, last, max_events)
-    for change in part["changes"]:
-        began = account.harm_began(change["tick"]) if change["causes"] else None
-        if began and began.at == change["tick"]:
-            change["short"] = short_version_of(run, began)._asdict()
     by_tick = {change["tick"]: change for change in part["changes"]}
-    for tick in {named.at for named in account.named_in(explained, part["last"])}:
-        short = short_version_at(run, count_after_tick(run, tick))
-        if short and short.seq >= count_after_tick(run, tick - 1):
-            by_tick.setdefault(tick, account.unchanged_at(tick))["short"] = short._asdict()
-    for step in caption_steps(run, range(explained, part["last"] + 1)):
+    ticks, with_causes = (
+        range(explained, part["last"] + 1),
+        {t for t in by_tick if by_tick[t]["causes"]},
+    )
+    for tick, fields in short_fields(run, ticks, with_causes, min(playhead, last)).items():
+        by_tick.setdefault(tick, account.unchanged_at(tick)).update(fields)
+    for step in caption_steps(run, ticks):
         change = by_tick.setdefault(step.tick, account.unchanged_at(step.tick))
-        change.setdefault("captions", []).append(asdict(step))
+        change.setdefault("captions", []).append(step_json(step))
     part["changes"] = [by_tick[tick] for tick in sorted(by_tick)]
     return AccountProgress(part if part["changes"] else None, part["last"] + 1, part["last"] < last)
 
@@ -181,7 +185,7 @@ class StreamState(Enum):
     """Names how far a RunStream has got. It takes the states in this order, and may skip some.
 
     After `move` or a higher `until`, the last two can lead back to SENDING_EVENTS. A window of
-    state views is sent between other frames, and changes no state.
+    state views is sent between other frames, and steps after them; neither changes the state.
     """
 
     NEW = auto()
@@ -208,8 +212,9 @@ class RunStream:
     simulating a past that it has forgotten, or a future to which the playhead jumps.
 
     `near` is the client's playhead, in events. The events far before it come without their state
-    views, and those far after it only after `move`. With None, the client gets everything. Another
-    thread may call `move` and set `until` and `window` during a turn.
+    views and short versions, and those far after it only after `move`. With None, the client gets
+    everything. Another thread may call `move`, set `until`, `window` and `notes`, and add to
+    `short_ticks` during a turn.
     """
 
     def __init__(
@@ -250,7 +255,10 @@ class RunStream:
         self.near: int | None = None
         self._moves = self._moves_seen = 0
         self._near_tick: int | None = None  # once the run has got there
+        self._shown_tick = 0
         self.window: ViewWindow | None = None  # the latest that the client has asked for
+        self.notes: StepsRequest | None = None  # likewise
+        self.short_ticks: deque[int] = deque(maxlen=1)  # likewise, of an omitted short version
         self.until = 0  # the tick to which the next turn extends a live run
         self.effect_at: int | None = None  # the tick at which the user waits to see a change
 
@@ -284,7 +292,15 @@ class RunStream:
     @property
     def is_finished(self) -> bool:
         """Says whether the client has all that it has asked for."""
-        return self.done and not self._must_go_on() and (self.window is None or self.window.done)
+        has_views = self.window is None or self.window.done
+        has_steps = self.notes is None or self.notes.done
+        return (
+            self.done
+            and not self._must_go_on()
+            and has_views
+            and has_steps
+            and not self.short_ticks
+        )
 
     @property
     def is_catching_up(self) -> bool:
@@ -335,10 +351,18 @@ class RunStream:
             is_awaited = not (window.has_begun and has_sent_events)
             views = window.turn(self.run, self.sent, count)
             return last._replace(views=views) if views or is_awaited else None
+        if last and self.short_ticks and (rests or self.short_ticks[0] < self.explained):
+            tick = self.short_ticks.pop()
+            return last._replace(short={"tick": tick, **short_json(self.run, tick)})
+        if last and rests and self.done and (notes := self.notes) and not notes.done:
+            steps = notes.turn(self.run)
+            return last._replace(steps=steps) if steps else None
         if isinstance(self.run, RollingRun):
             self._forget_received(self.run)
-        if last and rests:
-            return self._account(self.run, last, count)
+        return self._account(self.run, last, count) if last and rests else self._events(count)
+
+    def _events(self, count: int) -> Frame | None:
+        assert self.run
         if self._moves != self._moves_seen and self.opened and not self.link:
             self._skip_ahead(self.run)
         if not isinstance(self.run, KeptRun):  # else the next turn leaves the link first
@@ -408,6 +432,13 @@ class RunStream:
         needed = max([self._near_tick + AHEAD_TICKS, *run.world.moved.values()])
         return needed <= run.world.now < run.scenario.until - LONG_TICKS
 
+    def _first_shown_tick(self, run: Run) -> int:
+        """It is noted before the run can forget that event."""
+        number = first_laid_out(self.near)
+        if number and run.forgotten < (count := min(number, len(run.events))):
+            self._shown_tick = run.events[count - 1].at
+        return self._shown_tick if number else 0
+
     def _forget_received(self, run: RollingRun) -> None:
         """Lets the run forget the events that the client has.
 
@@ -474,7 +505,7 @@ class RunStream:
         kept_account = self._keep(run, keep) if first else None
         # The effect of a change must not wait for replays, but an extension needs no second frame.
         account, self.explained, explaining = account_part(
-            run, self.explained, upto, count * self._has_ended
+            run, self.explained, upto, count * self._has_ended, self._first_shown_tick(run)
         )
         if is_last:
             self._has_ended = not partial
@@ -510,7 +541,9 @@ class RunStream:
         return {"first": first, "last": first - 1, "changes": []} if first else None
 
     def _account(self, run: Run, last: Frame, count: int) -> Frame | None:
-        account, explained, explaining = account_part(run, self.explained, self.sent, count)
+        account, explained, explaining = account_part(
+            run, self.explained, self.sent, count, self._first_shown_tick(run)
+        )
         is_short = self.sent <= SHORT_EVENTS and not run.scenario.live
         if account and explaining and is_short and not is_full(account["changes"]):
             return None

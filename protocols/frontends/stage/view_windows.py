@@ -1,7 +1,7 @@
 """Lays out the state views of events that a client has got without them.
 
 A live run is divided into windows of a fixed number of events. The client asks for the one at its
-playhead, which is simulated again from a snapshot.
+playhead, which is read from the link's kept run, or else simulated again from a snapshot.
 
 Only layouts are omitted. Each view's tracker and the situation still read every event, because
 hues, the writer of a cell and the story depend on the whole past. So a tick looks the same however
@@ -61,7 +61,7 @@ class ViewWindow:
         if self._changes is None:
             stop = min(self.stop, sent)
             if isinstance(run, RollingRun) and self.start < run.forgotten:
-                run = self._simulated_again(run)
+                run = run.origin_with(stop) or self._simulated_again(run)
                 if len(run.events) < stop:
                     run.extend(min(count, stop - len(run.events)))
                     self.volume = sum(map(len, run.lines[run.forgotten :]))

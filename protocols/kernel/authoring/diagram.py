@@ -90,7 +90,7 @@ def step_label(label_of: Callable[[Any, Step], str | Cell | None]) -> DeclaredLa
 def step_quorum(quorum_of: Callable[[Any, Step], Quorum | None]) -> DeclaredQuorums:
     """Declares which steps a quorum decides: `def f(self, step)` returns that Quorum, or None.
 
-    It gets each Step that changes a field. The diagram writes “3 votes needed: S2, S4, S5” at the
+    It gets each Step that changes a field. The diagram writes “has 3 votes: S2, S4, S5” at the
     step if that explains a problem, or if the user selects it. Return what the rules really count,
     also with a deliberate bug. For a quorum that is not complete yet, see Waits.
     """

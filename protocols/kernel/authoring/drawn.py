@@ -1,4 +1,4 @@
-"""Declares that the user draws the runs of a protocol. Only protocols/tools/diagram/ does so."""
+"""Declares that the user draws the runs of a protocol. Only protocols/exams/diagram/ does so."""
 
 from __future__ import annotations
 

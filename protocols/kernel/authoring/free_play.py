@@ -53,6 +53,10 @@ def usual_request(
 
     The first declaration is the main button. The next two for other requests are buttons beside it,
     which skip the nodes and choices that would be ignored.
+
+    If a role has at most two requests, and the first has one argument whose choices are at most
+    eight nodes of that role, each choice gets its own button. In free play, a click on one node and
+    then on another also makes that request.
     """
     if not all(isinstance(text, str) for text in (request, label, suffix)):
         example = '`@usual_request("submit", "Send a command")`'

@@ -15,6 +15,7 @@ def given_state(
     read: Callable[[str], Any],
     example: str,
     nodes: str = "",
+    named: Mapping[str, str] | None = None,
     unreachable: Callable[[Any], str | None] | None = None,
     always_reachable: bool = False,
     label: str = "",
@@ -25,15 +26,19 @@ def given_state(
     """One of `words`, or any text that `read` accepts. The default is the first word, or `example`.
 
     `read(text)` raises ValueError with the reason for a malformed text. If it returns one item for
-    each node, `nodes` names the parameter that follows from their number.
+    each node, `nodes` names the parameter that follows from their number. `named` has the texts
+    that some of the words stand for; such a word sets the number of nodes as its text does.
 
-    The page says that the state may be unreachable, unless it is `always_reachable`. It says that
-    the state is unreachable if `unreachable(protocol)` returns a reason.
+    With a violation, the page says that a typed state may be unreachable, unless it is
+    `always_reachable`. It says that it is unreachable if `unreachable(protocol)` returns a reason.
     """
     if not all(map(callable, (read, unreachable or read))):
         raise Misdeclared("`read` and `unreachable` must be functions. Write `read=read_logs`.")
+    texts = tuple(dict(named or {}).items())
+    if not all(word in words and isinstance(text, str) for word, text in texts):
+        raise Misdeclared('`named` gives texts for some of the words. Write `{"word": "1-0-0"}`.')
     values = checked_varied(varied, words, "the parameter's words")
-    text = StateText(read, example, nodes, unreachable, always_reachable)
+    text = StateText(read, example, nodes, unreachable, always_reachable, texts)
     default = words[0] if words else example
     made = Parameter("", label, "choice", default, None, None, words, help, added, values, text)
     return cast(str, made)
@@ -46,6 +51,17 @@ def state_texts(
     return [(one, one.text) for one in parameters if one.text and one.is_text(values[one.name])]
 
 
+def given_states(
+    parameters: Iterable[Parameter], values: Mapping[str, Any]
+) -> list[tuple[Parameter, StateText]]:
+    """As `state_texts`, and also those whose word stands for a text."""
+    return [
+        (one, one.text)
+        for one in parameters
+        if one.text and one.state_of(values[one.name]) is not None
+    ]
+
+
 def completed(parameters: tuple[Parameter, ...], given: Mapping[str, Any]) -> dict[str, Any]:
     """The value of each parameter: as given, as it follows from a state, or else its default.
 
@@ -54,10 +70,10 @@ def completed(parameters: tuple[Parameter, ...], given: Mapping[str, Any]) -> di
     values = {one.name: given.get(one.name, one.default) for one in parameters}
     counts = {one.name: one for one in parameters if one.type == "int"}
     fixed = set(given)
-    for one, text in state_texts(parameters, values):
+    for one, text in given_states(parameters, values):
         written = f"{one.name}={shortened(values[one.name])}"
         try:
-            state = text.read(values[one.name])
+            state = text.read(str(one.state_of(values[one.name])))
         except ValueError as error:
             said = f"{written} is not allowed: {str(error).rstrip('.')}."
             raise BadParameter(said, one.text_hint()) from None

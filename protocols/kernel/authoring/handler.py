@@ -8,6 +8,7 @@ from typing import Any, Final, NamedTuple, TypeVar
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.common.errors import Misdeclared
+from protocols.kernel.common.names import link_name, written_name
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 MARK: Final = "_handles"
@@ -155,7 +156,16 @@ def collect(role: type) -> Handlers:
         for name, method in vars(cls).items():
             for mark in getattr(method, MARK, ()):
                 found = _entered(found, name, method, *mark)
+                for written in mark[1] if mark[0] == "timeout" else ():
+                    if (other := written_timer(found, link_name(written))) != written:
+                        said = f"The timers “{other}” and “{written}” have the same name in links."
+                        raise Misdeclared(f"{said} Rename one of them.", cls, name)
     return found
+
+
+def written_timer(handlers: Handlers, timer: str) -> str:
+    """The name by which the role's code knows the timer that has this name in events."""
+    return next((written_name(one) for one in handlers.timers if one == timer), timer)
 
 
 def _entered(found: Handlers, name: str, method: Any, event: str, *mark: Any) -> Handlers:
@@ -168,10 +178,11 @@ def _entered(found: Handlers, name: str, method: Any, event: str, *mark: Any) ->
             found.messages.update({kind.kind: method for kind in mark[0]})
         case "timeout":
             several = len(mark[0]) > 1
-            found.timers.update({n: _told(method, n) if several else method for n in mark[0]})
-            titles = {n: mark[1].format(timer=n.replace("_", " ")) for n in mark[0]}
-            found.timer_titles.update(titles)
-            found.countdowns.update(dict.fromkeys(mark[0], mark[2]))
+            for written in mark[0]:
+                timer = link_name(written)
+                found.timers[timer] = _told(method, written) if several else method
+                found.timer_titles[timer] = mark[1].format(timer=written.replace("_", " "))
+                found.countdowns[timer] = mark[2]
         case "round":
             found.rounds[mark[0]] = method
         case _:

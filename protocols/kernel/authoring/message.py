@@ -99,7 +99,8 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
     fields: ClassVar[tuple[Field, ...]] = ()
     label: ClassVar[str] = "Message"
     tint: ClassVar[str | None] = None
-    _says: ClassVar[str] = ""  # a field may be called `says`
+    says_template: ClassVar[str] = ""
+    """The class's `says=`, for a message that overrides `in_words`."""
     _reply: ClassVar[bool] = False
     _quiet: ClassVar[bool] = False
     _added: ClassVar[tuple[str, ...]] = ()
@@ -118,7 +119,7 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
         cls.kind = cls.__name__
         cls.label = label or cls.kind
         cls.tint = tint
-        cls._says, cls._reply, cls._quiet, cls._added = says, reply, quiet, added
+        cls.says_template, cls._reply, cls._quiet, cls._added = says, reply, quiet, added
         names = [name for name, hint in cls.__annotations__.items() if "ClassVar" not in str(hint)]
         cls.fields = tuple(Field(name, _domain(cls, name)) for name in names)
         for place, name in enumerate(names, start=1):
@@ -180,7 +181,7 @@ class Message(tuple[Any, ...]):  # noqa: SLOT001 (`_body_json` is kept in its di
         `name_of` gives the title of a node. A message whose words depend on more than its fields'
         values, such as who told whom, overrides this method.
         """
-        return _filled(self._says, self, spoken)
+        return _filled(self.says_template, self, spoken)
 
     def drawn_as(self, sending: Sending) -> Arrow:  # noqa: ARG002
         """The arrow. A message whose label needs more than a template overrides this method."""

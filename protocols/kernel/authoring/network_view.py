@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final, Generic, Literal, NamedTuple, Self, TypeVar
 
 from protocols.kernel.authoring.fault import Fault
+from protocols.kernel.authoring.handler import written_timer
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.property import View
@@ -46,7 +47,8 @@ class SentLie(NamedTuple, Generic[M]):
 class Traffic(typing.Protocol):
     """The messages, timers and partitions up to the moment."""
 
-    def sent(self, kind: type[Message], *, lost: bool) -> Iterable[Sent[Any]]: ...
+    def in_flight(self, kind: type[Message]) -> Iterable[Sent[Any]]: ...
+    def lost(self, kind: type[Message]) -> Iterable[Sent[Any]]: ...
     def lies(self, kind: type[Message]) -> Iterable[SentLie[Any]]: ...
     def timers_of(self, node: str) -> Iterable[str]: ...
     @property
@@ -93,13 +95,13 @@ class NetworkView(View):
         return bool(self._traffic.blocked)
 
     @property
-    def _delays(self) -> tuple[int, int]:
-        """Gives the network's shortest and longest delay, in ticks."""
+    def delays(self) -> tuple[int, int]:
+        """The network's shortest and longest delay, in ticks."""
         return self._traffic.delays
 
     @property
-    def _liars(self) -> frozenset[str]:
-        """Gives the traitors, without those that have stopped lying."""
+    def liars(self) -> frozenset[str]:
+        """The ids of the traitors, without those that have stopped lying."""
         return self.traitors - self._traffic.former_liars
 
     def reaches(self, sender: Named, receiver: Named) -> bool:
@@ -116,11 +118,11 @@ class NetworkView(View):
 
     def in_flight(self, kind: type[M]) -> list[Sent[M]]:
         """The messages of this class that are on their way or held back, the oldest first."""
-        return list(self._traffic.sent(kind, lost=False))
+        return list(self._traffic.in_flight(kind))
 
     def lost(self, kind: type[M]) -> list[Sent[M]]:
         """For each channel, the latest message of this class that was dropped; the oldest first."""
-        return list(self._traffic.sent(kind, lost=True))
+        return list(self._traffic.lost(kind))
 
     def lies(self, kind: type[M]) -> list[SentLie[M]]:
         """For each channel, the latest named lie with a message of this class; the oldest first."""
@@ -128,7 +130,8 @@ class NetworkView(View):
 
     def timers(self, node: Named) -> set[str]:
         """The names of the node's timers that are set."""
-        return set(self._traffic.timers_of(_id(node)))
+        timers = self._traffic.timers_of(_id(node))
+        return {written_timer(self.nodes[_id(node)].handlers, timer) for timer in timers}
 
     def name_of(self, node: Named) -> str:
         """The node's title in a sentence: “S1”, but “the Coordinator” if its role has that name."""
@@ -156,12 +159,14 @@ class NetworkView(View):
         needed: int = 0,
         *,
         kind: str | tuple[str, ...] = "",
+        plural: str = "",
     ) -> Problem | None:
         """The problem if a node does not run, or is connected to too few of `others`; else None.
 
         “CONSEQUENCE: 3 of 5 servers are needed.” The node needs `needed` of `others`, by default
         all, and counts itself if it is among them. With `node=None`, any of `others` will do. The
         way out repairs as little as possible. The word is Stuck if no repair would help.
+        `plural` names `others`, which are otherwise named after their titles.
         """
         ids, away = [*map(_id, others)], self.down | self.paused
         needed = needed or len(ids)
@@ -184,7 +189,7 @@ class NetworkView(View):
             heal = heal and len(self._near(me, ids)) < len(ids)
         way_out = self.repair(returns, heal=heal) if needed <= len(ids) else None
         can_go_on = way_out or (needed <= len(ids) and self.down.isdisjoint(returns))
-        quorum = self._quorum(ids, needed) if missing > 0 else ""
+        quorum = self._quorum(ids, needed, plural) if missing > 0 else ""
         sentence = f"{capitalised(consequence)}{quorum}."
         return Problem("Waiting" if can_go_on else "Stuck", sentence, way_out, kind)
 
@@ -193,12 +198,13 @@ class NetworkView(View):
         blocked = self._traffic.blocked
         return [one for one in others if (node, one) not in blocked and (one, node) not in blocked]
 
-    def _quorum(self, ids: Sequence[str], needed: int) -> str:
+    def _quorum(self, ids: Sequence[str], needed: int, plural: str) -> str:
         if needed > len(ids):
-            return f": {needed} nodes are needed, but only {len(ids)} can take part"
+            return f": {needed} {plural or 'nodes'} are needed, but only {len(ids)} can take part"
         if not 1 < needed < len(ids):
             return ""
-        return f": {needed} of {len(ids)} {_plural([self.nodes[one] for one in ids])} are needed"
+        plural = plural or _plural([self.nodes[one] for one in ids])
+        return f": {needed} of {len(ids)} {plural} are needed"
 
 
 def repair_of(down: Sequence[str], names: str, *, heal: bool) -> WayOut:

@@ -14,6 +14,7 @@ from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.common.errors import Misdeclared
+from protocols.kernel.common.names import link_name
 from protocols.kernel.common.values import ATOMS, freeze, new_tuple, thaw
 
 P = TypeVar("P")
@@ -218,6 +219,9 @@ class Node(Generic[P]):
 
     A handler may read `self.id`, `self.index`, `self.everyone` (all ids, in order), `self.others`,
     `self.above`, `self.below` and the parameters (`self.protocol.n`), and nothing else.
+
+    With “Raw fields”, the lifeline shows the fields in `chips`, and the arrows show all fields of
+    their messages.
     """
 
     fields: ClassVar[tuple[NodeField, ...]] = ()
@@ -227,7 +231,6 @@ class Node(Generic[P]):
     display: ClassVar[dict[str, str]] = {}  # field -> list, order, grid, ledger, history
     options: ClassVar[dict[str, tuple[str, ...]]] = {}  # field -> what a player may choose
     player_rule: ClassVar[str] = ""  # tells a person in a few sentences how to play this role
-    alike: ClassVar[bool] = False  # released, but without effect
     id: str
     index: int
     title: str
@@ -333,22 +336,23 @@ class Node(Generic[P]):
 
     def set_timer(self, name: str, lo: int, hi: int = 0, why: str = "") -> None:
         """Sets the timer to fire after `lo` ticks, or after a random lo … hi."""
-        if name not in self.handlers.timers or lo < 1:
+        timer = link_name(name)
+        if timer not in self.handlers.timers or lo < 1:
             raise ValueError(_no_timer(type(self), name) or f"{lo} ticks are too few for a timer")
-        self._desk().effects.append(new_tuple(SetTimer, (name, lo, max(lo, hi), why, 0, None)))
+        self._desk().effects.append(new_tuple(SetTimer, (timer, lo, max(lo, hi), why, 0, None)))
 
     def set_chance(self, name: str, odds: int, why: str = "") -> None:
         """Sets the timer to fire at random: in each tick from now on with a chance of 1 in `odds`.
 
         The chance does not depend on how long the timer has been running.
         """
-        if name not in self.handlers.timers or odds < 1:
+        if link_name(name) not in self.handlers.timers or odds < 1:
             raise ValueError(_no_timer(type(self), name) or f"a chance of 1 in {odds} is none")
-        self._desk().effects.append(SetTimer(name, 1, 1, why, odds))
+        self._desk().effects.append(SetTimer(link_name(name), 1, 1, why, odds))
 
     def cancel_timer(self, *names: str, why: str = "") -> None:
         """Cancels the timers that are set among `names`."""
-        self._desk().effects.extend(CancelTimer(name, why) for name in names)
+        self._desk().effects.extend(CancelTimer(link_name(name), why) for name in names)
 
     def because(self, why: str | Explanation, rule: str = "") -> None:
         """Gives the reason for this step: a sentence with the actual numbers, and the source.
@@ -372,7 +376,7 @@ class Node(Generic[P]):
         frozen = tuple(freeze(option) for option in options)
         desk = self._desk()
         if not desk.outcomes:
-            raise Toss(name, frozen)
+            raise Toss(link_name(name), frozen)
         return cast(T, desk.outcomes.pop(0))
 
     def mutated(self, name: str) -> bool:
@@ -454,7 +458,7 @@ def _unlisted(message: object, protocol: str) -> str:
 
 def _no_timer(role: type[Node[Any]], name: str) -> str:
     """Why a handler cannot set this timer, if it has no handler itself."""
-    if name in role.handlers.timers:
+    if link_name(name) in role.handlers.timers:
         return ""
     return f'no method of {role.__name__} handles the timer “{name}”: write `@timeout("{name}")`'
 

@@ -24,6 +24,7 @@ class StateText(NamedTuple):
     nodes: str
     unreachable: Callable[[Any], str | None] | None
     always_reachable: bool
+    named: tuple[tuple[str, str], ...] = ()
 
 
 class Parameter(NamedTuple):
@@ -68,6 +69,12 @@ class Parameter(NamedTuple):
     def is_text(self, value: Any) -> bool:
         """Whether the value is a state that the protocol must read, and not one of the choices."""
         return self.text is not None and value not in self.choices
+
+    def state_of(self, value: Any) -> str | None:
+        """The text for `read`: the value itself, or the text that this word stands for."""
+        if self.text is None:
+            return None
+        return str(value) if self.is_text(value) else dict(self.text.named).get(value)
 
     def text_hint(self) -> str:
         """What to write for a given state."""

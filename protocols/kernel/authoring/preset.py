@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Literal, NamedTuple
 
 Group = Literal["normal", "tolerated", "beyond", "bug"]
+Picture = Literal["diagram", "view", "map"]
 
 
 class Action(NamedTuple):
@@ -32,16 +33,33 @@ class Action(NamedTuple):
 class Caption(NamedTuple):
     """One step of a scenario's explanation: a `text` of about 40 words at most, up to a `tick`.
 
-    The step draws the ticks from `start`; by default those after the step before. The last caption
-    draws the whole story, below which the page shows the verdict, so its text states the lesson.
+    The step draws the ticks from `start`; by default those after the step before.
 
-    `messages` names the messages to draw, separated by spaces; the others are faint or left out.
+    The last caption states the lesson: the correct rule, or what the design gives up. Its step has
+    the verdict. Unless it names `messages`, it draws the short version of the harm, or the whole
+    run. It also keeps the arrows of the earlier steps and completes their broadcasts, up to about
+    12 ticks with events and 30 arrows. If it gets too large, a remark replaces repeated lost
+    attempts, and then its earliest messages are left out. If it has the tick of the caption before
+    it, that step ends just before the violation.
+
+    `messages` names the messages to draw, separated by spaces; the others are only counted.
     Each is a pattern of `sender~receiver.Kind` with `*` and `[…]`, such as `s[12]~*.Vote`. With the
     ticks of the send, as in `*.Ping@4` or `*.Ping@4-6`, it also draws heartbeats, earlier messages
-    and those still in flight.
+    and those still in flight. A pattern after `-` leaves messages out, even if they are causes.
+
+    Parley adds the causes: the request of a reply, and the votes that a decision has counted. A
+    cause that an earlier step has drawn is repeated only in the last step. If several nodes decide
+    alike, the votes of one suffice, and a remark says so. A traitor's decision needs none.
 
     `view` is the name of the state view to show, or `name:node` for a view of one node. `cells` has
-    one pattern of `row/column`, or several, for the cells to ring in it: `"s1/2"`.
+    one pattern of `row/column`, or several, for the cells to ring in it: `"s1/2"`. On a phone, a
+    step without `view` and `cells` has no state view, and rows far from the rings may fold.
+
+    `end` ends the step within its tick: after the last handler that receives a message of this
+    pattern, or that runs at the node with this id. The next step has the rest of the tick.
+    `picture` makes the state view (`"view"`) or the Map (`"map"`) the step's main picture.
+
+    The warning about a pattern that matches nothing lists the names that the step has.
     """
 
     tick: int
@@ -50,6 +68,8 @@ class Caption(NamedTuple):
     view: str = ""
     messages: str | tuple[str, ...] = ""
     cells: str | tuple[str, ...] = ()
+    end: str = ""
+    picture: Picture = "diagram"
 
 
 class Preset(NamedTuple):

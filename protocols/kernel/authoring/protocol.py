@@ -71,6 +71,7 @@ class Protocol:
     state_views: ClassVar[tuple[StateView, ...]] = ()
     mutation: str = NONE
     _slug: ClassVar[str] = ""  # set for the second and later protocols of one file
+    _is_own: ClassVar[bool] = False  # set when a person's own class is loaded
 
     def __init_subclass__(cls, parts: Sequence[ModuleType] = ()) -> None:
         """Collects parameters (its own, then the base class's), properties, formulas and views."""
@@ -198,3 +199,11 @@ class Protocol:
             said = f"`seats()` gives two nodes the id “{twice}”. Give each node its own."
             raise Misdeclared(said, type(self), "seats")
         return Places({s.id: Place(s, i, everyone, titles, self) for i, s in enumerate(seats)})
+
+
+def is_own(protocol: type[Protocol]) -> bool:
+    """Tells whether a person has written it. An edited copy of a library protocol does not count.
+
+    Nobody has checked that the short version of such a protocol keeps the cause of a harm.
+    """
+    return protocol._is_own

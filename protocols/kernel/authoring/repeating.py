@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from functools import wraps
+from functools import lru_cache, wraps
 from typing import Any, ClassVar, cast
 
 from protocols.kernel.authoring.free_play import FreePlay, free_play_of
 from protocols.kernel.authoring.message import Message, instance_of, with_instance
-from protocols.kernel.authoring.node import Explanation, Node, P, durable
+from protocols.kernel.authoring.node import Explanation, Node, P, State, durable
 from protocols.kernel.common.values import thaw
 
 
@@ -32,7 +32,7 @@ class Repeating(Node[P], added=("instance",)):
 
     def begin_instance(self, number: int) -> None:
         """Moves to that instance. A role that remembers earlier outcomes extends this."""
-        fresh = cast(Any, self.protocol).places[self.id].fresh()
+        fresh = _first_state(self.protocol, self.id)
         for name in self.per_instance:
             if name in self.handlers.timers:
                 self.cancel_timer(name, why=f"{self.title} has moved on to {_named(self, number)}")
@@ -66,6 +66,11 @@ class Repeating(Node[P], added=("instance",)):
     ) -> None:
         """Sends a message of another instance, such as the outcome of an earlier one."""
         super().send(to, with_instance(message, instance), why)
+
+
+@lru_cache(256)
+def _first_state(protocol: Any, node: str) -> State:
+    return cast(State, protocol.places[node].fresh())
 
 
 def _named(node: Repeating[Any], number: int) -> str:

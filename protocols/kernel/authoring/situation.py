@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Final, Literal, NamedTuple, get_args
+from typing import Any, Final, Literal, NamedTuple, Self, get_args
 
 Word = Literal["Waiting", "Stuck", "Lost", "Inconsistent", "Broken"]
 WORDS: Final = get_args(Word)
@@ -45,6 +45,28 @@ class Problem(NamedTuple):
     subjects: tuple[str, ...] = ()
 
 
+class Prompt(str):
+    """A sentence that asks the user to act at a node, whose panel then offers that action first.
+
+    Give the name of the `timer` to trigger, or of the `request` to make.
+    """
+
+    __slots__ = ("action",)
+    action: str
+
+    def __new__(cls, sentence: str, *, timer: str = "", request: str = "") -> Self:
+        """Raises TypeError unless exactly one action is named."""
+        if bool(timer) == bool(request):
+            raise TypeError('a Prompt needs either `timer="name"` or `request="name"`')
+        made = super().__new__(cls, sentence)
+        made.action = f"fire:{timer}" if timer else f"request:{request}"
+        return made
+
+    def __getnewargs_ex__(self) -> tuple[tuple[str], dict[str, str]]:
+        kind, _, name = self.action.partition(":")
+        return (str(self),), {"timer" if kind == "fire" else "request": name}
+
+
 Describe = Callable[[Any, Any], str | Problem | None]
 
 
@@ -59,6 +81,10 @@ def situation(describe: Describe) -> DeclaredSituation:
 
     It returns a sentence if all is well, or a Problem. With None, Parley derives the situation from
     the properties and from what the nodes wait for. Waiting and Stuck are not shown while a message
-    is in flight whose delivery would make the method return a sentence.
+    is in flight whose delivery would make the method return a sentence. To find out, Parley
+    delivers the messages in flight and their replies on trial, without timeouts.
+
+    A wait does not end with the repair. It ends when the nodes that have waited since their request
+    return nothing from `waits_for`. Without such nodes, it ends when all liveness properties hold.
     """
     return DeclaredSituation(describe)

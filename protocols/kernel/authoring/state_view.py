@@ -62,12 +62,14 @@ class Content:
     `titles` and `notes` replace the title of a row and the word under it, which for a node is its
     lasting status. `caption` is a sentence under the view. The diagram marks each of the `moments`
     once, at the event after which its key first appears: the cell, and its note as the label.
+    `facts` are moments that no node knows of. Their notes are drawn across the lifelines.
     """
 
     titles: Mapping[Any, str] = field(default_factory=dict)
     notes: Mapping[Any, str] = field(default_factory=dict)
     caption: str = ""
     moments: Mapping[Any, Cell] = field(default_factory=dict)
+    facts: Mapping[Any, Cell] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -75,12 +77,14 @@ class Grid(Content):
     """Cells in rows and columns: `{row: {column: Cell}}`.
 
     `columns` gives the order and the headings of columns that are always shown. Without it, the
-    oldest columns fold away. `result` is the key of a row that stands under a line.
+    oldest columns fold away. `result` is the key of a row that stands under a line. At least
+    `unfolded` columns are shown before any folds, even if the view must become wider for that.
     """
 
     rows: Mapping[Any, Mapping[Any, Cell]]
     columns: Mapping[Any, str] | None = None
     result: Hashable = None
+    unfolded: int = 0
 
 
 @dataclass(frozen=True)
@@ -95,11 +99,14 @@ class Tree(Content):
     """Cells with a parent: `{key: (parent, Cell)}`. The parent of a root is None.
 
     In `(parent, Cell, inputs)`, the inputs are leaves that are drawn in one line. `headings` stand
-    above the levels and the inputs.
+    above the levels and the inputs. A cell stands one level after its parent, or at the later level
+    that `levels` has for its key; the first level is 0. The view's `columns` stands before the
+    first heading.
     """
 
     rows: Mapping[Any, tuple[Hashable, Cell] | tuple[Hashable, Cell, Sequence[Cell]]]
     headings: Sequence[str] = ()
+    levels: Mapping[Any, int] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -177,6 +184,9 @@ def state_view(
     cells that the method no longer returns; `keep=GONE` also strikes them through. With `per`,
     each node of that role has the view: the method also gets the node, `{node}` in the question
     is its title, and the page shows the view of the selected node.
+
+    A click on a cell shows the event that wrote it. If the method raises an exception, the page
+    shows the failing line in place of the view.
     """
     given: object = question  # the method itself, where an author forgets the question
     if not isinstance(given, str):

@@ -23,6 +23,11 @@ class StateWarning(NamedTuple):
         """Short enough to follow the sentence of a violation."""
         return f"The given state {'is' if self.reason else 'may be'} unreachable."
 
+    @property
+    def proof(self) -> str:
+        """The reason as it stands apart from the headline; empty if there is none."""
+        return self.reason and f"No run reaches the given state. {self.reason}"
+
     def __str__(self) -> str:
         detail = self.reason or "If a property is violated, the state may be the cause."
         return f"{self.headline} {detail}"

@@ -22,11 +22,12 @@ SEPARATOR: Final = __file__.rpartition("protocols")[2][0]
 CALLERS: Final = tuple(
     ROOT + f"protocols/{path}".replace("/", SEPARATOR)
     for path in (
-        *("kernel/", "story/", "views/", "graphics/", "search/", "own_file/lint/"),
-        *("__init__.py", "loader.py", "run.py", "measures.py"),
+        *("kernel/", "story/", "views/", "search/", "own_file/lint/"),
+        *("__init__.py", "loader.py", "run.py"),
+        "own_file/watchdog_in_browser.py",
     )
 )
-"""Parley's folders and files that call an author's code"""
+"""Parley's folders and files that call or interrupt an author's code"""
 STANDARD: Final = ast.__file__.rpartition("ast")[0]
 NOT_IMPORTED: Final = re.compile(r"cannot import name '(\w+)' from '([\w.]+)'")
 WHERE_IMPORTED: Final = re.compile(r" \([^()]*\.py\)$")
@@ -239,7 +240,8 @@ def _import_advice(error: ImportError, frame: FrameType) -> str:
     if not isinstance(error, ModuleNotFoundError):
         return ""
     if missing.startswith(f"{OWN_SHARED}."):
-        return f"There is no file _shared/{missing.removeprefix(f'{OWN_SHARED}.')}.py."
+        path = missing.removeprefix(f"{OWN_PACKAGE}.").replace(".", "/")
+        return f"There is no file {path}.py."
     if missing.startswith(f"{package}."):
         return f"This package has no file {missing.removeprefix(f'{package}.')}.py."
     advice = f"Import a file of this package with a dot: `from .{missing} import name`."

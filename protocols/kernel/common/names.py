@@ -1,6 +1,35 @@
 """The names of messages (`a~b.Ack.3*2`), timers (`s1.election.2`) and random choices."""
 
-from typing import NamedTuple
+import re
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+ID: Final = r"[a-z][a-z0-9_]*"
+NAMES_KEPT: Final = 1_024
+
+
+class Respelled(str):  # noqa: SLOT000 (a str cannot have slots of its own)
+    """The name of a timer or choice in links and events, if its author has `written` another."""
+
+    written: str
+
+
+@lru_cache(NAMES_KEPT)
+def link_name(written: str) -> str:
+    """A name that a link can contain: `retry.long` becomes `retry_long`."""
+    name = str(written)
+    if re.fullmatch(ID, name):
+        return name
+    in_ascii = "".join(one if one.isascii() else f"u{ord(one):x}" for one in name)
+    spelled = re.sub("[^a-z0-9]", "_", in_ascii.lower())
+    made = Respelled(spelled if spelled[:1].isalpha() else f"n{spelled}")
+    made.written = written
+    return made
+
+
+def written_name(name: str) -> str:
+    """The reverse of `link_name`, for a name that it has returned."""
+    return name.written if isinstance(name, Respelled) else name
 
 
 class NameParts(NamedTuple):
@@ -19,7 +48,6 @@ def numbered(base: str, k: int) -> str:
 
 def name_parts(name: str) -> NameParts:
     """Takes the name of a message, timer or choice apart. A copy has the parts of its original."""
-    # The name of a timer or choice in a person's own protocol may contain `*` or a dot.
     original = name.partition("*")[0] if "~" in name else name
     owner, kind, *rest = original.split(".")
     return NameParts(owner, kind, int(rest[0]) if rest and rest[0].isdecimal() else 1)

@@ -18,19 +18,19 @@ def fits(text: str, word: str = "") -> bool:
     return len(f"{word}: {text}" if word else text) <= SITUATION_MAX_CHARS
 
 
-def parts_of(text: str) -> tuple[str, ...]:
+def sentence_parts(text: str) -> tuple[str, ...]:
     """The sentence, then its possible remarks, the best one first. A plain string stays whole."""
     return text.parts if isinstance(text, _Remarked) else (text,)
 
 
 def without_remark(text: str) -> str:
     """Only the sentence."""
-    return parts_of(text)[0]
+    return sentence_parts(text)[0]
 
 
-def fitted(text: str, *remarks: str, word: str = "") -> str:
+def as_far_as_fits(text: str, *remarks: str, word: str = "") -> str:
     """The sentence with the first remark that fits. New remarks go before those that it has."""
-    sentence, *earlier = parts_of(text)
+    sentence, *earlier = sentence_parts(text)
     offered = [*map(without_remark, filter(None, remarks)), *earlier]
     longer = (f"{sentence} {one}" for one in offered)
     made = _Remarked(next((one for one in longer if fits(one, word)), sentence))

@@ -24,7 +24,7 @@ OWN_SHARED: Final = f"{OWN_PACKAGE}.{SHARED}"
 INTERRUPTED: Final = "__interrupted__"
 """The name of `Interrupted` in each of these modules."""
 INIT: Final = "/__init__.py"
-COMPILED_FILES_MAX: Final = 64
+COMPILED_FILES_MAX: Final = 128
 
 
 def slug_of(name: str) -> str:
@@ -47,11 +47,15 @@ def is_package(main: str, files: Mapping[str, str]) -> bool:
     return main.endswith(INIT) or main not in files
 
 
-def shared_name(path: str, main: str) -> str:
-    """`x` for `_shared/x.py` in any folder; empty for other files, and for those of the package."""
-    *folders, file = path.split("/")
-    is_shared = folders[-1:] == [SHARED] and path != f"{folder_of(main)}{file}"
-    return file.removesuffix(".py") if is_shared else ""
+def shared_name(path: str, main: str, files: Mapping[str, str]) -> str:
+    """`raft/x` for `_shared/raft/x.py` in any folder; empty for other files.
+
+    The package may itself be named `_shared`, and so may a folder of helpers beside a single file.
+    """
+    folder, is_shared, name = f"/{path}".rpartition(f"/{SHARED}/")
+    is_helper = folder != "/library" and not is_package(main, files)
+    is_in_package = path == f"{folder_of(main)}{name}"
+    return name.removesuffix(".py") if is_shared and not (is_helper or is_in_package) else ""
 
 
 def modules_with(module: str) -> list[ModuleType]:
@@ -68,8 +72,9 @@ class SourceModules:
     `a/b.py` is imported as `a.b`. If the main file is in a folder, such as `library/`, the paths
     are those below protocols/, and `services/x.py` replaces `protocols.services.x`.
     If `main` is an `__init__.py` or is not in `files`, the main module is the package in
-    `folder_of(main)`. It then has only the modules that `files` has. Its `.._shared` has the files
-    with a `shared_name`, and is never the library's module.
+    `folder_of(main)`. It then has only the modules that `files` has. Its `.._shared`, which any
+    file can import as `parley_own._shared`, has the files with a `shared_name`, and is never the
+    library's module.
     """
 
     def __init__(self, main: str, files: Mapping[str, str]) -> None:
@@ -88,11 +93,10 @@ class SourceModules:
         self._set_aside: dict[str, ModuleType] = {}
 
     def _module_name(self, path: str, main: str) -> str:
-        if is_package(main, self._files):
-            if shared := shared_name(path, main):
-                return _dotted(f"{OWN_SHARED}/{shared}")
-            if path.startswith(folder := folder_of(main)):
-                return _dotted(f"{self.main}/{path.removeprefix(folder)}")
+        if shared := shared_name(path, main, self._files):
+            return _dotted(f"{OWN_SHARED}/{shared}")
+        if is_package(main, self._files) and path.startswith(folder := folder_of(main)):
+            return _dotted(f"{self.main}/{path.removeprefix(folder)}")
         if path == main:
             return self.main
         name = _dotted(path)

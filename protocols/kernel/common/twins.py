@@ -2,6 +2,10 @@
 
 A twin is a traitor that runs as two honest copies with one identity (S. Bano and others, “Twins:
 BFT Systems Made Robust”, 2020). The first copy keeps the node's id.
+
+The second copy has its own id in events and in the simulation's state, but is no node of the
+protocol: `places["s2_b"]` works, and iterating over `places` leaves it out. `lifelines(scenario)`
+lists both. Code of a protocol only ever gets `s2`.
 """
 
 from __future__ import annotations

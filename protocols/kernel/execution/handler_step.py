@@ -24,6 +24,7 @@ from protocols.kernel.authoring.node import Desk, Effect, Node, State
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.common.author_lines import first_line, line_of_change
 from protocols.kernel.common.errors import ProtocolMistake
+from protocols.kernel.common.names import written_name
 from protocols.kernel.common.values import ATOMS, freeze_again, new_tuple, spoken
 
 
@@ -101,7 +102,7 @@ def context_of(place: Place, stimulus: Stimulus) -> str:
         case Received(sender, message):
             event = f"{node} receives {message!r:.200} from node {sender}"
         case TimedOut(timer):
-            event = f"the timer “{timer}” of {node} fires"
+            event = f"the timer “{written_name(timer)}” of {node} fires"
         case Requested(request, args):
             given = ", ".join(f"{name}={value}" for name, value in args)
             event = f"{node} receives the request `{request}({given})`"

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from typing import Final
 
+from protocols.kernel.common import names
 from protocols.kernel.common.errors import LimitReached, Malformed
 from protocols.kernel.common.limits import clock_speed_max, copies_max, ticks_max
 from protocols.kernel.common.twins import SUFFIX
@@ -14,7 +15,7 @@ from protocols.kernel.scenario import intervention as do
 NODE: Final = r"[a-z0-9]+"
 LIFELINE: Final = rf"{NODE}(?:{SUFFIX})?"
 """a node or its second copy; the validation says where only a node is allowed"""
-ID: Final = r"[a-z][a-z0-9_]*"
+ID: Final = names.ID
 LIT: Final = r"[A-Za-z0-9_.-]+"
 KIND: Final = r"[A-Z][A-Za-z0-9]*"
 MSG: Final = rf"{LIFELINE}~{LIFELINE}\.{KIND}(?:\.[1-9][0-9]*)?"

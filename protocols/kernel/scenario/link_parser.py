@@ -29,6 +29,8 @@ from protocols.kernel.scenario.validation import legal
 SEED_MAX: Final = (1 << 63) - 1
 NET_MAX: Final = 1_000
 KEYS: Final = ("seed", "net", "loss", "fifo", "until", "do", "live")
+RETIRED_KEYS: Final = {"crdt": ("distinct",), "hotstuff": ("backoff",), "tendermint": ("distinct",)}
+"""Former parameters, by slug. Stored links have them, so they are accepted and have no effect."""
 Find = Callable[[str], type[Protocol]]
 
 
@@ -174,7 +176,9 @@ def _sorted_out(
     allowed = list(dict.fromkeys([*(p.name for p in protocol.parameters), *KEYS]))
     single: dict[str, str] = {}
     for key, value in pairs:
-        if key not in allowed:
+        if key not in allowed:  # edited code in a link may still declare a retired key
+            if key in RETIRED_KEYS.get(protocol.slug(), ()):
+                continue
             raise Malformed(f"“{key[:40]}” is no key of {protocol.slug()}.", _known(allowed))
         if key in single:
             raise Malformed(f"“{key}” stands twice.", "Only do= may be repeated.")

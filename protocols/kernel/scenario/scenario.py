@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, Final, NamedTuple
 
-from protocols.kernel.authoring.given_state import state_texts
+from protocols.kernel.authoring.given_state import given_states, state_texts
 from protocols.kernel.authoring.mutation import MUTATION, NONE
 from protocols.kernel.authoring.protocol import Network, Protocol
 from protocols.kernel.authoring.seat import Place, with_second_copies
@@ -48,11 +48,11 @@ class Scenario(NamedTuple):
 
     @property
     def given_states(self) -> dict[str, str]:
-        """The parameters that have a state as a text, each with the parameter that follows from it.
+        """The parameters that give a state, each with the parameter that follows from it.
 
         That name is empty where no number of nodes follows.
         """
-        texts = state_texts(self.protocol.parameters, self.values)
+        texts = given_states(self.protocol.parameters, self.values)
         return {one.name: text.nodes for one, text in texts}
 
     @property

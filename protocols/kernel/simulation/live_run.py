@@ -11,7 +11,7 @@ from protocols.kernel.common.author_lines import file_of, mistake_in
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.kernel.common.limits import events_max, in_flight_max, ticks_max
 from protocols.kernel.common.long_runs import LIVE_EVENTS_PER_TICK, LIVE_TICKS
-from protocols.kernel.common.names import numbered
+from protocols.kernel.common.names import numbered, written_name
 from protocols.kernel.common.randomness import KeyedRandom, keyed, threshold
 from protocols.kernel.common.twins import is_second_copy
 from protocols.kernel.common.values import new_tuple, text
@@ -114,7 +114,7 @@ class LiveRun:
         k = world.coins[node, name] = world.coins.get((node, name), 0) + 1
         coin = numbered(f"{node}.{name}", k)
         wanted = self.schedule.choices.get(coin)
-        outcome = options[keyed(self.seed, "coin", node, name, k) % len(options)]
+        outcome = options[keyed(self.seed, "coin", node, written_name(name), k) % len(options)]
         for option in options:
             if wanted is not None and text(option) == wanted:
                 outcome = option

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from heapq import heappop, heappush
 from typing import Final
 
+from protocols.kernel.common.pauses import pause
 from protocols.kernel.execution.state_machine import StateMachine, machine_for
 from protocols.kernel.scenario.intervention import FireRunning, Request
 from protocols.kernel.scenario.scenario import Scenario
@@ -143,6 +144,7 @@ class Simulation:
         if live.schedule.timed:
             self._enter_plan(tick)
         while heap and heap[0][TICK] == tick and not live.full():
+            pause()
             entry = heappop(heap)
             if entry[KIND] == DELIVERY:
                 _, _, _, message = entry

@@ -6,7 +6,7 @@ from heapq import heappush
 
 from protocols.kernel.authoring.fault import Fault, HardwareFault
 from protocols.kernel.authoring.node import CancelTimer, SetTimer
-from protocols.kernel.common.names import numbered
+from protocols.kernel.common.names import numbered, written_name
 from protocols.kernel.common.values import new_tuple
 from protocols.kernel.scenario.intervention import REAL_SPEED, FireRunning
 from protocols.kernel.simulation.event import Event
@@ -29,7 +29,7 @@ def set_timer(live: LiveRun, node: str, timer: SetTimer, cause: str) -> None:
             return
     elif world.chance_timers:
         world.chance_timers.discard(key)
-    rest, dice = f"{node}\x1f{timer.name}\x1f{k}", live.timeouts
+    rest, dice = f"{node}\x1f{written_name(timer.name)}\x1f{k}", live.timeouts
     wait = dice.until(timer.odds, rest) if timer.odds else dice.between(timer.lo, timer.hi, rest)
     if timer.at is not None:
         world.clock_timers.add(key)

@@ -102,9 +102,9 @@ from protocols.kernel import (
 )
 from protocols.services import quorums
 from protocols.services.linearizability import linearizability, register
-from protocols.services.shared_accidents import accidents_of
 
-from .._shared.honest_nodes import trusting
+from .._shared.common.honest_nodes import trusting
+from .._shared.common.shared_accidents import accidents_of
 from . import display, lies, situation
 from .narration import PAPER, request_in_words, stamp_in_words
 from .presets import PRESETS

@@ -12,7 +12,7 @@ WRITE_AND_READ = (
         "Each write has a timestamp, a counter that tells newer values from older ones. The write "
         "ends when a majority (a quorum), two of three servers, has sent an Ack "
         "(acknowledgement). One crashed server therefore cannot block it.",
-        start=0, messages="*.Write *.Ack", cells="c1/*"),
+        start=0, end="s3~c1.Ack", messages="*.Write s[13]~c1.Ack", cells="c1/*"),
     Caption(6,
         "C2 reads: it asks all servers, waits for a majority, and picks the value with the "
         "highest timestamp. Any two majorities share a server, so C2 cannot miss a finished "

@@ -20,6 +20,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -28,7 +29,6 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
 
 from .narration import stamp_in_words
 from .rules import ASKING, IDLE, STORING, Ack, Client, Server, Value, Write
@@ -88,6 +88,8 @@ def labels(protocol: AbdRegister, step: Step) -> str | Cell | None:
     if isinstance(me, Server):
         is_new = (me.stamp, me.value) != (was.stamp, was.value)
         return Cell("", _colour(me.value), FINAL, f"stores {me.value}") if is_new else None
+    if was.doing == "read" and (was.phase, me.phase) == (ASKING, STORING):
+        return Cell("", _colour(me.value), note=f"picks {me.value}, the newest")
     if len(me.finished) == len(was.finished):
         return None
     what = "read" if was.doing == "read" else "written"

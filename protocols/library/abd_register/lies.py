@@ -6,7 +6,7 @@ from typing import Final
 
 from protocols.kernel import Lie, Message, View, lie_of
 
-from .._shared.invented_updates import INVENTED
+from .._shared.storage.invented_updates import INVENTED
 from .rules import Client, Server, Value, Write
 
 READ_TICKS: Final = 6  # until a read has ended and every server has its write-back

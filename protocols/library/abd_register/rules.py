@@ -173,7 +173,6 @@ class Client(RecordingClient["AbdRegister"]):
     def finish(self) -> None:
         self.because(narration.why_finish(self))
         self.result = self.value
-        # Not in tolerated runs: the end of a request that is not running.
         if self.doing:  # an edit that ends a request twice should violate a property, not raise
             self.returned(self.value if self.doing == "read" else None)
         self.finished.append((*self.stamp, self.value))

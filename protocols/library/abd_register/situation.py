@@ -4,13 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, listed, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    as_far_as_fits,
+    listed,
+    quantity,
+    situation,
+    try_this,
+)
 
-from .._shared.client_quorum import quorum_as_reason
-from .._shared.invented_updates import INVENTED
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.storage.client_quorum import quorum_as_reason
+from .._shared.storage.invented_updates import INVENTED
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .display import newest_value, result_of
 from .rules import ASKING, Client, Server, Value
 

@@ -100,8 +100,8 @@ from protocols.kernel import (
     strategy,
 )
 from protocols.services import quorums
-from protocols.services.shortened_lists import still_missing
 
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .constants import CRASHES, LIES, ONE, ZERO
 from .narration import named

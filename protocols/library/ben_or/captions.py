@@ -3,11 +3,11 @@
 from protocols.kernel import Caption
 
 THREE_COINS = (
-    Caption(1,
+    Caption(0,
         "Three nodes must agree on 0 or 1, although one may crash and messages may take any time. "
         "Each node first reports its estimate, the value that it currently favours. Nodes 0 and 1 "
         "report 0; Node 2 reports 1.",
-        messages="*.Report", cells="[012]/0"),
+        messages="*.Report@0", cells="[012]/0"),
     Caption(1,
         "A silent node may have crashed, so each node uses only the first two reports, including "
         "its own. If both agree, they are a majority, and the node proposes that value. Here, "

@@ -29,8 +29,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
+from .._shared.texts.shortened_lists import all_or_named, listed_or_counted
 from .constants import ONE, UNSURE, ZERO
 from .rules import PROPOSAL, REPORT, Decided, Peer, Proposal, Report
 

@@ -128,8 +128,8 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.texts.shortened_lists import nodes_with_verb
 from . import display, lies, situation
 from .narration import SOURCE
 from .presets import PRESETS

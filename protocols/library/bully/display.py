@@ -23,8 +23,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.election_result import LEADING, election_result, role_intervals
 
+from .._shared.election.election_result import LEADING, election_result, role_intervals
 from .narration import awaited
 from .rules import A_COORDINATOR, AN_OK, NOTHING, Coordinator, Election, Ok, Peer
 
@@ -73,7 +73,13 @@ def labels(protocol: Bully, step: Step) -> Cell | str | None:
         return None if was.is_electing() else "starts an election"
     if step.timer == "here":
         return f"{me.name_of(was.leader)} does not answer as leader"
-    return "" if step.timer == "check" else None
+    return "" if step.timer == "check" else _change_of_role(was, me)
+
+
+def _change_of_role(was: Peer, me: Peer) -> str | None:
+    if was.electing == AN_OK and me.electing == A_COORDINATOR:
+        return "waits for Coordinator"
+    return "steps down" if was.leader == me.id and me.leader in me.above else None
 
 
 @display_of(Peer).shown_as

@@ -4,11 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, NetworkView, Problem, SentLie, WayOut, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    SentLie,
+    WayOut,
+    as_far_as_fits,
+    situation,
+    try_this,
+)
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .rules import JOIN_INTERVAL_TICKS, Coordinator, Election, Peer
 
 if TYPE_CHECKING:
@@ -101,7 +109,8 @@ def _several_leaders(view: NetworkView, leaders: list[Peer]) -> str | Problem:
 def _replaces_first_leader(view: NetworkView, leaders: list[Peer]) -> bool:
     """Whether a node that has joined late takes over from the node that has led until then."""
     first, protocol = leaders[0], leaders[0].protocol
-    return int(first.id) == protocol.n - protocol.newcomers and not view.lost(Message)
+    has_lost = any(first.id in (one.sender, one.receiver) for one in view.lost(Message))
+    return int(first.id) == protocol.n - protocol.newcomers and not has_lost
 
 
 def _followers(nodes: list[Peer], leader: Peer, ending: str) -> str:

@@ -111,11 +111,11 @@ from protocols.kernel import (
     param,
     strategy,
 )
-from protocols.services import generals
-from protocols.services.generals import ATTACK, RETREAT
-from protocols.services.shared_accidents import accidents_of
 
-from .._shared.generals_model import RelayingGenerals, faulty_generals
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.generals import generals
+from .._shared.generals.generals import ATTACK, RETREAT
+from .._shared.generals.generals_model import RelayingGenerals, faulty_generals
 from . import display, situation
 from .narration import PAPER
 from .presets import PRESETS

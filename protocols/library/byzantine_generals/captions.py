@@ -23,7 +23,7 @@ SIX_GENERALS = (
         "and 3 tie, and a tie means retreat. With the two traitors' rows, retreat outvotes the "
         "Commander's “attack” 4 to 1.",
         start=12, messages="2~1.Order.2@12 [45]~1.Order.3@12", view="majorities:1",
-        cells=("0/", "[23]/")),
+        cells=("0/", "[23]/"), picture="view"),
     Caption(18,
         "Without signatures, tolerating m traitors takes more than 3m generals: seven for two "
         "traitors. With a seventh general, three true reports about each loyal lieutenant would "
@@ -35,7 +35,8 @@ TOO_FEW_ROUNDS = (
     Caption(5,
         "All loyal lieutenants must make the same decision, although the Commander and Lieutenant "
         "6 are traitors. The Commander tells Lieutenants 1, 3 and 5 to attack, and the others to "
-        "retreat."),
+        "retreat.",
+        cells="0/*"),
     Caption(11,
         "The algorithm OM(1) has one round of relaying: each lieutenant reports his order to the "
         "others. His own order and each report count as one vote. Without Lieutenant 6, every "
@@ -57,7 +58,8 @@ SCRIPTED_SPLIT = (
     Caption(5,
         "All loyal lieutenants must make the same decision, although the Commander and Lieutenant "
         "6 are traitors. The Commander tells Lieutenants 4 and 5 to retreat, and the others to "
-        "attack."),
+        "attack.",
+        cells="0/*"),
     Caption(11,
         "The algorithm OM(1) has one round of relaying: each lieutenant reports his order to the "
         "others. His own order and each report count as one vote. Without Lieutenant 6, every "
@@ -110,7 +112,7 @@ THREE_GENERALS = (
         "A commander might lie, so the lieutenants report the order to each other, and follow the "
         "majority of what they hear. Lieutenant 2 falsely reports “retreat”. Lieutenant 1 now has "
         "one “attack” and one “retreat”: a tie.",
-        start=6, cells="[02]/1"),
+        start=6, messages="[12]~*.Order", cells="[02]/1"),
     Caption(12,
         "A tie means retreat, so Lieutenant 1 disobeys. Why not always obey? A lying Commander "
         "could have told a loyal Lieutenant 2 to retreat. Lieutenant 1 would hear exactly the same "
@@ -133,16 +135,19 @@ SEVEN_GENERALS = (
         "In round 2, each lieutenant reports the order to the others. Lieutenant 1 hears “attack” "
         "from Lieutenants 2, 3 and 4, and “retreat” from the traitors. He cannot tell which "
         "reports are lies.",
-        start=6, messages="*~1.Order@6", view="majorities:1", cells="[23456]/0"),
+        start=6, messages="*~1.Order@6", view="majorities:1", cells="[23456]/0",
+        end="*.Order"),
     Caption(18,
         "In round 3, the lieutenants relay each other's reports. Both traitors falsely claim “Lt 2 "
         "said retreat”. But Lieutenants 3 and 4 relay “attack”. With Lieutenant 2's own report, "
         "three true reports stand against two lies.",
-        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="2/[01234]"),
+        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="2/[01234]",
+        end="*.Order"),
     Caption(18,
         "Each row of reports gives Lieutenant 1 one vote, by majority. The rows for the loyal "
         "Lieutenants 2, 3 and 4 give “attack”. With the Commander's order, attack wins 4 to 2.",
-        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="[0234]/"),
+        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="[0234]/",
+        picture="view"),
     Caption(18,
         "All loyal lieutenants attack, because the true reports about each outnumber the two lies. "
         "With six generals, the reports would tie. Without signed messages, tolerating m traitors "
@@ -155,22 +160,26 @@ ENOUGH_ROUNDS = (
     Caption(5,
         "All loyal lieutenants must decide alike, although the Commander and Lieutenant 6 are "
         "traitors. The Commander tells Lieutenants 1, 3 and 5 to attack, and the others to "
-        "retreat."),
+        "retreat.",
+        view="majorities:4", cells="0/0"),
     Caption(12,
         "In round 2, the lieutenants report their orders to each other. Lieutenant 6 tells "
         "Lieutenants 1, 3 and 5 “attack”, but Lieutenants 2 and 4 “retreat”. If each followed the "
         "majority of what he has heard, they would now disagree.",
-        start=6, messages="6~*.Order@6", view="majorities:4", cells="6/0"),
+        start=6, messages="6~*.Order@6", view="majorities:4", cells="6/0",
+        end="*.Order"),
     Caption(18,
         "In round 3, the lieutenants therefore relay every report that they received. Lieutenant 4 "
         "now knows all five reports of Lieutenant 6: three “attack” and two “retreat”. Every loyal "
         "lieutenant collects the same five reports.",
-        start=12, messages="[1235]~4.Order.5@12", view="majorities:4", cells="6/[01234]"),
+        start=12, messages="[1235]~4.Order.5@12", view="majorities:4", cells="6/[01234]",
+        end="*.Order"),
     Caption(18,
         "Each row of reports gives one vote, by majority. Lieutenant 4 counts “attack” for "
         "Lieutenant 6, although he heard “retreat” from him. Like all loyal lieutenants, he "
         "attacks, by 4 votes to 2.",
-        start=12, messages="[1235]~4.Order.5@12", view="majorities:4", cells="6/"),
+        start=12, messages="[1235]~4.Order.5@12", view="majorities:4", cells="6/",
+        picture="view"),
     Caption(18,
         "Round 3 makes all loyal lieutenants count the same vote for Lieutenant 6, so they decide "
         "alike. Each tolerated traitor costs one round of relaying. The algorithm OM(2) therefore "
@@ -182,22 +191,26 @@ ENOUGH_ROUNDS = (
 SCRIPTED_HARMLESS = (
     Caption(5,
         "All loyal lieutenants must decide alike, although the Commander and Lieutenant 6 are "
-        "traitors. The Commander tells Lieutenants 4 and 5 to retreat, and the others to attack."),
+        "traitors. The Commander tells Lieutenants 4 and 5 to retreat, and the others to attack.",
+        view="majorities:1", cells="0/0"),
     Caption(12,
         "In round 2, the lieutenants report their orders to each other. Lieutenant 6 tells "
         "Lieutenants 1 and 2 “attack”, and the others “retreat”. If each now followed the majority "
         "of what he has heard, only Lieutenants 1 and 2 would attack.",
-        start=6, messages="6~*.Order@6", view="majorities:1", cells="6/0"),
+        start=6, messages="6~*.Order@6", view="majorities:1", cells="6/0",
+        end="*.Order"),
     Caption(18,
         "The algorithm OM(2) therefore relays twice: in round 3, the lieutenants pass on every "
         "report. Lieutenant 1 learns that three of the five reports of Lieutenant 6 were "
         "“retreat”. Every loyal lieutenant collects the same five reports.",
-        start=12, messages="[2345]~1.Order.5@12", view="majorities:1", cells="6/[01234]"),
+        start=12, messages="[2345]~1.Order.5@12", view="majorities:1", cells="6/[01234]",
+        end="*.Order"),
     Caption(18,
         "Each row of reports gives one vote, by majority, so Lieutenant 6 counts as “retreat”. "
         "Every loyal lieutenant has three votes for each order. A tie means retreat, so all "
         "retreat.",
-        start=12, messages="[2345]~1.Order.5@12", view="majorities:1", cells="6/"),
+        start=12, messages="[2345]~1.Order.5@12", view="majorities:1", cells="6/",
+        picture="view"),
     Caption(18,
         "No lieutenant relies on what he alone was told: each takes the majority of what all were "
         "told. The traitors can still influence the decision, but cannot divide the loyal "
@@ -215,12 +228,14 @@ BOTH_FLIP = (
     Caption(12,
         "In round 2, each lieutenant reports his order to the others. Lieutenant 3 inverts it "
         "again and reports “attack”. The loyal lieutenants truthfully report “retreat”.",
-        start=6, messages="*~1.Order@6", view="majorities:1", cells="3/0"),
+        start=6, messages="*~1.Order@6", view="majorities:1", cells="3/0",
+        end="*.Order"),
     Caption(18,
         "In round 3, the lieutenants relay each other's reports. Lieutenant 3 falsely claims “Lt 2 "
         "said attack”. But Lieutenant 1 also has four true reports about Lieutenant 2, which "
         "outvote this lie.",
-        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="2/[01234]"),
+        start=12, messages="[3456]~1.Order.2@12", view="majorities:1", cells="2/[01234]",
+        end="*.Order"),
     Caption(18,
         "Each row of reports gives one vote, by majority, so retreat wins 5 to 1. A traitor "
         "Commander may choose the outcome; majority voting only ensures that all loyal lieutenants "

@@ -32,10 +32,10 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT
-from protocols.services.generals_situation import decision_mark
 
+from .._shared.generals import generals
+from .._shared.generals.generals import ATTACK, COMMANDER, DECISION, RETREAT
+from .._shared.generals.generals_situation import decision_mark
 from .narration import said_along
 from .rules import Commander, Lieutenant, Order, Path
 
@@ -152,7 +152,13 @@ def _report_cell(me: Lieutenant, path: Path, received: set[Message]) -> Cell:
     value = me.heard.get(path)
     if not value:
         return Cell(state=MISSING)
-    return Cell(value, value) if Order(path, value) in received else NOTHING
+    order, cell = _order_and_cell(path, value)
+    return cell if order in received else NOTHING
+
+
+@lru_cache(1024)
+def _order_and_cell(path: Path, value: str) -> tuple[Order, Cell]:
+    return Order(path, value), Cell(value, value)
 
 
 def _vote_cell(me: Lieutenant, path: Path, received: set[Message]) -> Cell:
@@ -161,6 +167,14 @@ def _vote_cell(me: Lieutenant, path: Path, received: set[Message]) -> Cell:
         return _report_cell(me, path, received)
     value = me.resolve(path) if me.decision else None
     return Cell(value, value, HELD, derived=True) if value else UNKNOWN_MAJORITY
+
+
+def _relayed(me: Lieutenant, path: Path, received: set[Message]) -> list[Cell]:
+    """What counts for each of the other lieutenants that pass on the report of a path."""
+    others = [one for one in me.others if one not in path]
+    if len(path) < me.protocol.m and not me.decision:
+        return [UNKNOWN_MAJORITY] * len(others)
+    return [_vote_cell(me, (*path, one), received) for one in others]
 
 
 def _decision_cell(me: Lieutenant) -> Cell:
@@ -219,8 +233,7 @@ def majorities(protocol: ByzantineGenerals, view: Scene, lieutenant: Lieutenant)
     peers, shown = lieutenant.others[1:], [order]
     for peer in peers:
         path = (COMMANDER, peer)
-        relayed = [_vote_cell(lieutenant, (*path, one), received) for one in peers if one != peer]
-        inputs = [_report_cell(lieutenant, path, received), *relayed]
+        inputs = [_report_cell(lieutenant, path, received), *_relayed(lieutenant, path, received)]
         vote = _vote_cell(lieutenant, path, received)._replace(note=f"Lt {peer}")
         rows[peer] = (root, vote, [*map(_initial, inputs)])
         shown += inputs

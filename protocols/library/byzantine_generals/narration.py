@@ -7,7 +7,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
+
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
 
 if TYPE_CHECKING:
     from .rules import Commander, Lieutenant, Order, Path

@@ -6,8 +6,8 @@ from itertools import permutations
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Message, Node, among, on_round, upon
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
 from . import narration
 
 if TYPE_CHECKING:

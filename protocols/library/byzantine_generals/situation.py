@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, View, situation, try_this
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
-from protocols.services.generals_situation import situation_of_generals
 
-from .._shared.timely_delivery import with_assumption
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
+from .._shared.generals.generals_situation import situation_of_generals
+from .._shared.generals.timely_delivery import with_assumption
 from .narration import values_and_majority
 from .rules import Lieutenant, Order
 
@@ -23,12 +23,10 @@ VIOLATION_MAX_CHARS = 102  # leaves room for “Broken: ”
 
 @situation
 def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Problem:
-    paths = [one.message.path for one in view.in_flight(Order)]
-    paths += [path for one in view.each(Lieutenant) for path in one.heard]
     said = situation_of_generals(
         protocol,
         view,
-        is_relaying=any(len(path) > 1 for path in paths),
+        is_relaying=_is_relaying(view),
         generals_for=lambda traitors: 3 * traitors + 1 if traitors <= TRAITORS_MAX else None,
         lacks_order=lambda one: not one.decision and (COMMANDER,) not in one.heard,
     )
@@ -37,6 +35,12 @@ def how_things_stand(protocol: ByzantineGenerals, view: NetworkView) -> str | Pr
     if isinstance(said, Problem) and view.broken == {"ic2"}:
         return said._replace(sentence=_outvoted(protocol, view) or said.sentence)
     return said
+
+
+def _is_relaying(view: NetworkView) -> bool:
+    if any(len(path) > 1 for one in view.each(Lieutenant) for path in one.heard):
+        return True
+    return any(len(one.message.path) > 1 for one in view.in_flight(Order))
 
 
 def _outvoted(protocol: ByzantineGenerals, view: NetworkView) -> str:

@@ -144,15 +144,15 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
-from protocols.services.shortened_lists import still_missing
 
-from .._shared.finality import (
+from .._shared.byzantine.finality import (
     RECENT_TURNS,
     conflict,
     has_correct_validator,
     has_final_block,
     nothing_final,
 )
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .checkpoints import EPOCHS_MAX, are_conflicting, block_of, checkpoint_of, height, short_name
 from .narration import SOURCE, offence, who_can_be_slashed

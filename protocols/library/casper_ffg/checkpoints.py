@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import lru_cache
 
-from .._shared.finality import CACHED_NAMES
+from .._shared.byzantine.finality import CACHED_NAMES
 
 Parents = Mapping[str, str]
 """the parent of each known block"""

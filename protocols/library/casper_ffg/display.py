@@ -32,7 +32,13 @@ from protocols.kernel import (
     step_quorum,
 )
 
-from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
+from .._shared.byzantine.finality import (
+    CACHED_NAMES,
+    CACHED_VIEWS,
+    Columns,
+    epoch_columns,
+    newest_final,
+)
 from .checkpoints import (
     GENESIS,
     Pair,
@@ -213,7 +219,7 @@ def _recent_checkpoints(protocol: CasperFfg, known: _Known, parents: Parents) ->
 
 
 @state_view(
-    "Which checkpoints are final?",
+    "Which checkpoints are final?", columns="epoch",
     final="final", held="justified", missing="not justified", gone="abandoned",
 )  # fmt: skip
 def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
@@ -235,7 +241,7 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         last_final(validators[0]),
         max([me.epoch for me in validators]),
     )
-    outline, headings, caption = _outline(protocol, known, validators[0].total_stake)
+    outline, (headings, levels), caption = _outline(protocol, known, validators[0].total_stake)
     rows = {}
     for one, (parent, cell) in outline.items():
         me, voters = _voters(validators, parents, one)
@@ -245,12 +251,12 @@ def checkpoint_tree(protocol: CasperFfg, view: Scene) -> Tree:
         is_invalid = is_bare and _has_invalid_votes(known.cast, parents, one)
         noted = cell._replace(note="invalid votes") if is_invalid else cell
         rows[one] = (parent, *_with_votes(protocol, one, noted, support))
-    return Tree(rows, headings, caption=caption)
+    return Tree(rows, headings, levels, caption=caption)
 
 
 @lru_cache(CACHED_VIEWS)
-def _outline(protocol: CasperFfg, known: _Known, total_stake: int) -> tuple[Rows, list[str], str]:
-    """The tree without its votes, its headings and its caption."""
+def _outline(protocol: CasperFfg, known: _Known, total_stake: int) -> tuple[Rows, Columns, str]:
+    """The tree without its votes, its columns and its caption."""
     parents, final = dict(known.parents), known.tips | known.finalised
     ends = {known.newest} | {one for one in final if are_conflicting(parents, one, known.newest)}
     rows: Rows = {}
@@ -270,7 +276,7 @@ def _outline(protocol: CasperFfg, known: _Known, total_stake: int) -> tuple[Rows
     # After a conflict, the panel needs the room for the guilty validators.
     caption = "" if len(ends) > 1 else _tree_caption(total_stake, rows)
     rows = _with_gaps(rows, parents)
-    return rows, _epoch_headings(rows), caption
+    return rows, epoch_columns(_epochs(rows)), caption
 
 
 class _Support(NamedTuple):
@@ -309,14 +315,12 @@ def _with_votes(
     ]
 
 
-def _epoch_headings(rows: Rows) -> list[str]:
-    """A level of the tree has none if its checkpoints are from different epochs."""
-    levels: dict[str | None, int] = {None: -1}
-    epochs: dict[int, set[str]] = {}
-    for one, (parent, cell) in rows.items():
-        levels[one] = levels[parent] + 1
-        epochs.setdefault(levels[one], set()).add("" if cell == GAP else f"epoch {height(one)}")
-    return [some.pop() if len(some) == 1 else "" for some in epochs.values()]
+def _epochs(rows: Rows) -> dict[str, int]:
+    """A gap stands in the first epoch that it leaves out."""
+    return {
+        one: height(parent) + 1 if parent and cell == GAP else height(one)
+        for one, (parent, cell) in rows.items()
+    }
 
 
 def _with_gaps(rows: Rows, parents: Parents) -> Rows:
@@ -336,8 +340,6 @@ def _tree_caption(total_stake: int, rows: Rows) -> str:
     said = f"Dots are votes. A stake of {needed} justifies."
     if any(one != block_of(one) for one in rows):
         said += " “Empty”: the chain has no block in that epoch."
-    if any(parent and height(one) > height(parent) + 1 for one, (parent, _) in rows.items()):
-        said += " Some epochs are not shown."
     return said
 
 

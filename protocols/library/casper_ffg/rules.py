@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import InEpochs, Message, among, durable, signed, timeout, upon
 
-from .._shared.finality import Finaliser
+from .._shared.byzantine.finality import Finaliser
 from . import narration
 from .checkpoints import (
     CHECKPOINTS,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.shortened_lists import named_or_counted
 
-from .._shared.finality import cut_off, has_stalled, nothing_final, until_repaired
+from .._shared.byzantine.finality import cut_off, has_stalled, nothing_final, until_repaired
+from .._shared.texts.shortened_lists import named_or_counted
 from .checkpoints import GENESIS, height, named
 from .display import highest_justified, last_final, result_of, witnesses
 from .rules import LEAK_DIVISOR, Validator, two_thirds_of
@@ -54,7 +54,7 @@ def _stalled(protocol: CasperFfg, view: NetworkView) -> str | Problem | None:
     """Says that nothing becomes final. This is no Problem if it may be bad luck with the delays."""
     if not has_stalled(view):
         return None
-    delay_min, delay_max = view._delays
+    delay_min, delay_max = view.delays
     if delay_min < delay_max and 2 * delay_min <= protocol.epoch_ticks and not view.traitors:
         return "No checkpoint has become final for many epochs: too few equal votes arrive in time."
     said = "Nothing more becomes final: too few equal, valid votes lead from one epoch to the next."

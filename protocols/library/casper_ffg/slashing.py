@@ -8,7 +8,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from .._shared.finality import CACHED_VIEWS
+from .._shared.byzantine.finality import CACHED_VIEWS
 from .checkpoints import Pair, height
 
 if TYPE_CHECKING:

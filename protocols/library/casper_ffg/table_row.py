@@ -2,7 +2,7 @@
 
 from protocols.kernel import Fault, quantity
 
-from .._shared.table_rows import Catch, Caveat, Claim, Command, Row
+from .._shared.common.table_rows import Catch, Caveat, Claim, Command, Row
 from .presets import PRESETS
 
 

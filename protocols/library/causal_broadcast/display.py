@@ -18,13 +18,13 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     state_view,
     step_label,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .lines import author_of, line_of, text_of
 from .narration import first_missing, named, quoted, vector_text
 from .rules import Peer, Post

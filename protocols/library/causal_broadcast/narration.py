@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
-from protocols.services.verb_agreement import quantity_with_verb
 
+from .._shared.texts.verb_agreement import quantity_with_verb
 from .lines import author_of, text_of
 
 if TYPE_CHECKING:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import nodes_with_verb
+from protocols.kernel import NetworkView, Problem, as_far_as_fits, situation, try_this
 
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .display import result_of
 from .lines import author_of, line_of, text_of
 from .narration import first_missing, quoted

@@ -120,20 +120,20 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services.client_updates import (
+from protocols.services.linearizability import REGISTER, linearizability
+
+from .._shared.common.honest_nodes import trusting
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.storage.client_updates import (
     CONFIRMED,
     lost_update_cells,
     update_in_words,
     value_of,
 )
-from protocols.services.linearizability import REGISTER, linearizability
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.verb_agreement import with_verb
-
-from .._shared.honest_nodes import trusting
-from .._shared.invented_updates import column_for, is_invented
-from .._shared.lost_updates import lost_everywhere, may_still_arrive
-from .._shared.repeated_updates import applied_twice
+from .._shared.storage.invented_updates import column_for, is_invented
+from .._shared.storage.lost_updates import lost_everywhere, may_still_arrive
+from .._shared.storage.repeated_updates import applied_twice
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .narration import PAPER, awaited_in_words
 from .presets import PRESETS

@@ -63,7 +63,7 @@ UPDATE_AND_QUERY = (
         "Each server applies update a and forwards it, so all apply updates in the head's order. "
         "Only the last server, the tail, replies to C1. When the tail has an update, every server "
         "has it.",
-        start=1, messages="s?~*.Update *.Reply", cells="s?/*"),
+        start=1, end="*.Reply", messages="s?~*.Update *.Reply", cells="s?/*"),
     Caption(5,
         "An Ack (acknowledgement) travels back along the chain. Until the Ack arrives, each "
         "server keeps the update ready to resend, in case the next server crashes before passing "

@@ -17,13 +17,15 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     listed,
     quantity,
     state_view,
     step_label,
 )
-from protocols.services.client_updates import (
+
+from .._shared.storage.client_updates import (
     CONFIRMED,
     NAMED_UPDATES_MAX,
     applied_in_words,
@@ -32,15 +34,14 @@ from protocols.services.client_updates import (
     update_in_words,
     value_of,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import quantity_or_no
-
-from .._shared.invented_updates import column_for, is_invented, rows_with_invented
+from .._shared.storage.invented_updates import column_for, is_invented, rows_with_invented
+from .._shared.texts.verb_agreement import quantity_or_no
 from .narration import awaited_in_words, chain_in_words
 from .rules import (
     IS_DONE,
     MASTER,
     QUERY,
+    Ack,
     Alive,
     Answer,
     Chain,
@@ -109,6 +110,9 @@ def labels(protocol: ChainReplication, step: Step) -> str | Cell | None:
         return ""
     if step.message and bool(was.chain) != bool(me.chain):
         return "joins the chain" if me.chain else "discards its history"
+    if isinstance(step.message, Ack) and len(me.sent) < len(was.sent):
+        update = step.message.entry
+        return Cell("", colour_of(update), note=f"need not resend {value_of(update)}")
     if applied := me.history[len(was.history) :]:
         again = " again" if applied[-1] in was.history else ""
         return Cell("", colour_of(applied[-1]), FINAL, f"applies {value_of(applied[-1])}{again}")

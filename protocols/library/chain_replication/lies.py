@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
 
-from .._shared.invented_updates import INVENTED, invented_like
+from .._shared.storage.invented_updates import INVENTED, invented_like
 from .rules import Answer, Forward, Server, Update
 
 

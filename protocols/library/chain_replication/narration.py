@@ -6,9 +6,9 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation
-from protocols.services.client_updates import client_of, update_in_words, value_of
 
-from .._shared.invented_updates import ignores_invented_reply, is_invented
+from .._shared.storage.client_updates import client_of, update_in_words, value_of
+from .._shared.storage.invented_updates import ignores_invented_reply, is_invented
 
 if TYPE_CHECKING:
     from .rules import Ack, Answer, Chain, Client, Master, Reply, Server

@@ -17,10 +17,10 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.client_updates import AboutUpdate, client_of, value_of
 from protocols.services.linearizability import RecordingClient
 
-from .._shared.lost_updates import ASKED
+from .._shared.storage.client_updates import AboutUpdate, client_of, value_of
+from .._shared.storage.lost_updates import ASKED
 from . import narration
 
 if TYPE_CHECKING:
@@ -177,10 +177,8 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
     def on_heartbeat_timeout(self, timer: str) -> None:
         """{self} removes a server without a heartbeat from the chain."""
         server = f"s{timer.partition('_')[2]}"
-        # Not in tolerated runs: the last server with a history is silent only if all have crashed.
         if self.is_last_with_history(server):
             self.because(narration.why_keep_last_server(self, server))
-            # Not in tolerated runs: all servers have crashed.
             if self.protocol.rejoin:  # another server may still receive the history
                 self.watch(server)
             return
@@ -203,7 +201,6 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
     @upon(Heartbeat)
     def on_numbered_heartbeat(self, sender: str, heartbeat: Heartbeat) -> None:
         """{self} receives a heartbeat from {sender}."""
-        # Not in tolerated runs: a Heartbeat of a removed server, as only crashed ones are removed.
         if sender in self.chain:
             self.joining.discard(sender)
             self.watch(sender)
@@ -222,11 +219,9 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
         """{self} learns that {sender} still has no history."""
         known = self.incarnations.get(sender, 0)
         has_joined = sender in self.chain and sender not in self.joining
-        # Not in tolerated runs: an old Join, because a link keeps the order of its messages.
         if join.incarnation < known or (join.incarnation == known and has_joined):
             self.because(narration.why_ignore_join(self, sender))
             return
-        # Not in tolerated runs: the last server with a history loses it only if all have crashed.
         if self.is_last_with_history(sender):
             self.because(narration.why_keep_restarted_server(self, sender))
             return
@@ -245,7 +240,6 @@ class Master(Node["ChainReplication"], added=("stored", "joining", "incarnations
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with the chain that it has stored."""
-        # Not in tolerated runs: a restart without “Rejoin”.
         if not self.protocol.rejoin:
             self.because(narration.why_stay_out(self))
             return
@@ -380,7 +374,6 @@ class Server(Recorder["ChainReplication"], added=("incarnation", "first_number")
         if not self.chain:
             self.because(narration.why_ignore_without_history(self))
             return
-        # Not in tolerated runs: the master removes a live server only if a heartbeat is late.
         if self.protocol.rejoin and chain.number > self.number and self.id not in chain.servers:
             self.discard_history()
             return

@@ -6,12 +6,19 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.client_updates import applied_in_words, value_of
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    situation,
+    try_this,
+)
 
-from .._shared.invented_updates import invented_update
+from .._shared.storage.client_updates import applied_in_words, value_of
+from .._shared.storage.invented_updates import invented_update
+from .._shared.texts.verb_agreement import with_verb
 from .display import result_of
 from .narration import awaited_in_words
 from .rules import MASTER, Client, Master, Reply, Server, State, Update

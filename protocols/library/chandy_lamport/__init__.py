@@ -115,8 +115,8 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .initial_coins import EQUAL, MONEY, read_coins
 from .narration import SEND, in_coins

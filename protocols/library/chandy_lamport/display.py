@@ -30,8 +30,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.shortened_lists import named_or_counted
 
+from .._shared.texts.shortened_lists import named_or_counted
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
 from .snapshot import Snapshot, complete_snapshot, in_latest_snapshot
@@ -167,7 +167,7 @@ def snapshot_total(protocol: ChandyLamport, view: Scene) -> Ledger:
         rows,
         totals={TOTAL: cell},
         caption=caption,
-        moments={name: cell._replace(note="the snapshot ends and adds up")} if adds_up else {},
+        facts={name: cell._replace(note="the snapshot ends and adds up")} if adds_up else {},
     )
 
 

@@ -65,7 +65,6 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts with {money} coins and without its part of a snapshot."""
-        # Not in tolerated runs: the algorithm tolerates no crash.
         if self.saved is not None:
             self.money = self.saved
 
@@ -108,7 +107,6 @@ class Bank(Repeating["ChandyLamport"], added=("saved",)):
             self.awaited.remove(sender)
             self.because(narration.why_stop_recording(self, sender))
         else:
-            # Not in tolerated runs: without duplicates, a channel has one Marker for each snapshot.
             self.because(narration.why_ignore_copy(self, sender))
 
     @upon(Transfer)

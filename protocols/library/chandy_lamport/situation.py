@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .narration import in_coins
 from .rules import Bank, Marker, Transfer
 from .snapshot import best_informed, complete_snapshot, in_latest_snapshot

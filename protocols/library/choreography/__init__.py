@@ -114,12 +114,12 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.repeated_orders import for_each_order
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.side_effect_texts import repeated_effect
-from protocols.services.verb_agreement import quantity_or_no
 
-from .._shared.order_subjects import in_this_order
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.texts.side_effect_texts import repeated_effect
+from .._shared.texts.verb_agreement import quantity_or_no
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.repeated_orders import for_each_order
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

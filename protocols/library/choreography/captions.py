@@ -50,12 +50,12 @@ LOST_EVENT_REDELIVERED = (
         "Each service announces its finished job in an event, which the Broker forwards to the "
         "next service. Receivers confirm each message with an Ack. Payment Service gets “Order "
         "created” and charges the card.",
-        cells="payment/"),
+        end="payment~broker.Ack", cells="payment/"),
     Caption(6,
         "“Payment processed” is dropped, which could leave the order paid but never shipped. But "
         "Payment Service has stored the event together with the charge, in its outbox: a table of "
         "messages that have no Ack yet.",
-        start=4, cells=("payment/", "inventory/")),
+        start=4, messages="*.PaymentProcessed", cells=("payment/", "inventory/")),
     Caption(13,
         "No Ack comes within 6 ticks, so Payment Service resends the event from its outbox. The "
         "Broker sends an Ack, and now stores the event itself until Inventory Service confirms "

@@ -21,24 +21,24 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
     state_view,
     step_label,
 )
-from protocols.services._instances import transfers_of
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
-from protocols.services.repeated_orders import view_of_order
-from protocols.services.side_effect_texts import (
+
+from .._shared.common.instances import transfers_of
+from .._shared.texts.side_effect_texts import (
     effect_cell,
     effect_status,
     payment_in_words,
     payment_status,
 )
-from protocols.services.verb_agreement import quantity_or_no
-
+from .._shared.texts.verb_agreement import quantity_or_no
+from .._shared.workflow.repeated_orders import view_of_order
 from .rules import (
     CANCELLED,
     FAILED,

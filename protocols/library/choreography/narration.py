@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message
 from protocols.services.idempotence_reason import ONCE
-from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.texts.verb_agreement import quantity_or_no
 from .subscriptions import subject
 
 if TYPE_CHECKING:

@@ -19,8 +19,8 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.repeated_orders import OrderKeeper
 
+from .._shared.workflow.repeated_orders import OrderKeeper
 from . import narration
 from .subscriptions import subject
 

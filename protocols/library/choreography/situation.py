@@ -11,15 +11,15 @@ from protocols.kernel import (
     View,
     Violation,
     WayOut,
+    as_far_as_fits,
     situation,
     try_this,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.repeated_orders import for_each_order, view_of_order
-from protocols.services.side_effect_texts import payment_in_words
 
-from .._shared.order_subjects import in_this_order
-from .._shared.workflow_lies import was_falsely_told
+from .._shared.texts.side_effect_texts import payment_in_words
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.repeated_orders import for_each_order, view_of_order
+from .._shared.workflow.workflow_lies import was_falsely_told
 from .display import message_name
 from .rules import (
     CANCELLED,

@@ -118,16 +118,16 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services import workflow_history, workflow_messages
-from protocols.services.repeated_orders import for_each_order
-from protocols.services.side_effect_texts import repeated_effect
-from protocols.services.verb_agreement import quantity_or_no
-from protocols.services.workflow_history import Kind
-from protocols.services.workflow_messages import WorkflowProtocol
-from protocols.services.workflow_orders import Client, GetResult
-from protocols.services.workflow_situation import next_customer
 
-from .._shared.order_subjects import in_this_order
+from .._shared.texts.side_effect_texts import repeated_effect
+from .._shared.texts.verb_agreement import quantity_or_no
+from .._shared.workflow import workflow_history, workflow_messages
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.repeated_orders import for_each_order
+from .._shared.workflow.workflow_history import Kind
+from .._shared.workflow.workflow_messages import WorkflowProtocol
+from .._shared.workflow.workflow_orders import Client, GetResult
+from .._shared.workflow.workflow_situation import next_customer
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

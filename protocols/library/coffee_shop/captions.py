@@ -25,12 +25,14 @@ CANCEL_LATE = (
         "The workflow now compensates: it runs extra activities to undo earlier ones. The Barista "
         "discards the coffee. But this shop gives no refund after brewing, so the workflow ends "
         "with the card still charged.",
-        start=26, cells=("Payment/", "Coffee/")),
+        start=26, messages="*barista* *.WorkflowTask *.TaskCompleted@30 *.WorkflowClosed",
+        cells=("Payment/", "Coffee/")),
     Caption(32,
         "A workflow has no automatic rollback: it undoes only what its code compensates. This "
         "shop chooses not to refund a wasted coffee, so the Customer bears the cost of cancelling "
         "late.",
-        messages="server~payment.ActivityTask@3 server~barista.ActivityTask*@13-26 *.Signal@20"),
+        messages="server~payment.ActivityTask@3 server~barista.ActivityTask*@13-26 *.Signal@20 "
+        "*.WorkflowClosed"),
 )  # fmt: skip
 
 NOBODY_COMES = (
@@ -38,12 +40,12 @@ NOBODY_COMES = (
     Caption(24,
         "The shop reserves the ingredients, and the Barista brews the coffee. The ingredients are "
         "now used up, whether or not the Customer picks the coffee up.",
-        start=8, messages="*.ActivityTask *.ActivityCompleted", cells="Coffee/"),
+        start=8, messages="*.ActivityTask *.ActivityCompleted", cells=("Ingredients/", "Coffee/")),
     Caption(31,
         "The activity “Serve” only calls the Customer to the counter. The workflow must not wait "
         "forever, so it starts a pickup timer of 40 ticks. The timer is durable: the Server "
         "records it, so it would survive a crash.",
-        start=26, cells="29/"),
+        start=26, messages="*notifier* *.WorkflowTask *.TaskCompleted@30", cells="29/"),
     Caption(74,
         "The Customer never comes, so the timer fires at tick 71. The Server wakes the workflow, "
         "which ends the order as “expired”. Its code has no refund for this case.",
@@ -51,8 +53,8 @@ NOBODY_COMES = (
     Caption(74,
         "A durable timer ends an order even if the Customer never acts. The workflow's code "
         "decides about the money: this shop keeps the payment for an uncollected coffee.",
-        messages="server~payment.ActivityTask@3 *.Ready@27 *.TaskCompleted*@30 "
-        "server~worker.WorkflowTask*@71"),
+        messages="*.ActivityTask@3-26 *.Ready@27 *.WorkflowTask@29-71 *.TaskCompleted@30-72 "
+        "*.WorkflowClosed"),
 )  # fmt: skip
 
 HAPPY = (
@@ -65,12 +67,12 @@ HAPPY = (
         "Services do the actual work: Payment Service charges the card. The Server records "
         "“completed”, then sends the history to the Worker (“Task”). The Worker needs no memory "
         "of its own: the history shows that the payment is done.",
-        start=3, messages="*payment* *.WorkflowTask *.TaskCompleted", cells=("7/", "Payment/")),
+        start=3, messages="*payment* *.WorkflowTask *.TaskCompleted@7", cells=("7/", "Payment/")),
     Caption(24,
         "Inventory Service reserves the ingredients, and the Barista brews. Brewing takes long, "
         "so the Barista sends progress reports, called heartbeats. Without them, the Server could "
         "not tell slow work from a crash.",
-        start=8, messages="server~inventory.* server~barista.* barista~*", cells="Coffee/"),
+        start=8, messages="*inventory* *barista*", cells="Coffee/"),
     Caption(33,
         "In the step “Serve”, the Notifier calls the Customer. An order must not stay open "
         "forever, so the Server starts a pickup timer. The Customer comes in time and reports "
@@ -81,7 +83,7 @@ HAPPY = (
         "The coffee is served. The Server stored every result before the next step began. After "
         "a crash, the order would therefore continue from its history, and repeat no step whose "
         "result is stored.",
-        messages="*.StartWorkflow@0 *.ActivityTask@3-26 *.WorkflowClosed@35"),
+        messages="*.ActivityTask@3-13 *.ActivityCompleted@5-23 *.WorkflowClosed@35"),
 )  # fmt: skip
 
 MACHINE_BROKEN = (
@@ -89,7 +91,7 @@ MACHINE_BROKEN = (
         "A coffee order takes several steps: the Worker chooses each step, and the Server has a "
         "service run it. The card is charged and the ingredients are reserved before anyone knows "
         "that the coffee machine is broken.",
-        messages="*.StartWorkflow *.ActivityTask *.ActivityCompleted",
+        messages="*.StartWorkflow *.TaskCompleted@2 *.ActivityTask *.ActivityCompleted",
         cells=("Payment/", "Ingredients/")),
     Caption(25,
         "Brewing fails. Many faults are brief, so the Server retries, and waits longer each time. "
@@ -100,11 +102,11 @@ MACHINE_BROKEN = (
         "Nothing undoes the earlier steps automatically. So the Worker compensates: it chooses "
         "new steps that undo them, last one first. There is no drink to discard, but the "
         "ingredients return to stock and the payment is refunded.",
-        start=27,
-        messages="*.ActivityTask *.ActivityCompleted",
+        start=26,
+        messages="*.WorkflowTask@25 *.TaskCompleted@26 *.ActivityTask *.ActivityCompleted",
         cells=("Payment/", "Ingredients/")),
     Caption(43,
         "Retry a step that may still succeed. If it fails for good, compensate every earlier "
         "step. The Customer gets no coffee, but loses no money.",
-        messages="server~payment.ActivityTask@3-37 *.ActivityFailed@15-24 *.WorkflowClosed@42"),
+        messages="*.ActivityTask@3-8 *.ActivityFailed@24 *.ActivityTask@32-37"),
 )  # fmt: skip

@@ -16,19 +16,19 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     state_view,
     step_label,
 )
 from protocols.kernel import Status as NodeStatus
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.side_effect_texts import payment_in_words
-from protocols.services.workflow_diagram import activity_phase, workflow_label
-from protocols.services.workflow_messages import Signal, TaskCompleted
-from protocols.services.workflow_orders import Client, Service
-from protocols.services.workflow_situation import current_order, order_ledger
 
+from .._shared.texts.side_effect_texts import payment_in_words
+from .._shared.workflow.workflow_diagram import activity_phase, workflow_label
+from .._shared.workflow.workflow_messages import Signal, TaskCompleted
+from .._shared.workflow.workflow_orders import Client, Service
+from .._shared.workflow.workflow_situation import current_order, order_ledger
 from .rules import (
     BREW,
     DISCARD,

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
-from protocols.services.workflow_messages import ActivityCompleted, TaskCompleted, WorkflowClosed
 
-from .._shared.workflow_lies import as_refused, ended_instead_of
+from .._shared.workflow.workflow_lies import as_refused, ended_instead_of
+from .._shared.workflow.workflow_messages import ActivityCompleted, TaskCompleted, WorkflowClosed
 from .rules import (
     BREW,
     CANCELLED,

@@ -11,13 +11,12 @@ from collections.abc import Sequence
 
 from protocols.kernel import Message, durable, ghost, quantity, recovered, request, timeout, upon
 from protocols.kernel import Status as NodeStatus
-from protocols.services import workflow_history, workflow_messages
-from protocols.services.side_effect_texts import effect_status, payment_status
-from protocols.services.verb_agreement import quantity_or_no
-from protocols.services.workflow_history import Activity, HistoryEvent
-from protocols.services.workflow_orders import Client, Service, Worker
 
-from .._shared.workflow_timeouts import Server
+from .._shared.texts.side_effect_texts import effect_status, payment_status
+from .._shared.texts.verb_agreement import quantity_or_no
+from .._shared.workflow import workflow_history, workflow_messages
+from .._shared.workflow.workflow_history import Activity, HistoryEvent
+from .._shared.workflow.workflow_orders import Client, Server, Service, Worker
 
 PAY, RESERVE, BREW, SERVE = "TakePayment", "ReserveIngredients", "Brew", "Serve"
 REFUND, RETURN, DISCARD = "Refund", "ReturnIngredients", "DiscardDrink"

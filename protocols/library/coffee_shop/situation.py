@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.workflow_situation import current_order
 
-from .._shared.order_subjects import in_this_order
-from .._shared.workflow_lies import situation_with_lies
-from .._shared.workflow_timeouts import answers_too_late
-from .rules import CANCELLED, EXPIRED, PICKED_UP, SERVED, Counter, Customer, Payment
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.workflow_lies import situation_with_lies
+from .._shared.workflow.workflow_payments import retried_but_charged_once
+from .._shared.workflow.workflow_situation import current_order
+from .._shared.workflow.workflow_timeouts import answers_too_late
+from .rules import CANCELLED, EXPIRED, PAY, PICKED_UP, SERVED, Counter, Customer, Payment
 
 if TYPE_CHECKING:
     from . import CoffeeShop
@@ -25,7 +26,14 @@ def how_things_stand(protocol: CoffeeShop, view: NetworkView) -> str | Problem:
     stated = situation_with_lies(view, "The coffee of order {order} is ready for pickup.")
     if isinstance(stated, Problem):
         return stated
-    return answers_too_late(view) or _paid_for_nothing(protocol, view) or stated
+    current = current_order(view)
+    server, payment = current.get("server", Counter), current.get("payment", Payment)
+    return (
+        answers_too_late(view)
+        or _paid_for_nothing(protocol, view)
+        or retried_but_charged_once(server, PAY, payment.charged)
+        or stated
+    )
 
 
 def _paid_for_nothing(protocol: CoffeeShop, view: NetworkView) -> Problem | None:

@@ -92,12 +92,11 @@ from protocols.kernel import (
     liveness,
     param,
     safety,
-    switch,
     usual_request,
 )
-from protocols.services.shortened_lists import nodes_with_verb
-from protocols.services.verb_agreement import quantity_with_verb
 
+from .._shared.texts.shortened_lists import nodes_with_verb
+from .._shared.texts.verb_agreement import quantity_with_verb
 from . import display, lies, situation
 from .constants import G_COUNTER, IN, NO_REPLICA, OR_SET, PN_COUNTER
 from .narration import PAPER
@@ -106,8 +105,8 @@ from .rules import ITEMS, NOTHING, Entries, GCounter, ORSet, PNCounter, Replica,
 
 APART, ALIKE, EMPTY = "apart", "alike", "empty"
 IDS = "abcde"
-AMOUNTS = (5, 3, 2, 4, 1)  # what A, B, C, … have counted before the run
-DISTINCT_AMOUNTS = (10, 20, 40, 80, 160)  # no two groups of replicas have the same sum
+# What A, B, C, … have counted before the run. No two groups of replicas have the same sum.
+AMOUNTS = (10, 20, 40, 80, 160)
 ROLES: dict[str, type[Replica]] = {G_COUNTER: GCounter, PN_COUNTER: PNCounter, OR_SET: ORSet}
 
 
@@ -159,9 +158,6 @@ class Crdt(Protocol, parts=(display, lies, situation)):
     every: int = param(20, lo=0, hi=90, label="Gossip interval",
         help="Each replica sends its state again after this many ticks; 0 turns the timer off."
     )  # fmt: skip
-    distinct: bool = switch(False, label="Distinct sums", added=True,
-        help="The counters start with 10, 20, 40 and so on, so that no two groups of replicas have "
-        "the same sum.")  # fmt: skip
 
     def seats(self) -> list[Seat]:
         """Replicas A, B, C, … with their initial states."""
@@ -178,7 +174,7 @@ class Crdt(Protocol, parts=(display, lies, situation)):
             held: Entries = {f"{ITEMS[by]} {IDS[by]}1": IN}
             first: dict[str, Any] = {"made": [(IN, ITEMS[by], {})] * own, "number": own}
             return {"entries": held, "value": ITEMS[by], "seen": seen, **first}
-        count = (DISTINCT_AMOUNTS if self.distinct else AMOUNTS)[by]
+        count = AMOUNTS[by]
         return {"entries": {IDS[by]: count}, "value": count, "seen": seen, "made": [count] * own}
 
     def tolerates(self) -> Budget:
@@ -273,6 +269,6 @@ class Crdt(Protocol, parts=(display, lies, situation)):
     def _honest_result(self, view: View) -> str:
         return self.result_of(view) if view.up(Replica) else ""
 
-    free_play = FreePlay("distinct=1", introduction="three-counters")
+    free_play = FreePlay(introduction="three-counters")
 
     presets = PRESETS

@@ -32,20 +32,20 @@ THREE_COUNTERS = (
     Caption(6,
         "Three servers, the replicas, count the likes of one photo. Each must count without "
         "waiting for the others, yet all must reach the same total. So far, Replica A has counted "
-        "5 likes, B has 3, and C has 2.",
-        start=6, messages="a~*.State@6", cells=("a/a", "b/b", "c/c")),
+        "10 likes, B has 20, and C has 40.",
+        start=6, messages="a~*.State@6", cells=("a/a", "b/b", "c/c"), picture="view"),
     Caption(7,
         "A replica's state has one entry per replica, and the counter is their sum. Each replica "
         "increases only its own entry, so updates never conflict. A sends its state: B now shows "
-        "8, and C shows 7.",
+        "30, and C shows 50.",
         start=6, cells=("[bc]/a", "[bc]/value")),
     Caption(15,
-        "B sends its state, which repeats A's 5. Adding would count that 5 twice. A receiver "
+        "B sends its state, which repeats A's 10. Adding would count that 10 twice. A receiver "
         "therefore merges: for each entry it keeps the larger number. Entries only grow, so the "
         "larger number is the newer one.",
         start=13, cells="[ac]/[ab]"),
     Caption(23,
-        "C sends its state, and all replicas show 10. Replicas keep sending their whole states "
+        "C sends its state, and all replicas show 70. Replicas keep sending their whole states "
         "regularly, so a later message makes up for any lost one.",
         start=20, cells="?/value"),
     Caption(23,

@@ -26,12 +26,12 @@ PRESETS = (
             ("converged=holds", "a.value=nothing"))),
     Preset("three-counters", "G-Counter: three replicas converge",
         "",
-        "The three replicas have added 5, 3 and 2 to their own counters. Each replica sends its "
-        "state to the others, 6 messages in all, and every replica then shows 10.",
-        "Drop one State message and duplicate another: every replica still shows 10 in the end.",
+        "The three replicas have added 10, 20 and 40 to their own counters. Each replica sends "
+        "its state to the others, 6 messages in all, and every replica then shows 70.",
+        "Drop one State message and duplicate another: every replica still shows 70 in the end.",
         action=Action("Drop one State and duplicate another",
             "do=drop:a~b.State&do=copy:b~a.State",
-            ("converged=holds", "b.value=10",
+            ("converged=holds", "b.value=70",
              "tick 7: dropped a~b.State", "tick 14: delivered b~a.State*2")),
         captions=captions.THREE_COUNTERS),
     Preset("below-zero", "PN-Counter: a replica briefly goes below zero",
@@ -54,18 +54,18 @@ PRESETS = (
         "do=drop:a~b.State&do=copy:b~a.State:2&do=delay:b~c.State:12&do=crash:c@9"
         "&do=recover:c@11",
         "The network drops one State message, duplicates a second and delays a third. Replica C "
-        "crashes and restarts. Every replica still shows 10 in the end.",
+        "crashes and restarts. Every replica still shows 70 in the end.",
         "Isolate Replica A from tick 20 to tick 40 too: the replicas need longer, but every "
-        "replica still shows 10 in the end.",
+        "replica still shows 70 in the end.",
         action=Action("Isolate Replica A until tick 40", "&do=cut:a/b,c@20&do=heal@40",
-            ("converged=holds", "right_value=holds", "a.value=10", "sent=16"))),
+            ("converged=holds", "right_value=holds", "a.value=70", "sent=16"))),
     Preset("adds-up", "A non-idempotent merge counts an update twice",
         "mutation=adds-up",
         "Replica B sends its state back to Replica A. The state contains Replica A's own increment"
-        " of 5, and Replica A adds this increment to its counter a second time.",
+        " of 10, and Replica A adds this increment to its counter a second time.",
         "Fix the bug: Replica A then sees that it has already counted this increment, and does not"
         " add it again.",
-        action=Action("Fix the bug", "", ("right_value=holds", "a.value=10"))),
+        action=Action("Fix the bug", "", ("right_value=holds", "a.value=70"))),
     Preset("remove-wins", "Remove wins: a concurrent add is lost",
         "mutation=remove-wins&data=or-set&start=alike&do=request:a:remove:item=milk@3"
         "&do=request:b:add:item=milk@5",

@@ -7,9 +7,9 @@ from itertools import combinations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .display import result_of
 from .rules import Replica, Seen, larger
 

@@ -144,17 +144,16 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services import workflow_history, workflow_messages
-from protocols.services.repeated_orders import for_each_order
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.side_effect_texts import how_often, repeated_effect
-from protocols.services.workflow_messages import WorkflowProtocol
-from protocols.services.workflow_orders import Client, GetResult, Service
-from protocols.services.workflow_situation import next_customer
-from protocols.services.workflow_view import wrong_effects
 
-from .._shared.order_subjects import in_this_order
-from .._shared.workflow_timeouts import Server
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.texts.side_effect_texts import how_often, repeated_effect
+from .._shared.workflow import workflow_history, workflow_messages
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.repeated_orders import for_each_order
+from .._shared.workflow.workflow_messages import WorkflowProtocol
+from .._shared.workflow.workflow_orders import Client, GetResult, Server, Service
+from .._shared.workflow.workflow_situation import next_customer
+from .._shared.workflow.workflow_view import wrong_effects
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

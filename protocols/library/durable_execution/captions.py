@@ -21,13 +21,13 @@ THREE_STEPS = (
     Caption(16,
         "Reserving and shipping work the same way: run the step, record the result, replay. The "
         "Worker remembers nothing between Tasks, so a crash of the Worker has nothing to erase.",
-        start=8, cells=("13/", "19/")),
+        start=8, messages="*.Activity* *.WorkflowTask *.TaskCompleted@12", cells=("13/", "19/")),
     Caption(19,
         "Any restarted Worker could finish this order from its history. The price: the program "
         "must be deterministic, which means that it chooses the same steps whenever it replays "
         "the same history.",
-        messages="*.StartWorkflow@0 *.ActivityTask@3-13 *.ActivityCompleted@5-15 "
-        "*.WorkflowClosed@18"),
+        messages="*.StartWorkflow@0 *.WorkflowTask@1-16 *.TaskCompleted@2-17 "
+        "*.ActivityTask@3-13 *.ActivityCompleted@5-15 *.WorkflowClosed@18"),
 )  # fmt: skip
 
 LOST_RESULT = (
@@ -73,5 +73,6 @@ WORKER_DIES = (
     Caption(44,
         "Progress is stored in the Server's history, not in the Worker. A replay reuses every "
         "recorded result, so a crash delays the order but repeats no finished step.",
-        messages="*.ActivityTask@3-33 server~worker.WorkflowTask@26 *.WorkflowClosed@43"),
+        messages="*.ActivityTask@3-33 *.ActivityCompleted@5 *.WorkflowTask@6-26 "
+        "*.TaskCompleted@27 *.WorkflowClosed@43"),
 )  # fmt: skip

@@ -10,10 +10,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from protocols.kernel import Message, Status, durable, request, upon
-from protocols.services import workflow_history, workflow_messages
-from protocols.services.side_effect_texts import effect_status, payment_status
-from protocols.services.verb_agreement import quantity_or_no
-from protocols.services.workflow_orders import Client, Service, Worker
+
+from .._shared.texts.side_effect_texts import effect_status, payment_status
+from .._shared.texts.verb_agreement import quantity_or_no
+from .._shared.workflow import workflow_history, workflow_messages
+from .._shared.workflow.workflow_orders import Client, Service, Worker
 
 PAY, RESERVE, SHIP, TELL = "ProcessPayment", "ReserveInventory", "ShipOrder", "NotifyCustomer"
 REFUND, RELEASE, RECALL = "RefundPayment", "ReleaseInventory", "RecallParcel"

@@ -5,17 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services import workflow_history
-from protocols.services.workflow_messages import REFUSED
-from protocols.services.workflow_orders import Server
-from protocols.services.workflow_situation import current_order
 
-from .._shared.order_subjects import in_this_order
-from .._shared.workflow_lies import situation_with_lies, was_falsely_told
-from .._shared.workflow_timeouts import answers_too_late
+from .._shared.workflow import workflow_history
+from .._shared.workflow.order_subjects import in_this_order
+from .._shared.workflow.workflow_lies import situation_with_lies, was_falsely_told
+from .._shared.workflow.workflow_messages import REFUSED
+from .._shared.workflow.workflow_orders import Server
+from .._shared.workflow.workflow_payments import retried_but_charged_once
+from .._shared.workflow.workflow_situation import current_order
+from .._shared.workflow.workflow_timeouts import answers_too_late
 from .rules import (
     CANCELLED,
     ORIGINAL,
+    PAY,
     SHIP,
     SHIPPED,
     STEPS,
@@ -24,6 +26,7 @@ from .rules import (
     Coder,
     Mail,
     Notification,
+    Payment,
 )
 
 if TYPE_CHECKING:
@@ -40,13 +43,19 @@ def how_things_stand(protocol: DurableExecution, view: NetworkView) -> str | Pro
     if too_late := answers_too_late(view):
         return too_late
     if not server.problem:
-        return _false_email(view) or _no_email(protocol, view) or stated
+        return _false_email(view) or _no_email(protocol, view) or _charged_once(view) or stated
     if not workflow_history.replay(protocol.program(code), server.history).problem:
         return stated
     other = ORIGINAL if code == SWAPPED else SWAPPED
     deploy = WayOut(f"Deploy the {other} code", (f"request:worker:deploy:code={other}",))
     said = f"The Worker's code does not match the history, so order {server.instance} cannot go on."
     return Problem("Waiting", said, deploy, "changed code")
+
+
+def _charged_once(view: NetworkView) -> str:
+    current = current_order(view)
+    server, payment = current.get("server", Server), current.get("payment", Payment)
+    return retried_but_charged_once(server, PAY, payment.charged)
 
 
 def _false_email(view: NetworkView) -> Problem | None:

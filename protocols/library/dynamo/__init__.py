@@ -111,8 +111,8 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.shared_accidents import accidents_of
 
+from .._shared.common.shared_accidents import accidents_of
 from . import display, lies, situation
 from .anomalies import has_read_stale, lost_additions, lost_hints, missed_put, returned_items
 from .client import GET_ENDED, Client

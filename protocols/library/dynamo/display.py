@@ -22,6 +22,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -30,7 +31,6 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
 
 from .client import ADD, REMOVE, Client
 from .messages import (
@@ -206,8 +206,11 @@ def _client_label(step: Step, was: Client, me: Client) -> str | Cell | None:
         server = step.args["server"]
         is_chosen = me.first_choice(step.args["key"]) == server
         return f"chooses {server.upper()}" if is_chosen else f"cannot choose {server.upper()}"
+    if step.request and me.number == was.number:
+        return "ignores the request"
     if step.request:
-        return _doing(me) if me.number > was.number else "ignores the request"
+        is_merge = me.action == PUT and len(me.seen.get(me.key, ())) > 1
+        return f"has seen {vector_text(me.context(me.key))} and puts" if is_merge else _doing(me)
     if step.timer:
         return f"times out, asks {me.asking.upper()}"
     if not was.asking or me.asking:

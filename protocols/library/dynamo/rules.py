@@ -252,7 +252,6 @@ class Server(Node["Dynamo"]):
             self.send(home, Handoff(key, versions), narration.why_hand_off(self, home))
         if self.mutated("deletes-hint-early"):
             self.hints = {}
-        # Not in tolerated runs: only the deliberate bug leaves this timer without a hint.
         if self.hints:
             self.set_handoff_timer()
 

@@ -5,10 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import NetworkView, Problem, WayOut, listed, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    quantity,
+    situation,
+    try_this,
+)
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
 from .anomalies import dropped_items, missed_put, returned_items
 from .client import Client
 from .display import keys_in_use, result_of, stale_homes

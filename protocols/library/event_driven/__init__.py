@@ -114,7 +114,7 @@ from protocols.services import publish_subscribe
 from protocols.services.message_broker import Worker
 from protocols.services.publish_subscribe import QUEUE
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
 from . import display, lies, situation
 from .narration import named
 from .presets import PRESETS

@@ -3,7 +3,7 @@
 from protocols.kernel import Caption
 
 ORPHAN = (
-    Caption(5,
+    Caption(4,
         "Each service stores a change together with an event in its outbox, a list of events to "
         "publish. The Broker delivers these events to subscribers. Here Notes Service and "
         "Notifier, which sends an email per event, learn of user ann.",
@@ -34,17 +34,17 @@ COMPETING = (
         "User Service publishes each change as an event, from its outbox of unsent events. Two "
         "workers, the competing consumers, pass events from the Broker to Notes Service. Worker 1 "
         "gets “User created: ann”, but its message is delayed.",
-        messages="*.Command *.Publish broker~worker1.Deliver worker1~notes.Deliver@4",
+        messages="*.Command *.Publish broker~*.Deliver worker1~notes.Deliver@4",
         cells="notes/*created*"),
     Caption(15,
         "The Client deletes ann. Her creation is not acknowledged yet, so Worker 1 counts as "
         "busy, and the Broker gives the deletion to Worker 2. Two events about the same user now "
         "travel on separate paths.",
-        start=11, messages="*.Command *.Publish broker~worker2.Deliver@14", cells="broker/*"),
+        start=11, messages="*.Command *.Publish broker~*.Deliver", cells="broker/*"),
     Caption(17,
         "The deletion reaches Notes Service first. Notes Service has never heard of ann, so it "
         "has nothing to delete, and it keeps no record that she was deleted.",
-        start=14, messages="*worker2* notes~broker.Ack", cells="notes/*"),
+        start=16, messages="*worker2*.Deliver@14-15 notes~broker.Ack", cells="notes/*"),
     Caption(35,
         "The delayed creation finally arrives, and Notes Service adds ann as a new user. Each "
         "event was applied exactly once, but in the wrong order, and no later event will remove "
@@ -53,7 +53,7 @@ COMPETING = (
     Caption(35,
         "Workers that share a queue gain speed but give up the order of events. The Broker should "
         "hold back ann's deletion until her creation is acknowledged.",
-        messages="broker~worker?.Deliver@3-14 worker?~notes.Deliver@4-15"),
+        messages="*.Publish@2-13 *worker*.Deliver@3-15"),
 )  # fmt: skip
 
 _BLOCKED_QUEUE = (
@@ -67,11 +67,12 @@ _BLOCKED_QUEUE = (
         "name “null”. Without an Ack, the Broker keeps the event queued for Notes Service, to try "
         "again.",
         start=3, messages="*.Deliver *.Ack *.Nack", cells=("notes/*null", "broker/*null")),
-    Caption(16,
+    Caption(17,
         "The second attempt fails too: the event itself causes the failure, which makes it a "
         "poison message. The next event, for user ann, reaches Notifier, but waits behind “null” "
         "in the queue for Notes Service.",
-        start=11, messages="*.Deliver *.Nack *.Publish", cells=("broker/*", "notes/*ann")),
+        start=11, messages="*.Command *.Deliver *.Nack *.Publish *.Ack",
+        cells=("broker/*", "notes/*ann")),
 )  # fmt: skip
 
 POISON = (
@@ -85,7 +86,7 @@ POISON = (
         "A dead-letter queue stops one bad event from blocking the others, without losing it. But "
         "Notes Service stays out of date until a person fixes the cause and sends the event "
         "again.",
-        messages="broker~notes.Deliver*@19-27 notes~broker.Nack*@20"),
+        messages="broker~notes.Deliver@3-27 notes~broker.Nack@4-20"),
 )  # fmt: skip
 
 THROWN_AWAY = (
@@ -98,7 +99,7 @@ THROWN_AWAY = (
     Caption(29,
         "A retry limit stops one bad event from blocking a queue, but discarding the event loses "
         "it. A dead-letter queue would set the event aside, for a person to examine and resend.",
-        messages="broker~notes.Deliver*@19-27 notes~broker.Nack*@20"),
+        messages="broker~notes.Deliver@3-27 notes~broker.Nack@4-20"),
 )  # fmt: skip
 
 ONE_EVENT = (
@@ -121,7 +122,7 @@ ONE_EVENT = (
         "Each subscriber confirms with an Ack, so the Broker removes the event from its queue. "
         "Without an Ack, it would deliver the event again. Subscribers remember which events "
         "they have applied, so a repeat would do no harm.",
-        start=4, messages="*.Ack", cells="broker/*"),
+        start=5, messages="*.Ack", cells="broker/*"),
     Caption(5,
         "Each sender stores the event and resends it if no confirmation comes, so a short outage "
         "only delays it. The price: subscribers learn of ann later than the Client gets its "
@@ -191,7 +192,7 @@ LONG_OUTAGE = (
 )  # fmt: skip
 
 TOMBSTONE = (
-    Caption(5,
+    Caption(4,
         "Services announce each change in a message, an event, and the Broker delivers it to the "
         "services that need it. Here Notes Service and Notifier, which sends emails, learn of the "
         "new user ann.",
@@ -223,13 +224,13 @@ PARTITIONED = (
         "User Service announces each change in a message, an event. For speed, two workers share "
         "the job of passing events from the Broker to Notes Service. Worker 1 gets “User created: "
         "ann”, but its message is delayed.",
-        messages="*.Command *.Publish broker~worker1.Deliver worker1~notes.Deliver@4",
+        messages="*.Command *.Publish broker~*.Deliver worker1~notes.Deliver@4",
         cells="notes/*created*"),
-    Caption(15,
+    Caption(16,
         "The Client deletes ann. Through the idle Worker 2, the deletion would overtake the "
         "creation, and Notes Service would end up keeping ann. So the Broker holds back Notes "
         "Service's copy of the deletion until the creation is confirmed.",
-        start=11, messages="*.Command *.Publish", cells=("broker/*", "notes/*")),
+        start=11, messages="*.Command *.Publish *.Deliver *.Ack", cells=("broker/*", "notes/*")),
     Caption(38,
         "The creation arrives, and Notes Service confirms it with an Ack. Only now does the "
         "Broker release the deletion. Notes Service adds ann and then removes her, in the right "
@@ -238,6 +239,5 @@ PARTITIONED = (
     Caption(39,
         "Events about one user travel one at a time, which keeps their order; other users' events "
         "may use the other worker. This rule is called partitioning by user.",
-        messages="users~broker.Publish@2-13 worker1~notes.Deliver@4-37 notes~broker.Ack@35 "
-        "broker~worker1.Deliver@36"),
+        messages="users~broker.Publish@2-13 *worker1*.Deliver@3-37 notes~broker.Ack@35"),
 )  # fmt: skip

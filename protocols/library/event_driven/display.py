@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -20,18 +21,18 @@ from protocols.kernel import (
     Status,
     Step,
     View,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
     state_view,
     step_label,
 )
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Ack, Deliver, Nack, Publish
-from protocols.services.side_effect_texts import how_often
-from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.texts.side_effect_texts import how_often
+from .._shared.texts.verb_agreement import quantity_or_no
 from .lies import INVENTED_USER
 from .rules import (
     CREATED,
@@ -115,7 +116,10 @@ def _effect_of(event: str, subscriber: Subscriber) -> str:
     name = f"{'user' if what.startswith('User') else 'note'} {about}"
     if what.endswith("Created"):
         return f"adds {name}"
-    return f"removes {name}" if about in subscriber.known else f"finds no {name} to remove"
+    if about not in subscriber.known:
+        return f"finds no {name} to remove"
+    has_tombstone = subscriber.protocol.tombstones and what.startswith("User")
+    return f"removes {about}, keeps a tombstone" if has_tombstone else f"removes {name}"
 
 
 def _client_label(step: Step) -> str | None:
@@ -133,7 +137,7 @@ def _broker_label(step: Step) -> str | None:
     if step.request:
         return "requeues the dead letters" if was.dead else None
     if not step.timer:
-        return None
+        return _queue_label(step.message, was, me)
     if len(me.dead) > len(was.dead):
         return f"keeps “{me.dead[-1][1].split()[1]}” as a dead letter"
     for name, line in was.queue.items():
@@ -142,6 +146,26 @@ def _broker_label(step: Step) -> str | None:
             if offset not in left:
                 return f"discards “{event.split()[1]}”"
     return f"no Ack from {me.name_of(step.timer)}"
+
+
+def _queue_label(message: Message | None, was: Broker, me: Broker) -> str | None:
+    if isinstance(message, Ack) and _queued(was, message.event) and not _queued(me, message.event):
+        return "dequeues the event"
+    if isinstance(message, Publish):
+        held = [name for name, sent in _queued(me, message.event).items() if not sent]
+        if held:
+            return f"holds it back for {held[0].title()}" if len(held) == 1 else "holds it back"
+    return None
+
+
+def _queued(broker: Broker, event: str) -> dict[str, int]:
+    """The subscriptions whose queue has the event, with the number of its deliveries so far."""
+    return {
+        name: deliveries
+        for name, line in broker.queue.items()
+        for _, queued, deliveries in reversed(line)
+        if queued == event
+    }
 
 
 @display_of(Client).shown_as
@@ -215,13 +239,30 @@ def _is_discarded(view: Scene, protocol: EventDriven, event: str) -> bool:
 def _broker_cell(view: Scene, broker: Broker, event: str) -> Cell:
     if any(event == dead for _, dead in broker.dead):
         return Cell("dead letter", plain_name(event))
-    if any(event == queued for line in broker.queue.values() for _, queued, _ in line):
-        return Cell("queued", plain_name(event))
+    if queues := _queued(broker, event):
+        return _queue_cell(broker, event, queues)
     if event in broker.log and _is_discarded(view, broker.protocol, event):
         return Cell("discarded", plain_name(event))
     if event in broker.log:
         return Cell("dequeued" if broker.protocol.mode == QUEUE else "sent", plain_name(event))
     return Cell("not received", state=MISSING)
+
+
+def _queue_cell(broker: Broker, event: str, queues: dict[str, int]) -> Cell:
+    """If one subscriber is left, also how near its repeated deliveries are to the limit."""
+    if len(queues) > 1:
+        return Cell(f"in {len(queues)} queues", plain_name(event))
+    [(name, deliveries)] = queues.items()
+    limit = broker.protocol.attempts
+    if not deliveries:
+        note = "not yet sent"
+    elif deliveries == 1:
+        note = ""
+    elif broker.protocol.wait_for_absent:
+        note = f"{min(broker.failures.count((name, event)), deliveries)} of {limit} failures"
+    else:
+        note = f"attempt {deliveries} of {limit}"
+    return Cell(f"queued: {name.title()}", plain_name(event), note=note)
 
 
 def _place_if_reordered(view: Scene, subscriber: Subscriber, event: str) -> str:
@@ -241,6 +282,8 @@ def _place_if_reordered(view: Scene, subscriber: Subscriber, event: str) -> str:
 
 def _subscriber_cell(view: Scene, subscriber: Subscriber, event: str) -> Cell:
     if times := subscriber.applied.count(event):
+        if not any(event in one.committed or event in one.at_work for one in view.each(Owner)):
+            return Cell("wrongly applied", plain_name(event), FINAL)
         place = _place_if_reordered(view, subscriber, event) if times == 1 else ""
         return Cell(f"applied {place or how_often(times)}", plain_name(event), FINAL)
     if event in subscriber.handled:
@@ -282,8 +325,11 @@ def _first_shown(view: Scene) -> int:
 
 def _invented_events(view: Scene) -> list[str]:
     """Those that have reached a subscriber, although no command stands behind them."""
-    handled = (event for one in view.each(Subscriber) for event in one.handled)
-    return sorted(event for event in handled if INVENTED_USER in event)
+    return sorted(chain(*view.by_node(Subscriber, _invented_at).values()))
+
+
+def _invented_at(subscriber: Subscriber) -> list[str]:
+    return sorted(event for event in subscriber.handled if INVENTED_USER in event)
 
 
 @state_view("What became of each event?")

@@ -171,8 +171,6 @@ class Owner(publish_subscribe.Publisher):
             )
         elif (row, wanted) not in ((UNKNOWN, CREATED), (CREATED, DELETED)):
             self.send(sender, rejected, narration.why_reject_change(about, row, wanted))
-        # Not in tolerated runs: a command during another. The modes that set `at_work` tolerate no
-        # duplicate or delay, and the client waits for the answer.
         elif not self.at_work:
             self.begin(event_for(command.wish))
 

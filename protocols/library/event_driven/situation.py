@@ -5,12 +5,19 @@ from __future__ import annotations
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    situation,
+    try_this,
+)
 from protocols.services.plain_names import plain_name
 from protocols.services.publish_subscribe import QUEUE, SYNC, Ack, Deliver, PubAck, Publish
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
 from .rules import (
     NO_ANSWER,
     POISON,

@@ -115,8 +115,8 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services.shortened_lists import nodes_with_verb, still_missing
 
+from .._shared.texts.shortened_lists import nodes_with_verb, still_missing
 from . import display, lies, situation
 from .constants import (
     ALL_VALUES,

@@ -17,7 +17,7 @@ ONE_CRASH = (
         "The nodes therefore run a second round, and each sends all numbers that it knows, "
         "written in braces. Node 2 thus forwards 5 to Nodes 3 and 4. No node crashes in this "
         "round, so all learn the same numbers.",
-        start=2, messages="2~[34].Values.2@2", cells="[34]/5"),
+        start=2, end="*.Values", messages="2~[34].Values.2@2", cells="[34]/5"),
     Caption(4,
         "All live nodes decide 5. Any round without a crash gives everyone the same numbers, so "
         "one crash requires two rounds, and two crashes three. This works only if no message is "

@@ -25,8 +25,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.shortened_lists import all_or_named
 
+from .._shared.texts.shortened_lists import all_or_named
 from .constants import NEW_VALUES
 from .narration import named
 from .rules import Peer, Proposal, Relay, RoundPeer, TimeoutPeer, Values

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
 
-from .._shared.timely_delivery import with_assumption
+from .._shared.generals.timely_delivery import with_assumption
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .display import result_of
 from .rules import Peer, RoundPeer, Values
 

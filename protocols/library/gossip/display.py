@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -18,6 +19,7 @@ from protocols.kernel import (
     Step,
     View,
     display_of,
+    listed,
     quantity,
     state_view,
     step_label,
@@ -43,6 +45,7 @@ if TYPE_CHECKING:
     from . import Gossip
 
 SECRETS = "known secrets"  # what the one colour of the telephone problem stands for
+LABEL_PARTS_MAX = 4  # secrets or ranges of them on an arrow
 
 
 @display_of(Call).in_words
@@ -162,7 +165,14 @@ def _version_name(item: str) -> str:
 
 
 def _secrets_label(secrets: frozenset[str]) -> str:
-    return named(secrets) if len(secrets) <= 2 else f"{len(secrets)} secrets"
+    """Its numbers are always names, and never a count: “secrets 0–3 and 5”."""
+    numbers, parts = sorted(map(int, secrets)), []
+    for _, pairs in groupby(enumerate(numbers), lambda pair: pair[1] - pair[0]):
+        run = [str(number) for _, number in pairs]
+        parts += [f"{run[0]}–{run[-1]}"] if run[2:] else run
+    if len(parts) > LABEL_PARTS_MAX:
+        parts[LABEL_PARTS_MAX - 1 :] = ["more"]
+    return f"secret{'s' if numbers[1:] else ''} {listed(parts)}"
 
 
 def _news_arrow(words: str, news: frozenset[str], *, reply: bool = False) -> Arrow:

@@ -105,7 +105,6 @@ class Person(Node["Gossip"], added=("attempt", "plan")):
     @recovered
     def on_restart(self) -> None:
         """{self} restarts and still knows every secret that {self} has learned."""
-        # Not in tolerated runs: the telephone problem tolerates no crash.
         if self.turns():
             self.because(f"{self.title} has lost its timer and makes no more scheduled calls")
 

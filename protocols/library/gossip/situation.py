@@ -8,15 +8,16 @@ from protocols.kernel import (
     Message,
     NetworkView,
     Problem,
+    Prompt,
     View,
     WayOut,
     quantity,
     situation,
     try_this,
 )
-from protocols.services.shortened_lists import named_or_counted
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.texts.shortened_lists import named_or_counted
 from .display import invented_versions
 from .narration import named
 from .rules import (
@@ -61,7 +62,9 @@ def how_things_stand(protocol: Gossip, view: NetworkView) -> str | Problem:
     if not lacking:
         return protocol.result_of(view) + _score(protocol, view)
     if protocol.mode == TELEPHONE and protocol.schedule != RANDOM:
-        return _after_schedule(protocol, view, members, lacking) or _calling(live, lacking)
+        stated = _after_schedule(protocol, view, members, lacking) or _calling(live, lacking)
+        is_users_turn = isinstance(stated, str) and is_puzzle(view)
+        return Prompt(str(stated), request="call") if is_users_turn else stated
     if protocol.mode == TELEPHONE and "operator" in view.down:
         return view.blocked("nobody makes a call", "operator", []) or ""
     if protocol.mode != TELEPHONE and view.idle:

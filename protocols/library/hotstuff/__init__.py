@@ -91,10 +91,8 @@ This model follows Yin and others (2019): chained HotStuff, with a new leader in
 paper also lets a working leader stay, and its basic version commits within one view. Algorithm 3 of
 the PODC paper sends the votes to the same view's leader and uses the strict commit rule; Algorithm
 4 uses the relaxed commit rule. In Algorithm 3, every replica sends a NewView after every view;
-here, a replica that votes enters the next view without sending a NewView. With “Timeout doubles
-without a limit”, as in the paper and in free play, the timeout becomes long enough for any delay.
-Otherwise, the timeout doubles at most five times, or three times with “Go on and catch up”. With
-this limit, a slow network can prevent every commit.
+here, a replica that votes enters the next view without sending a NewView. As in the paper, the
+timeout doubles without a limit, so it becomes long enough for any delay.
 
 The paper does not say how commands arrive. It relies on the growing timeout to bring the replicas
 into the same view. Parley adds the Status message to keep the replicas in the same view. Every
@@ -153,12 +151,12 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services import byzantine_replication, quorums
+from protocols.services import quorums
 from protocols.services.replicated_log import common_prefix
 from protocols.services.replicated_log import last_term as view_of
-from protocols.services.shortened_lists import still_missing
 
-from .._shared import too_few_nodes
+from .._shared.byzantine import byzantine_replication, too_few_nodes
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .narration import PAPER
 from .pacemaker import Blocks, Command, EndlessReplica, Status
@@ -241,11 +239,6 @@ class HotStuff(Protocol, parts=(display, situation)):
     endless: bool = switch(
         False, label="Go on and catch up", added=True,
         help="The replicas accept new commands, never stop, and catch up after a fault.",
-        varied=(False,),
-    )  # fmt: skip
-    backoff: bool = switch(
-        False, label="Timeout doubles without a limit", added=True,
-        help="The view timeout grows until it is long enough for any network, as in the paper.",
         varied=(False,),
     )  # fmt: skip
     too_few: bool = too_few_nodes.parameter("replicas")
@@ -390,6 +383,6 @@ class HotStuff(Protocol, parts=(display, situation)):
             "view may both get a quorum certificate.", ("one_certificate",)),
     }  # fmt: skip
 
-    free_play = FreePlay("n=6&endless=1&backoff=1", strategy="equivocate", introduction="steady")
+    free_play = FreePlay("n=6&endless=1", strategy="equivocate", introduction="steady")
 
     presets = PRESETS

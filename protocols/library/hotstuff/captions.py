@@ -129,23 +129,22 @@ STEADY = (
         "Later leaders must not drop 1a. Block 2b extends 1a, so its certificate counts as a "
         "second one for 1a. Block 3c carries it to the replicas, which lock 1a: they refuse rival "
         "branches, unless shown a newer certificate.",
-        start=2, view="newest_blocks", messages="[23]~*.Proposal *~3.Vote", cells="[01]/locked"),
+        start=2, view="newest_blocks", messages="[23]~*.Proposal *~3.Vote", cells="?/locked"),
     Caption(7,
         "A single locked replica could be outvoted. But three replicas vote for 3c, and so have "
         "locked 1a. Even if one lies, no rival can get three votes. After three certificates from "
         "consecutive views, executing 1a is therefore safe.",
-        start=4, view="newest_blocks", messages="*~0.Vote 0~*.Proposal", cells="[01]/executed"),
+        start=4, view="newest_blocks", messages="*~0.Vote 0~*.Proposal", cells="?/executed"),
     Caption(9,
         "The work on successive blocks overlaps. The votes for 4d do three jobs: they certify 4d, "
         "lock 3c, and let the replicas execute 2b. From now on, every view executes one more "
         "block.",
         start=6, view="newest_blocks", messages="*~1.Vote 1~*.Proposal@8", cells="1/*"),
-    Caption(12,
+    Caption(9,
         "Certificates exclude rivals within a view, and locks exclude them in later views, so all "
         "replicas execute the same chain. Votes go to one leader, not to everyone, so a view "
         "costs only six messages.",
-        messages="1~2.Proposal@0 2~3.Proposal@2 3~0.Proposal@4 0~1.Proposal@6 1~2.Proposal@8 "
-        "2~3.Proposal@10"),
+        view="newest_blocks", messages="*.Proposal@0-6 *.Vote@0-5", cells="?/executed"),
 )  # fmt: skip
 
 SAME_LEADER = (

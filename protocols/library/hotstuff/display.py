@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
-from itertools import islice, pairwise
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
@@ -33,10 +33,10 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services import byzantine_replication
 from protocols.services.replicated_log import last_term as view_of
-from protocols.services.shortened_lists import all_or_named, listed_or_counted
 
+from .._shared.byzantine import byzantine_replication
+from .._shared.texts.shortened_lists import all_or_named, listed_or_counted
 from .pacemaker import Blocks, EndlessReplica, commands_in
 from .pacemaker import Status as StatusReport
 from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote, below
@@ -157,17 +157,17 @@ def _block_label(protocol: HotStuff, step: Step) -> str | Cell | None:
     """Names blocks rather than commands, because a run with a last view has no client."""
     was, me, message = step.before, step.after, step.message
     certifies = me.high != was.high and len(me.votes.get(me.high, ())) >= protocol.quorum
-    first = f"certifies {me.high[-1]}, " if certifies else ""
+    first = [f"certifies {me.high[-1]}"] if certifies else []
+    first += [f"locks {me.lock[-1]}"] if me.lock and me.lock != was.lock else []
     if blocks := me.executed[len(was.executed) :]:
         what = f"{len(blocks)} blocks" if blocks[1:] else blocks[0]
-        return Cell(blocks[-1], _colour(me.executed), FINAL, f"{first}executes {what}")
-    if certifies and me.lock != was.lock and protocol.mutated("wants-both"):
-        return Cell(state=FINAL, note=f"{first}locks {me.lock[-1]}")
+        note = ", ".join([*first, f"executes {what}"])
+        return Cell(blocks[-1], _colour(me.executed), FINAL, note)
     if isinstance(message, Proposal) and (under := below(message)) is not None:
         block = f"{message.view}{message.command}"
         if not was.has_voted_in(message.view) and not was.safe_node((*under, block)):
             return f"refuses {block}: locked on {was.lock[-1]}"
-    return None
+    return Cell(state=FINAL, note=", ".join(first)) if first else None
 
 
 @step_quorum
@@ -312,7 +312,7 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     newest = max((one.high for one in view.each(Replica)), key=view_of)
     final = max((len(one.executed) for one in view.honest(Replica)), default=0)
     first = max(0, len(newest) - TREE_BLOCKS)
-    rows, oldest = _certified_rows(newest, first, final), view_of(newest[:first])
+    rows, oldest = dict(_certified_rows(newest, first, final)), view_of(newest[:first])
     for leader in view.each(EndlessReplica):
         for proposal in _last_proposals(protocol, view, leader):
             if proposal.parent < oldest:
@@ -331,6 +331,7 @@ def _recent_blocks(protocol: HotStuff, view: Scene) -> Tree:
     return Tree(rows, caption=_after_timeout(protocol, view, newest, abandoned) or names)
 
 
+@lru_cache(16)
 def _certified_rows(chain: Chain, first: int, final: int) -> Rows:
     """The blocks from height `first` on, the last committed one, and the last with a command."""
     rows: Rows = {}
@@ -384,10 +385,9 @@ def _after_timeout(
 
 def _last_proposals(protocol: HotStuff, view: Scene, leader: Replica) -> list[Proposal]:
     """Those of the last views that the replica has led; a traitor's may differ."""
-    sent = (one.message for one in reversed(view.sent(leader.id, Proposal)))
-    proposals = (one for one in sent if isinstance(one, Proposal))
-    count = TREE_TURNS * (protocol.size - 1)
-    return list(dict.fromkeys(islice(proposals, count))) if leader.led else []
+    latest = view.sent(leader.id, Proposal)[-TREE_TURNS * (protocol.size - 1) :]
+    messages = dict.fromkeys([one.message for one in reversed(latest)])
+    return [one for one in messages if isinstance(one, Proposal)] if leader.led else []
 
 
 @state_view("How far is each replica?", columns="newest block")

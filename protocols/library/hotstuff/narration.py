@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, listed
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import quantity_with_verb
+
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import quantity_with_verb
 
 if TYPE_CHECKING:
     from .rules import Chain, Replica, Vote

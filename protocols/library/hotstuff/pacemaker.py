@@ -27,7 +27,6 @@ from .rules import COMMANDS, EMPTY, Chain, NewView, Proposal, Replica, Vote
 
 RECENT_BLOCKS = 6  # that a proposal, a vote or a NewView names; they stand for the whole chain
 BATCH_BLOCKS = 24  # in one message to a replica that is behind, from views after its newest block
-DOUBLINGS_MAX = 3  # of the view timeout, without `backoff`
 BUSY_TIMEOUTS, IDLE_TIMEOUTS = 2, 5  # view timeouts between two Status messages
 IDLE, WAITING = -1, -2  # values of `timed` while the status timer runs
 _WITHOUT_VIEWS_AND_EMPTY = str.maketrans("", "", f"-0123456789{EMPTY}")
@@ -285,7 +284,7 @@ class EndlessReplica(Replica):
         self.timed, patience = timed, self.protocol.patience
         if timed == self.now_in:
             self.cancel_timer("status", why=f"{self.title} expects a block of view {timed}")
-            ticks = patience * 2 ** self.doublings(DOUBLINGS_MAX)
+            ticks = patience * 2**self.failed
             self.set_timer("view", ticks, why=narration.why_set_view_timer(self))
         else:
             self.cancel_timer("view", why=f"{self.title} has executed every command that it knows"

@@ -17,10 +17,10 @@ from protocols.kernel import (
     upon,
     whole,
 )
-from protocols.services.byzantine_replication import Executor
 from protocols.services.replicated_log import common_prefix, term_of
 from protocols.services.replicated_log import last_term as view_of
 
+from .._shared.byzantine.byzantine_replication import Executor
 from . import narration
 
 if TYPE_CHECKING:
@@ -192,7 +192,6 @@ class Replica(Executor["HotStuff"]):
         """Returns the blocks that the replica had not executed before."""
         new = list(committed[common_prefix(self.executed, committed) :])
         if new and committed[: len(self.executed)] != tuple(self.executed):  # the chains conflict
-            # Not in tolerated runs: committed chains do not conflict (Total order).
             new = [one for one in new if one not in self.executed]
         if new:
             self.executed += new
@@ -285,17 +284,13 @@ class Replica(Executor["HotStuff"]):
         self.because(narration.why_actions(self, actions))
         self.set_view_timer()
 
-    def doublings(self, limit: int) -> int:
-        """One for each failed view since the last executed block; `backoff` lifts the limit."""
-        return self.failed if self.protocol.backoff else min(self.failed, limit)
-
     def set_view_timer(self) -> None:
         """Sets the view timeout of a new view: twice as long after each failed view."""
         if self.now_in > self.protocol.views:
             self.cancel_timer("view", why=f"view {self.protocol.views} is the last view of the run")
         elif self.timed != self.now_in:
             self.timed = self.now_in
-            ticks = self.protocol.patience * 2 ** self.doublings(5)
+            ticks = self.protocol.patience * 2**self.failed
             self.set_timer("view", ticks, why=narration.why_set_view_timer(self))
 
 

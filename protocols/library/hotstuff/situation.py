@@ -6,14 +6,13 @@ from collections import Counter
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.lagging_replicas import left_behind
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 from protocols.services.replicated_log import last_term as view_of
-from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 
-from .._shared import too_few_nodes
-from .._shared.missed_commits import after_commit
+from .._shared.byzantine import too_few_nodes
+from .._shared.byzantine.lagging_replicas import left_behind
+from .._shared.byzantine.missed_commits import after_commit
+from .._shared.texts.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
 from .display import after_gap, result_of
 from .pacemaker import EndlessReplica
 from .rules import COMMANDS, RELAXED, SAME, Proposal, Replica
@@ -191,7 +190,7 @@ def _stopped_by_traitors(
     protocol: HotStuff, view: NetworkView, *, is_blocked: bool
 ) -> Problem | None:
     """A traitor may also lead its views correctly, so this counts only after views have failed."""
-    if not (liars := view._liars):
+    if not (liars := view.liars):
         return None
     busy = [one for one in view.honest(EndlessReplica) if one.is_busy()]
     failed, needed = max((one.failed for one in busy), default=0), _leaders_needed(protocol)

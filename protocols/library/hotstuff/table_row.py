@@ -2,7 +2,7 @@
 
 from protocols.kernel import Fault
 
-from .._shared.table_rows import Catch, Claim, Command, LeaderChange, Row
+from .._shared.common.table_rows import Catch, Claim, Command, LeaderChange, Row
 
 
 def _every_fourth_crashed(n: int, f: int) -> str:

@@ -152,8 +152,8 @@ from protocols.kernel import (
 )
 from protocols.services.replicated_log import common_prefix
 from protocols.services.replicated_log import term_of as epoch_of
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .controller import Controller
 from .messages import (

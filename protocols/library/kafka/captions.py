@@ -9,7 +9,7 @@ UNCLEAN_ELECTION = (
         "position). Each leader has its own epoch.",
         start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
     Caption(21,
-        "A network partition drops the fetches (grey) with which B2 asks B1 for new records. B1 "
+        "A network partition drops the fetches with which B2 asks B1 for new records. B1 "
         "asks the Controller to remove B2 from the ISR, so that new records need not wait for B2.",
         start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr c~*.Metadata"),
     Caption(25,
@@ -36,8 +36,8 @@ UNCLEAN_ELECTION = (
 ONLY_COPY = (
     Caption(11,
         "The brokers B2 and B3 copy the log of B1, the leader of epoch (term) 1, by fetching from "
-        "it. Brokers that keep up are the in-sync replicas (ISR). A partition now drops all "
-        "fetches (grey).",
+        "it. Brokers that keep up are the in-sync replicas (ISR). A network partition now "
+        "drops all fetches.",
         start=2, messages="*.Fetch@5-10"),
     Caption(17,
         "B1 asks the Controller to remove B2, then B3, from the ISR. With min.insync.replicas=1, "
@@ -45,9 +45,9 @@ ONLY_COPY = (
         start=13, messages="*.AlterIsr c~b1.Metadata"),
     Caption(20,
         "The Producer sends record a with acks=all: “confirm when the whole ISR stores it”. The "
-        "ISR is only B1, so B1 confirms immediately. The partition drops both copies (grey), so "
-        "B1 has the only one.",
-        messages="*.Produce *.Produced", cells=("b1/0", "p/0")),
+        "ISR is only B1, so B1 confirms immediately. The network drops both copies, so B1 has the "
+        "only one.",
+        messages="*.Produce *.Produced b1~*.Fetched@19", cells=("b1/0", "p/0")),
     Caption(22,
         "B1 loses power, and record a was only in its memory. Brokers do not wait for the disk "
         "before they confirm: they rely on the copies of other brokers, and here there are none.",
@@ -60,7 +60,7 @@ ONLY_COPY = (
 
 KIP_279 = (
     Caption(10,
-        "B1, the leader of epoch 1, appends record b as “1b” at offset (log position) 1. A "
+        "B1, the leader of epoch 1, appends record b as “1b” at offset (log position) 1. A network "
         "partition keeps 1b from B2, so 1b is not committed: that needs both copies. An operator "
         "has the Controller elect B2.",
         start=8, view="logs", messages="*.Produce *.Fetched"),
@@ -74,7 +74,7 @@ KIP_279 = (
         "match B1's log, so B2 has to delete 2c before it copies anything.",
         messages="c~b?.Metadata p~b1.Produce", cells=("b1/[12]", "b2/1")),
     Caption(22,
-        "The partition heals, and B2 fetches after 2c. B1 has nothing from epoch 2 and answers: "
+        "The network heals, and B2 fetches after 2c. B1 has nothing from epoch 2 and answers: "
         "“epoch 1 ends before offset 2”. The bug: B2 ignores the epoch, deletes only from offset "
         "2 on, and keeps 2c.",
         start=17, messages="b2~b1.Fetch@20 *.Diverged", cells="b2/1"),
@@ -85,7 +85,7 @@ KIP_279 = (
     Caption(24,
         "An offset alone does not identify a record. With the fix KIP-279, B2 also checks where "
         "epoch 1 ends in its own log: before 2c. B2 would delete 2c and fetch 1b.",
-        messages="b1~b2.Fetched@9 p~b2.Produce@12 *.Diverged@21 b1~b2.Fetched@23"),
+        messages="b1~b2.Fetched@9 p~b2.Produce@12 b2~b1.Fetch@20 *.Diverged@21 b1~b2.Fetched@23"),
 )  # fmt: skip
 
 KIP_966 = (
@@ -95,7 +95,7 @@ KIP_966 = (
         "position). Each leader has its own epoch.",
         start=2, messages="*.Produce *.Fetched@3 *.Fetch@4 *.Produced", cells="*/0"),
     Caption(20,
-        "A network partition drops the fetches (grey) with which B2 asks B1 for new records. The "
+        "A network partition drops the fetches with which B2 asks B1 for new records. The "
         "Controller removes B2 from the ISR. The two remaining members are the minimum for "
         "confirming records (min.insync.replicas=2).",
         start=8, messages="b2~b1.Fetch@11-16 *.AlterIsr"),
@@ -135,12 +135,12 @@ REPLICATED = (
         "An offset is a position in the log, and record a is at offset 0. Each follower now "
         "fetches at offset 1. That request also tells the leader that the follower stores "
         "everything before offset 1.",
-        start=4, messages="*.Fetch@4", cells="b[23]/0"),
+        start=4, end="b3~b1.Fetch", messages="*.Fetch@4", cells="b[23]/0"),
     Caption(6,
         "The brokers that keep up, here all three, are the in-sync replicas (ISR). They all store "
         "record a, so it is committed, and B1 confirms it (acks=all). “High watermark 1” tells "
         "the followers that everything before offset 1 is committed.",
-        start=5, messages="*.Produced *.Fetched@5", cells="*/0"),
+        start=5, messages="*.Fetch@4 *.Produced *.Fetched@5", cells="*/0"),
     Caption(6,
         "Every broker in the ISR stores every confirmed record, so the Controller can make any of "
         "them the leader if B1 crashes. A lagging follower must leave the ISR, or it would block "

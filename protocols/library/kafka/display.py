@@ -25,13 +25,13 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     state_view,
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import term_of as epoch_of
 
 from .controller import Controller
@@ -42,6 +42,8 @@ from .messages import (
     Diverged,
     Fetch,
     Fetched,
+    FindLeader,
+    Heartbeat,
     Metadata,
     Produce,
     Produced,
@@ -78,11 +80,13 @@ def fetch_in_words(message: Fetch, name_of: Callable[[str], str]) -> str:
 def fetch_drawn_as(message: Fetch, sending: Sending) -> Arrow:
     cause, epoch = sending.cause, f"epoch {message.leader_epoch}"
     is_idle = cause is None or (isinstance(cause, Fetched) and not cause.records)
-    if is_idle and not sending.is_lie:
-        return Arrow(f"Fetch at offset {message.offset}", epoch, quiet=True)
-    # Where the label of a lie does not fit beside its tag, the page keeps what follows the colon.
-    kind = "Fetch:" if sending.is_lie else "Fetch at"
-    return Arrow(f"{kind} offset {message.offset}", epoch, reply=True)
+    if sending.is_lie:
+        # Where the label does not fit beside the lie's tag, the page keeps what follows the colon.
+        return Arrow(f"Fetch: offset {message.offset}", epoch, reply=True)
+    # The logs can only differ if the follower's last record is from an earlier leader.
+    is_earlier = message.last_epoch and message.last_epoch < message.leader_epoch
+    last = f", last epoch {message.last_epoch}" if is_earlier else ""
+    return Arrow(f"Fetch at offset {message.offset}{last}", epoch, reply=not is_idle, quiet=is_idle)
 
 
 @display_of(Fetched).in_words
@@ -152,12 +156,13 @@ def metadata_in_words(message: Metadata, name_of: Callable[[str], str]) -> str:
 
 @display_of(Metadata).drawn_as
 def metadata_drawn_as(message: Metadata, sending: Sending) -> Arrow:
+    is_reply = isinstance(sending.cause, FindLeader | Heartbeat)  # else an announcement to all
     if message.leader is None:
-        return Arrow("no leader", reply=True)
+        return Arrow("no leader", reply=is_reply)
     label = f"{sending.name_of(message.leader)} leads; ISR {_set(message.isr)}"
     if isinstance(sending.cause, AlterIsr):
         label = f"{'refused: ' * (sending.cause.isr != message.isr)}ISR is {_set(message.isr)}"
-    return Arrow(label, f"epoch {message.leader_epoch}", reply=True)
+    return Arrow(label, f"epoch {message.leader_epoch}", reply=is_reply)
 
 
 @message_phase
@@ -187,7 +192,11 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
         what = records_in_words([record[-1] for record in new])
         return Cell("", f"epoch {epoch_of(new[-1])}", FINAL, f"appends {what}")
     if isinstance(me, Broker) and isinstance(step.message, Produce) and me.log != was.log:
-        return Cell("", f"epoch {epoch_of(me.log[-1])}", FINAL, f"appends {me.log[-1]}")
+        verb = "appends and commits" if me.high_watermark == len(me.log) else "appends"
+        return Cell("", f"epoch {epoch_of(me.log[-1])}", FINAL, f"{verb} {me.log[-1]}")
+    if committed := _committed_as_leader(step):
+        what = records_in_words(committed) if committed[1:] else committed[0]
+        return Cell("", f"epoch {epoch_of(committed[-1])}", FINAL, f"commits {what}")
     if isinstance(step.message, Diverged):
         return "deletes nothing"
     timer, _, broker = step.timer.partition("_")
@@ -201,6 +210,14 @@ def labels(protocol: Kafka, step: Step) -> str | Cell | None:
     return "" if timer in ("heartbeat", "fetch") else None
 
 
+def _committed_as_leader(step: Step) -> Sequence[str]:
+    """The records over which a message lets the leader raise its high watermark."""
+    me = step.after
+    if not (isinstance(me, Broker) and me.role == LEADER and step.message):
+        return ()
+    return me.log[step.before.high_watermark : me.high_watermark]
+
+
 @step_quorum
 def quorums(protocol: Kafka, step: Step) -> Quorum | None:
     """Finds the replicas that let the leader raise the high watermark: the whole ISR.
@@ -208,9 +225,7 @@ def quorums(protocol: Kafka, step: Step) -> Quorum | None:
     They are not called copies, because the leader counts their offsets and not their records.
     """
     was, me = step.before, step.after
-    if not (isinstance(me, Broker) and me.role == LEADER and step.message):
-        return None
-    if me.high_watermark <= was.high_watermark:
+    if not _committed_as_leader(step):
         return None
     # The members of an open proposal count too. Metadata settles it, and a new one comes too late.
     proposed = () if isinstance(step.message, Metadata) else was.proposed_isr

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
 
-from .._shared.invented_values import other_letter
+from .._shared.common.invented_values import other_letter
 from .messages import Fetch, Fetched
 from .rules import LEADER, Broker
 

@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, listed, quantity
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import with_verb
+
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import with_verb
 
 if TYPE_CHECKING:
     from .controller import Controller

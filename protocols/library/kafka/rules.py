@@ -214,7 +214,7 @@ class Broker(Node["Kafka"], added=("numbers",)):
         if waits_for_all:
             self.unconfirmed.append(offset)
         else:
-            # Not in tolerated runs: with acks=1, a confirmed record can be lost.
+            # With acks=1, a confirmed record can be lost.
             self.confirm(offset, narration.why_confirm_at_once(self))
         self.advance_high_watermark()
         self.answer_fetches()

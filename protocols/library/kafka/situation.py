@@ -4,12 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.leader_situation import absent_from, as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    situation,
+    try_this,
+)
 from protocols.services.replicated_log import common_prefix
 from protocols.services.replicated_log import term_of as epoch_of
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.common.leader_situation import absent_from
+from .._shared.texts.verb_agreement import with_verb
 from .controller import Controller
 from .display import most_repeated, result_of
 from .messages import CONTROLLER, PRODUCER, Fetch, Fetched

@@ -75,11 +75,11 @@ A message still has a later timestamp than every message that its sender has rec
 from __future__ import annotations
 
 from protocols.kernel import Budget, Fault, FreePlay, Mutation, Network, faults, switch
-from protocols.services import critical_section
-from protocols.services.critical_section import MutualExclusionWithN
 
-from .._shared.entry_requests import starvation_freedom
-from .._shared.honest_nodes import among_honest_nodes
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.mutex import critical_section
+from .._shared.mutex.critical_section import MutualExclusionWithN
+from .._shared.mutex.entry_requests import starvation_freedom
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import Ack, Peer, Release, Request

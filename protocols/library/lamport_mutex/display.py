@@ -22,7 +22,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     WAITING,
     WORDS_MAX_NODES,
@@ -31,8 +32,7 @@ from protocols.services.critical_section import (
     section_notes,
     section_status,
 )
-from protocols.services.entry_labels import entry_label
-
+from .._shared.mutex.entry_labels import entry_label
 from .rules import Peer, Release
 
 if TYPE_CHECKING:

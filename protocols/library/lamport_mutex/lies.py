@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, View, lie_of
 
-from .._shared.entry_lies import requests_once_idle
+from .._shared.mutex.entry_lies import requests_once_idle
 from .rules import Ack, Peer, Release
 
 

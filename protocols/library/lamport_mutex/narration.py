@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
-from protocols.services.critical_section import precedence
+
+from .._shared.mutex.critical_section import precedence
 
 if TYPE_CHECKING:
     from .rules import Peer, Request

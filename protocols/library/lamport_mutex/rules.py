@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Explanation, ghost, upon
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     WAITING,
     FromRequester,
     Requester,
     ToRequester,
 )
-
 from . import narration
 
 if TYPE_CHECKING:
@@ -163,7 +163,6 @@ class Peer(Requester["LamportMutex"]):
         return stamp, self.everyone.index(node)
 
     def enqueue(self, request: tuple[int, str]) -> None:
-        # Not in tolerated runs: a request that is already in the queue needs a duplicate.
         if request not in self.queue:
             self.queue = sorted([*self.queue, request], key=self.rank)
 

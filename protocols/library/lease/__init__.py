@@ -93,9 +93,9 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

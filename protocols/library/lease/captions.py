@@ -11,17 +11,17 @@ IN_TURN = (
         "A crashed client could keep a lock forever, so the lock is a lease: it expires after 10 "
         "ticks. The Lock Service numbers the leases in rising order. This number is the fencing "
         "token: C1 gets token 1.",
-        start=1, messages="*.Granted", cells="c1/1.1"),
-    Caption(8,
+        start=1, messages="*.Granted", cells=("lock/1.0", "c1/1.1")),
+    Caption(7,
         "C1 sends its token with its write, because a slow client may not notice that its lease "
         "has expired. The Storage has seen no higher token and stores value a. C1 then releases "
         "the lock.",
-        start=5, messages="*.Write *.Written *.Release", cells="storage/1.1"),
+        start=5, messages="*.Write *.Written *.Release@7", cells="storage/1.1"),
     Caption(14,
         "C2 gets the next lease, with token 2, and writes value b. The Storage remembers the "
         "highest token, 2. From now on, it would reject any late write with token 1, so such a "
         "write cannot overwrite b.",
-        start=8, messages="*.Granted *.Write *.Written", cells="storage/2.2"),
+        start=8, messages="*.Release@7 *.Granted *.Write *.Written", cells="storage/2.2"),
     Caption(15,
         "The lock makes the clients take turns. Its expiry keeps a crashed client from blocking "
         "the others, and the fencing token keeps a late client from overwriting a newer change."),

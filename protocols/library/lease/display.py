@@ -21,8 +21,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from .rules import (
     ASKING,
     HOLDING,
@@ -30,6 +30,7 @@ from .rules import (
     LOCK,
     STORAGE,
     WRITING,
+    Acquire,
     Client,
     Granted,
     LockService,
@@ -56,6 +57,8 @@ def labels(protocol: Lease, step: Step) -> Cell | str | None:
         return Cell(write.value, f"token {write.token}", GONE, "rejects the lower token")
     if isinstance(step.message, Granted) and was.phase == IDLE:
         return "ignores it: needs no lock"
+    if isinstance(step.message, Acquire) and len(me.queue) > len(was.queue):
+        return f"queues {me.name_of(step.sender)}"
     return TIMER_LABELS.get(step.timer)
 
 
@@ -115,6 +118,24 @@ def result_of(protocol: Lease, view: View) -> str:
     return f"{said} {with_verb(busy)} not finished." if busy else said
 
 
+def _lease_cell(protocol: Lease, view: Scene, lock: LockService) -> Cell:
+    """The holder of the current lease, and the tick at which that lease is due to expire.
+
+    The lease begins with its first Granted, which a lie or a reused token can hide.
+    """
+    token, holder = lease = lock.given[-1]
+    cell = Cell(lock.name_of(holder), token)
+    if protocol.mutated("no-lease") or LOCK in view.traitors or lease in lock.given[-2:-1]:
+        return cell
+    until = 0
+    for sent in reversed(view.sent(LOCK, Granted)):
+        assert isinstance(sent.message, Granted)
+        if (sent.message.token, sent.receiver) != lease:
+            break
+        until = sent.at + protocol.lease
+    return cell._replace(text=f"{cell.text} until tick {until}") if until else cell
+
+
 @state_view(
     "Who believes it holds the lock?", colour="token {}", final="believes it holds the lock"
 )
@@ -123,7 +144,12 @@ def leases(protocol: Lease, view: Scene) -> Intervals:
     lock, storage = view.get(LOCK, LockService), view.get(STORAGE, Storage)
     rows: dict[str, tuple[int, Cell] | None] = dict.fromkeys(view.nodes)
     if lock.holder:
-        rows[LOCK] = len(lock.given), Cell(lock.name_of(lock.holder), lock.last)
+        rows[LOCK] = len(lock.given), _lease_cell(protocol, view, lock)
+    # A lease that has ended loses its time of expiry, because it may have been released earlier.
+    ended = {}
+    if number := len(lock.given) - bool(lock.holder):
+        old_token, old_holder = lock.given[number - 1]
+        ended[LOCK, number] = Cell(lock.name_of(old_holder), old_token)
     outdated = []
     for one in view.each(Client):
         if one.phase == ASKING:
@@ -140,4 +166,4 @@ def leases(protocol: Lease, view: Scene) -> Intervals:
         caption = f"{with_verb(deceived)} the token of another client's lease."
     if all(one.token is None for one in view.each(Client)):
         caption = "At the moment, no client believes that it holds the lock."
-    return Intervals(rows, notes={LOCK: "leased to", STORAGE: "value"}, caption=caption)
+    return Intervals(rows, ended, notes={LOCK: "leased to", STORAGE: "value"}, caption=caption)

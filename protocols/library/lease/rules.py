@@ -35,7 +35,7 @@ class Granted(
     Message,
     label="Granted, token {token}",
     tint="token",
-    says="You have the lock for a limited time; your fencing token is {token}",
+    says="You have the lock; your fencing token is {token}",
     reply=True,
     added=("number",),
 ):

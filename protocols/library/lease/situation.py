@@ -5,10 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    situation,
+    try_this,
+)
 
+from .._shared.texts.verb_agreement import with_verb
 from .display import has_false_lease, result_of
 from .rules import (
     ASKING,

@@ -99,12 +99,12 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services import critical_section
-from protocols.services.critical_section import MutualExclusionProtocol, entered_in_turn
-from protocols.services.shortened_lists import nodes_with_verb
 
-from .._shared.entry_requests import starvation_freedom
-from .._shared.honest_nodes import among_honest_nodes
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.mutex import critical_section
+from .._shared.mutex.critical_section import MutualExclusionProtocol, entered_in_turn
+from .._shared.mutex.entry_requests import starvation_freedom
+from .._shared.texts.shortened_lists import nodes_with_verb
 from . import display, lies, situation
 from .narration import PAPER
 from .presets import PRESETS

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import (
     FINAL,
+    HELD,
     MISSING,
     Cell,
     Grid,
@@ -19,7 +20,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
@@ -28,10 +30,9 @@ from protocols.services.critical_section import (
     section_notes,
     section_status,
 )
-from protocols.services.entry_labels import entry_label
-
+from .._shared.mutex.entry_labels import entry_label
 from .narration import needed_locks
-from .rules import Locked, Peer
+from .rules import Locked, Peer, Request
 
 if TYPE_CHECKING:
     from . import Maekawa
@@ -52,6 +53,9 @@ def labels(protocol: Maekawa, step: Step) -> Cell | str | None:
         return "requests and awaits its own lock"
     if isinstance(step.message, Locked) and was.section == OUTSIDE and was.stamp:
         return "ignores it: has left"
+    if isinstance(step.message, Request) and len(me.queue) > len(was.queue):
+        requester = me.name_of(step.sender)
+        return Cell("", request_colour(requester), HELD, f"queues {requester}")
     label = entry_label(step)
     if isinstance(label, Cell) and me.section == INSIDE:
         if me.id not in was.locks:

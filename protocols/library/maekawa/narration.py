@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed, quantity
-from protocols.services.critical_section import INSIDE, precedence
+
+from .._shared.mutex.critical_section import INSIDE, precedence
 
 if TYPE_CHECKING:
     from .rules import Peer, Wish

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Explanation, Message, upon
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     WAITING,
     FromRequester,
     Requester,
     ToRequester,
 )
-
 from . import narration
 
 if TYPE_CHECKING:
@@ -91,7 +91,6 @@ class Peer(Requester["Maekawa"]):
     def on_locked(self, sender: str, _: Locked) -> None:
         """{self} collects the lock of {sender}, and enters with the locks of its whole quorum."""
         self.because(narration.why_receive_lock(self, sender))
-        # Not in tolerated runs: a needless Locked, which only a duplicate or a restart causes.
         if not self.awaits_lock_of(sender):
             self.because(narration.why_ignore_answer(self))
             return
@@ -108,7 +107,6 @@ class Peer(Requester["Maekawa"]):
     @upon(Fail)
     def on_fail(self, sender: str, _: Fail) -> None:
         """{self} learns that it must wait for the lock of {sender}."""
-        # Not in tolerated runs: a late Fail, as it precedes the Locked on the same ordered link.
         if not self.awaits_lock_of(sender):
             self.because(narration.why_ignore_answer(self))
             return
@@ -176,7 +174,6 @@ class Peer(Requester["Maekawa"]):
     @upon(Yield)
     def on_yield(self, sender: str, _: Yield) -> None:
         """{self} queues the request of {sender} again and grants its lock to the earliest one."""
-        # Not in tolerated runs: each Yield arrives once, and before the Release of its sender.
         if self.lent is None or self.lent[1] != sender:
             self.because(narration.why_ignore_yield(self, sender))
             return
@@ -188,8 +185,6 @@ class Peer(Requester["Maekawa"]):
         """{self} takes its lock back from {sender} and grants it to the earliest request."""
         self.because(narration.why_receive_release(self, sender))
         self.queue = [one for one in self.queue if one[1] != sender]
-        # Not in tolerated runs: a Release from another node than the one that has the lock. A node
-        # enters only with all locks, and its Release arrives once.
         if self.lent is not None and self.lent[1] == sender:
             self.grant_lock_to_first()
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
-from protocols.services.critical_section import OUTSIDE, WAITING
-from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
 
-from .._shared.entry_lies import without_past_entries
+from .._shared.mutex.critical_section import OUTSIDE, WAITING
+from .._shared.mutex.entry_lies import without_past_entries
+from .._shared.mutex.entry_situation import entry_situation, is_on_its_way, requester_and_next
 from .rules import Locked, Peer, Release, Request, Yield
 
 if TYPE_CHECKING:

@@ -116,11 +116,12 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services import paxos_ballots, quorums
-from protocols.services.paxos_acceptors import Nack
-from protocols.services.paxos_ballots import Vote
+from protocols.services import quorums
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_acceptors import Nack
+from .._shared.paxos.paxos_ballots import Vote
 from . import display, lies, situation
 from .display import CHOSEN_ROW
 from .narration import commands_in_words

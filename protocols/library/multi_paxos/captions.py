@@ -54,7 +54,7 @@ THREE_COMMANDS = (
         "What if R1 crashed now? Only R1 knows that c is chosen. A new leader would need new "
         "promises, and each Promise reports the commands that its sender has accepted. Every "
         "majority includes a replica that would report c.",
-        start=10, cells="r[123]/3"),
+        start=10, cells="r[123]/3", picture="view"),
     Caption(12,
         "A new leader proposes the reported commands again, in the same slots. If reports for one "
         "slot differ, it takes the command from the highest (newest) ballot. This keeps every "

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
+from functools import lru_cache
 from itertools import chain
 from typing import TYPE_CHECKING
 
@@ -30,10 +31,10 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.paxos_ballots import Vote
-from protocols.services.shortened_lists import listed_or_counted
 
-from .._shared.running_nodes import running_or_named
+from .._shared.paxos.paxos_ballots import Vote
+from .._shared.texts.running_nodes import running_or_named
+from .._shared.texts.shortened_lists import listed_or_counted
 from .rules import ASKING, LEADING, Accept, Accepted, Commit, Missing, Prepare, Promise, Replica
 
 if TYPE_CHECKING:
@@ -56,6 +57,14 @@ def promise_drawn_as(message: Promise, sending: Sending) -> Arrow:
     found = [f"{value} in slot {slot}" for slot, (_, value) in dict(message.votes).items()]
     reported = found[0] if len(found) == 1 else f"{len(found)} commands"
     return arrow._replace(label=f"Promise, reports {reported}") if found else arrow
+
+
+@display_of(Accept).drawn_as
+def accept_drawn_as(message: Accept, sending: Sending) -> Arrow:
+    """It also says which slots are chosen."""
+    arrow = Message.drawn_as(message, sending)
+    chosen = f", chosen up to {message.upto}" if message.upto else ""
+    return arrow._replace(label=arrow.label + chosen)
 
 
 @display_of(Accepted).in_words
@@ -144,15 +153,48 @@ def _slot_cells(one: Replica) -> dict[int, Cell]:
     """A command that the replica has learned without accepting it has no ballot."""
     last = max((*one.accepted, *one.chosen), default=0)
     cells = dict.fromkeys(range(1, last + 1), Cell(state=MISSING))
-    cells |= {slot: Cell(value, ballot) for slot, (ballot, value) in one.accepted.items()}
+    cells |= {slot: _accepted_cell(vote) for slot, vote in one.accepted.items()}
     for slot, value in one.chosen.items():
-        ballots = (ballot for ballot, voted in one.votes.get(slot, ()) if voted == value)
-        cells[slot] = Cell(value, max(ballots, default=None), FINAL)
+        cells[slot] = _learned_cell(value, *one.votes.get(slot, ()))
     return cells
 
 
-def _all_votes(one: Replica) -> list[tuple[int, Vote]]:
-    return [(slot, vote) for slot, votes in one.votes.items() for vote in votes]
+@lru_cache(256)
+def _accepted_cell(vote: Vote) -> Cell:
+    ballot, value = vote
+    return Cell(value, ballot)
+
+
+@lru_cache(256)
+def _learned_cell(value: str, *votes: Vote) -> Cell:
+    ballots = (ballot for ballot, voted in votes if voted == value)
+    return Cell(value, max(ballots, default=None), FINAL)
+
+
+@lru_cache(1024)
+def _choice(slot: int, vote: Vote, earlier: Cell) -> tuple[Cell, Cell]:
+    """The fact that the vote is chosen, and what the slot's cell in the last row becomes."""
+    ballot, value = vote
+    fact = Cell(value, ballot, FINAL, f"{value} is chosen in slot {slot}")
+    return fact, Cell(f"{earlier.text} and {value}" if earlier.text else value, ballot, FINAL)
+
+
+def _all_votes(one: Replica) -> tuple[tuple[int, Vote], ...]:
+    return tuple([(slot, vote) for slot, votes in one.votes.items() for vote in votes])
+
+
+@lru_cache(16)
+def _choices(
+    votes: tuple[tuple[tuple[int, Vote], ...], ...], majority: int
+) -> tuple[dict[int, Cell], dict[tuple[int, str], Cell]]:
+    """The last row and the facts, from the votes of each replica."""
+    counts = Counter(chain.from_iterable(votes))
+    chosen = dict.fromkeys([slot for slot, _ in counts], Cell(state=MISSING))
+    facts: dict[tuple[int, str], Cell] = {}
+    for slot, vote in sorted([one for one, count in counts.items() if count >= majority]):
+        if (slot, vote[1]) not in facts:
+            facts[slot, vote[1]], chosen[slot] = _choice(slot, vote, chosen[slot])
+    return chosen, facts
 
 
 def result_of(protocol: MultiPaxos, view: View) -> str:
@@ -174,19 +216,16 @@ def result_of(protocol: MultiPaxos, view: View) -> str:
 )  # fmt: skip
 def slots(protocol: MultiPaxos, view: Scene) -> Grid:
     """The last row shows each command in the first ballot that has chosen it."""
-    counts = Counter(chain(*view.by_node(Replica, _all_votes).values()))
-    chosen = {slot: Cell(state=MISSING) for slot, _ in counts}
-    moments = {}
-    for (slot, (ballot, value)), count in sorted(counts.items()):
-        if count >= protocol.majority and (slot, value) not in moments:
-            note = f"{value} is chosen in slot {slot}"
-            moments[slot, value] = Cell(value, ballot, FINAL, note)
-            earlier = chosen[slot].text
-            chosen[slot] = Cell(f"{earlier} and {value}" if earlier else value, ballot, FINAL)
+    chosen, facts = _choices(tuple(view.by_node(Replica, _all_votes).values()), protocol.majority)
     rows = view.by_node(Replica, _slot_cells) | {CHOSEN_ROW: chosen}
     rule = f"Chosen: accepted by {protocol.majority} of {protocol.n} replicas in one ballot."
-    if any(cell.text and cell.colour is None for row in rows.values() for cell in row.values()):
+    if any(cell.colour is None and cell.text for row in rows.values() for cell in row.values()):
         rule += " Grey: learned from a Commit, never accepted here."
     elif view.faulty:
         rule += " A crash makes a replica forget what is chosen and executed."
-    return Grid(rows, result=CHOSEN_ROW, caption=rule, moments=moments)
+    executions = {
+        (one.id, len(one.executed)): Cell(state=FINAL, note=f"executes {one.executed[-1]}")
+        for one in view.each(Replica)
+        if one.executed
+    }
+    return Grid(rows, result=CHOSEN_ROW, caption=rule, moments=executions, facts=facts)

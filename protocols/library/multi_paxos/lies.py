@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, View, lie_of
-from protocols.services import paxos_ballots
-from protocols.services.paxos_acceptors import Nack
 
-from .._shared.invented_values import other_letter
+from .._shared.common.invented_values import other_letter
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_acceptors import Nack
 from .rules import LEADING, Accept, Accepted, Commit, Replica
 
 

@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation
-from protocols.services import paxos_acceptors
-from protocols.services.paxos_acceptors import (
+
+from .._shared.paxos import paxos_acceptors
+from .._shared.paxos.paxos_acceptors import (
     ABANDON,
     CHOSEN,
     MAJORITY,

@@ -17,10 +17,10 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services import paxos_acceptors, paxos_ballots
-from protocols.services.paxos_acceptors import PROMISE, REFUSAL, VOTE, Nack
-from protocols.services.paxos_ballots import Vote
 
+from .._shared.paxos import paxos_acceptors, paxos_ballots
+from .._shared.paxos.paxos_acceptors import PROMISE, REFUSAL, VOTE, Nack
+from .._shared.paxos.paxos_ballots import Vote
 from . import narration
 
 if TYPE_CHECKING:
@@ -270,7 +270,6 @@ class Replica(Node["MultiPaxos"]):
             self.send_missed(sender, accepted.lacks)
         slot = accepted.slot
         if slot not in self.accepts:  # the vote is for the other copy of a twin
-            # Not in tolerated runs: a twin counts as a traitor.
             self.because(f"{self.title} has proposed nothing for slot {slot}")
             return
         voters, value = self.accepts[slot], self.asking_for[slot]

@@ -4,20 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import (
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
+
+from .._shared.common.invented_values import never_requested
+from .._shared.common.leader_situation import (
     absent_from,
-    as_far_as_fits,
     crashes_of_majority,
     endless_disruption,
     partition_around,
     successors,
 )
-from protocols.services.paxos_acceptors import Nack
-from protocols.services.paxos_ballots import chosen_votes
-from protocols.services.shortened_lists import listed_or_counted
-
-from .._shared.invented_values import never_requested
+from .._shared.paxos.paxos_acceptors import Nack
+from .._shared.paxos.paxos_ballots import chosen_votes
+from .._shared.texts.shortened_lists import listed_or_counted
 from .display import result_of
 from .rules import ASKING, LEADING, NO_OP, Accept, Replica
 
@@ -116,12 +115,13 @@ def _not_chosen(view: NetworkView, leader: Replica) -> str:
     ended = (one for one in view.each(Replica) if one is leader or one.phase != LEADING)
     votes = (vote for one in ended for slot in one.asked.values() for vote in slot)
     earlier = {command for ballot, command in votes if ballot < leader.ballot}
+    earlier -= {NO_OP, *leader.chosen.values(), *leader.asking_for.values()}
     # With a deliberate bug, the leader can overlook a command that a majority has accepted.
     replicas, majority = list(view.each(Replica)), leader.protocol.majority
-    for slot in {slot for one in replicas for slot in one.votes}:
+    for slot in {slot for one in replicas for slot in one.votes} if earlier else ():
         chosen = chosen_votes((one.votes.get(slot, []) for one in replicas), majority)
         earlier -= {command for _, command in chosen}
-    left = sorted(earlier - {NO_OP, *leader.chosen.values(), *leader.asking_for.values()})
+    left = sorted(earlier)
     if not left:
         return ""
     commands = listed_or_counted(left, "command").capitalize()

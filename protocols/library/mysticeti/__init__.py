@@ -116,9 +116,9 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
-from protocols.services.shortened_lists import still_missing
 
-from .._shared import finality
+from .._shared.byzantine import finality
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .blocks import AUTHORS, round_of, shown
 from .messages import Ancestors, Block, Fetch, Snapshot

@@ -13,7 +13,7 @@ from hashlib import sha256
 from itertools import groupby
 from typing import NamedTuple
 
-from .._shared.finality import CACHED_NAMES, CACHED_VIEWS
+from .._shared.byzantine.finality import CACHED_NAMES, CACHED_VIEWS
 
 AUTHORS = "abcdefg"
 PAYLOAD_MARKS = {"a": "", "b": "′", "c": "″"}

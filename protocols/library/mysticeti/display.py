@@ -29,7 +29,7 @@ from protocols.kernel import (
     step_quorum,
 )
 
-from .._shared.finality import CACHED_NAMES, CACHED_VIEWS
+from .._shared.byzantine.finality import CACHED_NAMES, CACHED_VIEWS
 from .blocks import Decision, Parents, Rounds, author_of, round_of, shown
 from .messages import Ancestors, Block, Fetch, Snapshot
 from .narration import deciding, named

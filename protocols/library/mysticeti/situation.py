@@ -4,10 +4,23 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    quantity,
+    situation,
+    try_this,
+)
 
-from .._shared.finality import cut_in_halves, cut_off, has_stalled, nothing_final, until_repaired
+from .._shared.byzantine.finality import (
+    cut_in_halves,
+    cut_off,
+    has_stalled,
+    nothing_final,
+    until_repaired,
+)
 from .blocks import Decision, Rounds, count_authors, round_of, shown
 from .display import furthest
 from .narration import grounds

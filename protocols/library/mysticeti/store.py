@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import durable, upon
 
-from .._shared.finality import Finaliser
+from .._shared.byzantine.finality import Finaliser
 from . import narration
 from .blocks import Parents, Rounds, history, in_order, round_of
 from .messages import Ancestors, Fetch, Snapshot

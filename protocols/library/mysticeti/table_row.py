@@ -2,7 +2,7 @@
 
 from protocols.kernel import Fault
 
-from .._shared.table_rows import Catch, Command, Row
+from .._shared.common.table_rows import Catch, Command, Row
 from .presets import PRESETS
 
 ROW = Row(

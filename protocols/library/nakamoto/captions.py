@@ -8,7 +8,7 @@ TWO_AT_ONCE = (
         "miners extend the list in batches, called blocks; “genesis” is the first. Miner a "
         "announces block a1, which contains a payment to the shop.",
         start=16, messages="a~*.Block@16", cells="a1/"),
-    Caption(20,
+    Caption(19,
         "Who may add a block? Voting would fail, because anyone can fake many identities. Instead, "
         "a miner “finds” a block by solving a costly puzzle: proof of work. Each block names its "
         "predecessor, so the blocks form a chain.",

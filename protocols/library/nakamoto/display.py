@@ -21,15 +21,15 @@ from protocols.kernel import (
     Tree,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     quantity,
     state_view,
     step_label,
 )
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
-from protocols.services.shortened_lists import listed_or_counted, nodes_with_verb
 
+from .._shared.texts.shortened_lists import listed_or_counted, nodes_with_verb
 from .constants import PAYS
 from .narration import named
 from .rules import (

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, quantity
-from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.texts.shortened_lists import listed_or_counted
 from .constants import PAYS
 
 if TYPE_CHECKING:

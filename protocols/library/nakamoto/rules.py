@@ -153,7 +153,6 @@ class Follower(Node["Nakamoto"], added=("parents", "archive")):
         old = self.whole_chain()
         discarded = _discarded(old, chain)
         if discarded and self.protocol.work(chain) <= self.protocol.work(old):
-            # Not in tolerated runs: without a bug, each caller has a chain with more work.
             self.swap = f"{old[-1]} for {chain[-1]}"
         self.gave_up = max(self.gave_up, len(discarded))
         self.store(chain)
@@ -283,7 +282,6 @@ class Attacker(Miner):
     def on_start(self) -> None:
         """{self} starts mining."""
         if self.protocol.attack == DOUBLE:
-            # Not in tolerated runs: nothing is guaranteed against a double spend.
             self.set_own_chain([self.next_block()], published=0)
             self.because(narration.why_first_secret_block(self))
         self.mine()
@@ -296,10 +294,8 @@ class Attacker(Miner):
         if self.whole_chain() == old_chain:
             self.because(narration.why_receive_block(self, block))
         if self.over:
-            # Not in tolerated runs: only a double spend ends.
             return
         if self.protocol.attack == DOUBLE:
-            # Not in tolerated runs: nothing is guaranteed against a double spend.
             self.because(narration.why_keep_secret_despite(self, block))
             self.try_double_spend()
         elif len(self.whole_chain()) > len(old_chain):
@@ -309,13 +305,11 @@ class Attacker(Miner):
     def on_block_found(self) -> None:
         """{self} finds a block and keeps the block secret."""
         if self.over:
-            # Not in tolerated runs: only a double spend ends.
             super().on_block_found()
             return
         was_tied = self.shown == len(self.own) and self.own != self.whole_chain()
         self.set_own_chain([*self.own, self.next_block()], published=self.shown)
         if self.protocol.attack == DOUBLE:
-            # Not in tolerated runs: nothing is guaranteed against a double spend.
             self.because(narration.why_keep_secret(self))
             self.try_double_spend()
         elif was_tied:
@@ -329,11 +323,9 @@ class Attacker(Miner):
         public = self.whole_chain()
         behind = self.protocol.work(public) - self.protocol.work(self.own)
         has_delivered = self.protocol.confirmations(public) >= self.protocol.enough
-        # Not in tolerated runs: nothing is guaranteed against a double spend.
         if has_delivered and self.beats(self.own, public):
             self.over = True
             self.reveal(len(self.own), narration.why_take_payment_back())
-        # Not in tolerated runs: nothing is guaranteed against a double spend.
         elif behind >= self.protocol.patience:
             self.over = True
             self.set_own_chain([], published=0)

@@ -5,11 +5,18 @@ from __future__ import annotations
 from itertools import combinations
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    quantity,
+    situation,
+    try_this,
+)
 from protocols.services.replicated_log import common_prefix
-from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.texts.shortened_lists import listed_or_counted
 from .display import result_of
 from .narration import named
 from .rules import (

@@ -25,7 +25,8 @@ FOUR_GONE = (
         "A timeout does not mean that nothing happened. With an idempotency key, Order Service "
         "could safely ask again: Product Service would recognise the request and repeat its "
         "answer without taking more.",
-        messages="*.Reserve*@5-45 product~order.Ok*@6-46 gateway~c1.Reply*@11-50"),
+        messages="*.Reserve@5 product~order.Ok@6 *.Reply@10-11 *.CreateOrder@41-42 "
+        "*.Reserve@45-47"),
 )  # fmt: skip
 
 PAID_ORDER = (
@@ -119,7 +120,7 @@ USER_DOWN = (
         "A circuit breaker saves no order, but stops an outage from spreading: orders no longer "
         "wait for a failed service. Later the breaker is “half-open”: one call may test whether "
         "the service is back.",
-        messages="*.GetUser@3-19 gateway~order.CreateOrder@26 order~gateway.Reply@27",
+        messages="*.GetUser@3-19 gateway~order.CreateOrder@26 order~gateway.Reply@24-27",
         view="breakers"),
 )  # fmt: skip
 
@@ -150,8 +151,7 @@ BREAKER = (
     Caption(91,
         "Stop calling after several failures in a row, wait, then test with one call. Orders do "
         "not pile up behind a failing service, and normal work resumes by itself.",
-        messages="user~order.Ok@44-54 order~gateway.Reply@63 order~user.GetUser@83 "
-        "user~order.Ok@84",
+        messages="*.GetUser@43-83 user~order.Ok@44-84 order~gateway.Reply@58-63",
         view="breakers"),
 )  # fmt: skip
 
@@ -160,17 +160,17 @@ EXPIRED = (
         "Order Service reserves the items of an order and has the card charged. Then it crashes, "
         "before the sale is final. The customer has paid, and the items are blocked for everybody "
         "else.",
-        start=5, cells=("Order c1/[AB]", "Order c1/pay")),
+        start=5, messages="*product* *payment*", cells=("Order c1/[AB]", "Order c1/pay")),
     Caption(28,
         "A reservation lasts only 20 ticks here, so that a crashed Order Service cannot block "
         "stock forever. Product Service returns the items to stock. The customer has now paid for "
         "items that others may buy.",
-        start=9, cells=("In stock/*", "Order c1/pay")),
+        start=10, messages="*payment*", cells=("In stock/*", "Order c1/pay")),
     Caption(44,
         "Order Service restarts. It never received “paid”, so it requests the charge again; "
         "Payment Service recognises the duplicate and takes nothing more. But Product Service "
         "refuses the final sale, because the reservation has expired.",
-        start=40, messages="*.Pay payment~order.Ok *.Confirm *.Refused", cells="Order c1/pay"),
+        start=40, cells="Order c1/pay"),
     Caption(50,
         "Order Service therefore compensates: it undoes its earlier steps. Payment Service "
         "refunds the money, and Product Service has nothing left to release. Only then is Client "

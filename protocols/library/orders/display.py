@@ -22,6 +22,7 @@ from protocols.kernel import (
     Status,
     Step,
     View,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -31,13 +32,13 @@ from protocols.kernel import (
 )
 from protocols.services import saga
 from protocols.services.circuit_breaker import CLOSED, HALF_OPEN, OPEN, Breaker
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.saga import CONFIRMED, FAILED, PENDING
-from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.texts.verb_agreement import quantity_or_no
 from .names import by_number, client_of, dollars, named, number_of
 from .rules import (
     Client,
+    Confirm,
     CreateOrder,
     Gateway,
     Notification,
@@ -164,11 +165,28 @@ def labels(protocol: Orders, step: Step) -> Cell | str | None:
         case Product() if step.request:
             change = "restocks" if step.request == "restock" else "sells out item B"
             return change if me.shelf != was.shelf else None
-        case Product() if isinstance(ask := step.message, Reserve):
-            is_known = protocol.key and (ask.order, ask.sku) in was.gone
-            return Cell(note="ignores the duplicate") if is_known else None
+        case Product():
+            return _stock_label(step.message, was, me)
+        case Notification() if isinstance(notify := step.message, Notify):
+            return Cell("", named(notify.order), FINAL, "sends an email")
         case Payment() if isinstance(ask := step.message, Pay | Release):
             return _payment_label(was.taken.get(ask.order, 0), me.taken.get(ask.order, 0), ask)
+    return None
+
+
+def _stock_label(ask: Message | None, was: Product, me: Product) -> Cell | None:
+    match ask:
+        case Reserve() if me.shelf != was.shelf:
+            verb = "takes" if ask.order in me.sold else "reserves"
+            return Cell("", named(ask.order), FINAL, f"{verb} {ask.quantity} of item {ask.sku}")
+        case Reserve() if me.protocol.key and (ask.order, ask.sku) in was.gone:
+            return Cell(note="ignores the duplicate")
+        case Confirm() if me.sold != was.sold:
+            return Cell("", named(ask.order), FINAL, "makes the sale final")
+        case Release() if me.shelf != was.shelf:
+            return Cell("", named(ask.order), FINAL, "returns the items to stock")
+        case Release():
+            return Cell(note="has nothing to release")
     return None
 
 
@@ -187,8 +205,13 @@ def _payment_label(cents_before: int, cents: int, ask: Pay | Release) -> Cell | 
 def _saga_label(step: Step) -> Cell | str | None:
     """Order Service has a timer for the calls of each open order, and one for each breaker."""
     was, me = step.before, step.after
-    if isinstance(ask := step.message, CreateOrder) and len(me.status) == len(was.status):
-        return Cell(note=f"already has order {number_of(ask.key)}")
+    if isinstance(ask := step.message, CreateOrder):
+        return _new_order_label(ask, was, me)
+    if (
+        step.message
+        and was.breaker_of(step.sender).state != CLOSED == me.breaker_of(step.sender).state
+    ):
+        return "closes the breaker"
     if step.timer not in ORDER_TIMERS:
         return f"allows a test call to {me.name_of(step.timer)}" if step.timer else None
     for to, breaker in me.breakers.items():
@@ -196,6 +219,15 @@ def _saga_label(step: Step) -> Cell | str | None:
             return f"stops calling {me.name_of(to)}"
     is_calling = any(was.clock(order) == step.timer for order in was.calling)
     return "times out" if is_calling else ""
+
+
+def _new_order_label(ask: CreateOrder, was: Order, me: Order) -> Cell | str | None:
+    new = me.status.keys() - was.status.keys()
+    if not new:
+        return Cell(note=f"already has order {number_of(ask.key)}")
+    if me.status[min(new)] != PENDING:  # only an open breaker ends an order before its first call
+        return "rejects it: breaker open"
+    return "counts it as a new order" if ask.key in was.status else None
 
 
 @display_of(Client).shown_as

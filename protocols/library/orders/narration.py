@@ -8,7 +8,7 @@ from protocols.kernel import Explanation, listed, quantity
 from protocols.services.idempotence_reason import ONCE
 from protocols.services.saga import BARE, CONFIRMED, ENDS, UNDO
 
-from .._shared.breaker_texts import half_open_breaker
+from .._shared.texts.breaker_texts import half_open_breaker
 from .names import client_of, dollars, named
 
 if TYPE_CHECKING:

@@ -422,7 +422,6 @@ class Product(Node["Orders"], added=("delivered", "further_timers")):
             assign_timer(order, self.unconfirmed_orders(), self.further_timers)
         self.shelf[sku] -= count
         self.gone[order, sku] = self.gone.get((order, sku), 0) + count
-        # Not in tolerated runs: without compensation, nothing is guaranteed.
         if self.protocol.compensation:
             self.set_reservation_timer(order)
         else:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 from protocols.services.circuit_breaker import CLOSED, OPEN
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.saga import CANCELLED, CONFIRMED, FAILED, PENDING, REJECTED
 
-from .._shared.breaker_texts import open_breaker
+from .._shared.texts.breaker_texts import open_breaker
 from .display import is_in_doubt, order_name, order_title, result_of, stock_in_words, wrong_payments
 from .names import by_number, key_of
 from .narration import step_in_words

@@ -134,8 +134,12 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services import paxos_ballots, quorums
-from protocols.services.paxos_acceptors import (
+from protocols.services import quorums
+
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.common.subjects import field_of_each
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_acceptors import (
     PAPER,
     Accept,
     Accepted,
@@ -146,11 +150,8 @@ from protocols.services.paxos_acceptors import (
     Prepare,
     Promise,
 )
-from protocols.services.paxos_ballots import Vote
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.verb_agreement import with_verb
-
-from .._shared.subjects import field_of_each
+from .._shared.paxos.paxos_ballots import Vote
+from .._shared.texts.verb_agreement import with_verb
 from . import display, initial_votes, lies, narration, situation
 from .initial_votes import NOTHING_ACCEPTED, Disk
 from .presets import PRESETS

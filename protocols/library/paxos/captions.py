@@ -46,8 +46,9 @@ LATE = (
         "crashed acceptor would not have mattered.",
         start=2, messages="*.Accept *.Accepted", cells="1/*"),
     Caption(10,
-        "P2 knows nothing of this and wants y. But P2 too must first collect promises, for ballot "
-        "2. A majority has accepted x, so any two promises include one that reports x.",
+        "P2 knows nothing of this and wants y, but must first collect promises, for ballot 2. A "
+        "majority has accepted x, so any two promises include one that reports x. P2 adopts x as "
+        "its own value.",
         start=8, messages="*.Prepare *.Promise", cells="1/*"),
     Caption(12,
         "A proposer must adopt a reported value, because that value may already be chosen. (If "

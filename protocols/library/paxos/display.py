@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import (
     FINAL,
@@ -21,6 +22,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
@@ -28,12 +30,11 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services import paxos_ballots
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.paxos_acceptors import Accepted, Acceptor, Learner, Prepare, Promise
-from protocols.services.paxos_ballots import Vote
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_acceptors import Accepted, Acceptor, Learner, Prepare, Promise
+from .._shared.paxos.paxos_ballots import Vote
+from .._shared.texts.verb_agreement import with_verb
 from .rules import ASKED, ASKING, DONE, IDLE, PROPOSING, REFUSED, Proposer
 
 if TYPE_CHECKING:
@@ -118,9 +119,22 @@ def proposer_waits_for(me: Proposer) -> Waits | None:
     return Waits(missing, silent, Quorum(f"{what}s", list(have), quorum))
 
 
-def _values_in(ballot: int, votes: list[Vote]) -> str:
-    """More than one only if a proposer has reused the ballot."""
-    return ", ".join(value for number, value in votes if number == ballot)
+def _values_by_ballot(votes: list[Vote]) -> dict[int, str]:
+    """A ballot has more than one only if a proposer has reused it."""
+    values: dict[int, str] = {}
+    for ballot, value in votes:
+        values[ballot] = f"{values[ballot]}, {value}" if ballot in values else value
+    return values
+
+
+def _vote_cells(one: Acceptor[Any]) -> dict[Vote, tuple[Cell, Cell]]:
+    values = _values_by_ballot(one.votes)
+    return {vote: _held_and_final(values[vote[0]], vote[1]) for vote in one.votes}
+
+
+@lru_cache(256)
+def _held_and_final(text: str, value: str) -> tuple[Cell, Cell]:
+    return Cell(text, _colour(value), HELD), Cell(text, _colour(value), FINAL)
 
 
 def _caption(protocol: Paxos) -> str:
@@ -147,6 +161,8 @@ def result_of(protocol: Paxos, view: View) -> str:
 def ballots(protocol: Paxos, view: Scene) -> Grid:
     """An acceptor stores only its latest promise; the view keeps the earlier ones."""
     chosen = paxos_ballots.chosen_votes((one.votes for one in view.each(Acceptor)), protocol.quorum)
+    facts = _choices(tuple(chosen), f"{protocol.quorum} of {protocol.acceptors}")
+    votes = view.by_node(Acceptor, _vote_cells)
     rows: dict[int, dict[str, Cell]] = defaultdict(dict)
     rows |= {one.ballot: {} for one in view.each(Proposer) if one.ballot}
     for one in view.each(Acceptor):
@@ -154,15 +170,24 @@ def ballots(protocol: Paxos, view: Scene) -> Grid:
             rows[one.promised][one.id] = Cell(
                 "promise" if protocol.acceptors < 5 else "p", state=MISSING
             )
-        for ballot, value in one.votes:
-            state = FINAL if (ballot, value) in chosen else HELD
-            rows[ballot][one.id] = Cell(_values_in(ballot, one.votes), _colour(value), state)
-    count = f"{protocol.quorum} of {protocol.acceptors}"
+        for vote, (held, final) in votes[one.id].items():
+            rows[vote[0]][one.id] = final if vote in facts else held
     return Grid(
         rows,
         {one.id: one.title for one in view.each(Acceptor)},
         titles={ballot: f"Ballot {ballot}" for ballot in rows},
-        notes={ballot: f"{_values_in(ballot, chosen)} chosen" for ballot, _ in chosen},
+        notes={ballot: f"{values} chosen" for ballot, values in _values_by_ballot(chosen).items()},
         caption=_caption(protocol) + ("" if protocol.acceptors < 5 else " p: promised."),
-        moments={v: Cell(v, _colour(v), FINAL, f"{v} is chosen by {count}") for _, v in chosen},
+        facts=facts,
     )
+
+
+@lru_cache(16)
+def _choices(chosen: tuple[Vote, ...], count: str) -> dict[Vote, Cell]:
+    """`chosen` is in the order of the ballots."""
+    cells, first = {}, dict[str, int]()
+    for ballot, value in chosen:
+        is_again = first.setdefault(value, ballot) < ballot
+        how = f"again in ballot {ballot}" if is_again else f"by {count}"
+        cells[ballot, value] = Cell(value, _colour(value), FINAL, f"{value} is chosen {how}")
+    return cells

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from protocols.services import paxos_ballots
-from protocols.services.paxos_ballots import Vote
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_ballots import Vote
 
 if TYPE_CHECKING:
     from . import Paxos

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Lie, Message, View, lie_of
-from protocols.services.paxos_acceptors import Accept, Accepted, Acceptor, Promise
-from protocols.services.paxos_ballots import Vote
 
-from .._shared.invented_values import other_letter
+from .._shared.common.invented_values import other_letter
+from .._shared.paxos.paxos_acceptors import Accept, Accepted, Acceptor, Promise
+from .._shared.paxos.paxos_ballots import Vote
 from .rules import Proposer
 
 if TYPE_CHECKING:

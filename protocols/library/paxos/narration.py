@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Explanation, listed, quantity
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.paxos_acceptors import (
+from protocols.kernel import Explanation, as_far_as_fits, listed, quantity
+
+from .._shared.paxos.paxos_acceptors import (
     ABANDON,
     CHOSEN,
     MAJORITY,

@@ -9,10 +9,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Node, durable, ghost, recovered, request, timeout, upon
-from protocols.services import paxos_ballots
-from protocols.services.paxos_acceptors import Accept, Accepted, Nack, Prepare, Promise
-from protocols.services.paxos_ballots import Vote
 
+from .._shared.paxos import paxos_ballots
+from .._shared.paxos.paxos_acceptors import Accept, Accepted, Nack, Prepare, Promise
+from .._shared.paxos.paxos_ballots import Vote
 from . import narration
 
 if TYPE_CHECKING:

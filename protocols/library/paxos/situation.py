@@ -4,11 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeVar
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.paxos_acceptors import Accepted, Acceptor, Learner, Promise
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    situation,
+    try_this,
+)
 
+from .._shared.paxos.paxos_acceptors import Accepted, Acceptor, Learner, Promise
+from .._shared.texts.verb_agreement import with_verb
 from .display import result_of
 from .narration import quorum_noun, with_warning
 from .rules import ASKED, ASKING, DONE, IDLE, PROPOSING, REFUSED, Proposer

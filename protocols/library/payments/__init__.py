@@ -123,7 +123,7 @@ from protocols.kernel import (
 )
 from protocols.services.service_calls import ServiceCalls
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
 from . import display, lies, situation
 from .messages import (
     CAPTURED,

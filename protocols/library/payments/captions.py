@@ -24,7 +24,7 @@ LATE_REQUEST = (
     Caption(25,
         "“No record” is not a promise. Before a failover, the Gateway must void (cancel) the "
         "payment at P1. P1 would then refuse the delayed request.",
-        messages="*.Charge@3-13 p1~gateway.Result@11"),
+        messages="*.Charge@3-13 *.Query@10 p1~gateway.Result@11"),
 )  # fmt: skip
 
 RESPONSE_LOST = (
@@ -87,7 +87,7 @@ DUE_DATES = (
         "Scheduler 2 alone requests January and February, so no rent goes unpaid. Each month has "
         "a new key and is charged once. Scheduler 1 restarts, but its own records end with "
         "December.",
-        start=46, messages="*.Pay *.Charge", cells="Charged*/"),
+        start=46, messages="*.Pay *.Charge *.Result", cells="Charged*/"),
     Caption(93,
         "Scheduler 1 catches up and requests January's rent, which could now be charged a second "
         "time. But the Gateway recognises January's key and answers “succeeded” from its records.",
@@ -96,5 +96,5 @@ DUE_DATES = (
         "February's repeat is harmless too: seven requests, three charges. If the key names the "
         "payment, not the sender or the attempt, schedulers can overlap, retry and restart "
         "without coordinating.",
-        messages="s2~gateway.Pay@46-74 *.Charge@48-76 s1~gateway.Pay@91-114"),
+        messages="*.Pay@1-114 *.Charge@3-76"),
 )  # fmt: skip

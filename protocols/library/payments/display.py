@@ -23,6 +23,7 @@ from protocols.kernel import (
     Status,
     Step,
     View,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -31,11 +32,10 @@ from protocols.kernel import (
     step_label,
 )
 from protocols.services.circuit_breaker import OPEN
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.service_calls import RepeatingClient
-from protocols.services.side_effect_texts import how_often
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.side_effect_texts import how_often
+from .._shared.texts.verb_agreement import with_verb
 from .constants import CALL, VOID
 from .messages import (
     BUSY,
@@ -204,7 +204,9 @@ def _call_label(was: Gateway, me: Gateway) -> str:
         return ""
     if me.tried > 1:
         return "retries the charge"
-    return "handles the queued request" if _is_repeated(me, me.current) else ""
+    if _is_repeated(me, me.current):
+        return "starts a new payment"
+    return f"fails over to {me.name_of(me.provider)}" if me.provider == "p2" else ""
 
 
 def _is_repeated(me: Gateway, key: str) -> bool:

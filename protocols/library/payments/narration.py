@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from protocols.kernel import Explanation
 from protocols.services.idempotence_reason import ONCE
 
-from .._shared.breaker_texts import half_open_breaker
+from .._shared.texts.breaker_texts import half_open_breaker
 from .constants import CALL, KEY_LIFETIME, QUESTIONS, VOID
 from .messages import VOIDED, Webhook
 

@@ -73,8 +73,6 @@ class Gateway(NodeWithBreakers["Payments"]):
         key = self.payment_for(pay.key)
         if key not in self.amounts:
             self.amounts[key] = pay.amount
-            # Not in tolerated runs: a numbered payment, which needs a run without keys or a deleted
-            # key.
             if key != pay.key:
                 self.because(narration.why_number_payment(self, key))
         if pay.amount != self.amounts[key]:
@@ -99,8 +97,6 @@ class Gateway(NodeWithBreakers["Payments"]):
     def payment_for(self, key: str) -> str:
         """The payment that the key stands for; a new one without keys, or if it was deleted."""
         known = [one for one in self.amounts if without_number(one) == key]
-        # Not in tolerated runs: a numbered payment, which needs a run without keys or a deleted
-        # key.
         if self.protocol.keys and (known or key not in self.book):
             return known[0] if known else key
         return f"{key}#{self.arrivals}"
@@ -255,7 +251,7 @@ class Gateway(NodeWithBreakers["Payments"]):
             self.record_status(key, SUCCEEDED)
 
     def record_status(self, key: str, status: str) -> None:
-        # Not in tolerated runs: only a wrong rule ends a payment twice, and a property reports it.
+        # Only a wrong rule ends a payment twice, and a property reports it.
         if self.book.get(key) in ENDED:
             self.changed.append(f"{key}: {self.book[key]}, then {status}")
         self.book[key] = status

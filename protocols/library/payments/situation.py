@@ -5,11 +5,18 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, quantity, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    quantity,
+    situation,
+    try_this,
+)
 from protocols.services.service_calls import GIVEN_UP
 
-from .._shared.breaker_texts import open_breaker
+from .._shared.texts.breaker_texts import open_breaker
 from .constants import CALL
 from .display import payment_of, result_of
 from .messages import CAPTURED, FAILED, REFUND, REVIEW, SUCCEEDED, Answer, Result

@@ -128,10 +128,10 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services import byzantine_replication, quorums
-from protocols.services.byzantine_replication import CLIENT, OPERATIONS, Client, Reply, Request
+from protocols.services import quorums
 
-from .._shared import too_few_nodes
+from .._shared.byzantine import byzantine_replication, too_few_nodes
+from .._shared.byzantine.byzantine_replication import CLIENT, OPERATIONS, Client, Reply, Request
 from . import display, situation
 from .constants import NULL
 from .narration import PAPER, named

@@ -23,8 +23,8 @@ NO_PROOF = (
         "Replica 1 assigns number 1 to the client's next operation, b. Replicas 2 and 3 vote for "
         "b and execute it as number 1, although the client already has the result of operation a "
         "with that number.",
-        start=21, messages="client~1.Request 1~[23].PrePrepare 1~[23].Commit", view="executions",
-        cells="1/[123]"),
+        start=21, messages="client~[123].Request 1~[23].PrePrepare 1~[23].Commit",
+        view="executions", cells="1/[123]"),
     Caption(25,
         "Each ViewChange must prove what its sender has prepared. Execution needs three prepared "
         "replicas, so any three ViewChanges reveal an executed operation. Operation a would have "
@@ -92,17 +92,18 @@ DEAD_PRIMARY = (
     Caption(1,
         "Four replicas must execute a client's operations in the same order. Only the primary "
         "(leader), Replica 0, may assign that order, but it has crashed. The request for "
-        "operation a is dropped, and the service could be stuck for ever."),
+        "operation a is dropped, and the service could be stuck for ever.",
+        view="executions"),
     Caption(17,
         "The client times out and resends its request to all replicas. Replicas 1, 2 and 3 now "
         "know that an operation is waiting. Each starts a timer, which limits how long the primary "
         "can hold up the operation.",
-        start=16),
+        start=16, view="executions"),
     Caption(27,
         "The timers expire, and each replica asks for view 1, a period with the next primary "
         "(ViewChange). Three ViewChanges are needed, so one liar cannot depose a working primary. "
         "Replica 1 gets three, including its own, and takes over (NewView).",
-        start=25, messages="[23]~1.ViewChange 1~[23].NewView"),
+        start=25, messages="[23]~1.ViewChange 1~[23].NewView", view="executions"),
     Caption(30,
         "Replica 1 assigns number 1 to operation a (PrePrepare). Two rounds of votes, Prepare and "
         "Commit, confirm this order. Three replicas suffice for both, so they execute the "
@@ -136,7 +137,7 @@ SKIPPED_NUMBER = (
         "Nobody has a proof for number 1, so Replica 1 fills the gap with a null request, which "
         "does nothing. The replicas vote on both numbers, execute them in order, and reply. The "
         "result, 2, is operation a's position.",
-        start=13, messages="2~1.Commit [23]~client.Reply", view="executions", cells="[12]/1"),
+        start=13, messages="[23]~1.Commit [23]~client.Reply", view="executions", cells="[12]/1"),
     Caption(15,
         "A primary that stalls execution is replaced. The new primary keeps every proven number "
         "and fills the gaps with null requests. That is safe: an executed operation would have "

@@ -32,8 +32,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services import byzantine_replication, quorums
+from protocols.services import quorums
 
+from .._shared.byzantine import byzantine_replication
 from .constants import CHECKPOINT, COMMIT, NULL, PREPARE
 from .narration import named
 from .recovery import Checkpoint, Executed, PersistentClient, RecoveringReplica
@@ -94,9 +95,20 @@ for _kind in (PrePrepare, Prepare, Commit):
 
 @display_of(NewView).drawn_as
 def new_view_drawn_as(message: NewView, sending: Sending) -> Arrow:
-    return Message.drawn_as(message, sending)._replace(
-        reply=isinstance(sending.cause, StatusReport)
-    )
+    arrow = Message.drawn_as(message, sending)
+    label = f"NewView {message.view}, with {quantity(len(message.wanted), 'ViewChange')}"
+    return arrow._replace(label=label, reply=isinstance(sending.cause, StatusReport))
+
+
+@display_of(ViewChange).drawn_as
+def view_change_drawn_as(message: ViewChange, sending: Sending) -> Arrow:
+    """Names the prepared operations that it proves."""
+    arrow = Message.drawn_as(message, sending)
+    proofs = [f"{op} as no. {number}" for number, _, op in message.prepared if op != CHECKPOINT]
+    if not proofs:
+        return arrow
+    proven = proofs[0] if len(proofs) == 1 else f"{len(proofs)} numbers"
+    return arrow._replace(label=f"ViewChange {message.view}, proves {proven}")
 
 
 @display_of(Executed).drawn_as
@@ -165,7 +177,16 @@ def labels(protocol: PBFT, step: Step) -> str | Cell | None:
         return Cell(state=FINAL, note="becomes primary")
     if me.view > was.view and me.certificates and protocol.mutated("no-proof"):
         return f"omits the proof for {_in_short([op for _, op in me.certificates.values()])}"
-    return "" if step.timer == "status" else _prepared_mark(was, me)
+    return "" if step.timer == "status" else _gap_mark(was, me) or _prepared_mark(was, me)
+
+
+def _gap_mark(was: Replica, me: Replica) -> Cell | None:
+    """Marks a replica that commits an operation, but must execute an earlier number first."""
+    if final := [one for one in me.committed if one not in was.committed]:
+        missing, op = len(me.executed) + 1, me.committed[max(final)]
+        if max(final) > missing:
+            return Cell("", _colour(op), HELD, f"waits for number {missing}")
+    return None
 
 
 def _prepared_mark(was: Replica, me: Replica) -> Cell | None:
@@ -387,12 +408,23 @@ def quorum_votes(protocol: PBFT, view: Scene) -> Tally:
         if one.view == one.entered:
             notes[one.id] = f"view {one.view}, no. {number}"
         else:
-            requests = f"{len(one.wanted.get(one.view, ()))} of {protocol.quorum}"
+            count = len(one.wanted.get(one.view, ()))
+            requests = f"{count} of {protocol.quorum}" if count <= protocol.quorum else count
             asking.append(f"{one.title} has {requests} requests for view {one.view}.")
-    remarks = asking + caught_up
+    remarks, timers = asking + caught_up, _started_timers(view)
     if len(subjects) == 1 and not remarks:
-        return Tally(rows, caption=subjects.pop())
-    return Tally(rows, notes=notes, caption=remarks[0] if remarks else "")
+        return Tally(rows, caption=subjects.pop(), moments=timers)
+    return Tally(rows, notes=notes, caption=remarks[0] if remarks else "", moments=timers)
+
+
+def _started_timers(view: Scene) -> dict[tuple[str, str], Cell]:
+    """Marks the backups that wait for the primary to give a number to the client's operation."""
+    return {
+        (one.id, one.pending[0]): Cell(note="starts a timer")
+        for one in view.each(Replica)
+        if one.pending and one.is_active_in(one.view) and not one.is_primary()
+        if one.pending[0] not in one.accepted.values()
+    }
 
 
 @state_view(

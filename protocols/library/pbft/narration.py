@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, quantity
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import quantity_with_verb
 
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import quantity_with_verb
 from .constants import NULL, PREPARE
 
 if TYPE_CHECKING:

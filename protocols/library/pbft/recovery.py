@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Explanation, Message, durable, recovered, started, timeout, upon, whole
 from protocols.services import quorums
-from protocols.services.byzantine_replication import Client
 
+from .._shared.byzantine.byzantine_replication import Client
 from . import narration
 from .constants import CHECKPOINT, NULL
 from .rules import (

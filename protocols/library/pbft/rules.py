@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Explanation, Message, among, signed, timeout, upon, whole
-from protocols.services.byzantine_replication import CLIENT, OPERATIONS, Executor, Reply, Request
 
+from .._shared.byzantine.byzantine_replication import CLIENT, OPERATIONS, Executor, Reply, Request
 from . import narration
 from .constants import CHECKPOINT, COMMIT, NULL, PREPARE
 
@@ -136,7 +136,6 @@ class Replica(Executor["PBFT"], added=("early",)):
         elif not self.is_active_in(message.view):
             self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(self.view):
-            # Not in tolerated runs: a lie changes neither the kind nor the view of a message.
             self.because(narration.why_ignore_backup(self, message))
         elif (message.view, message.number) in self.accepted:
             self.because(narration.why_ignore_used_number(self, message))
@@ -159,7 +158,6 @@ class Replica(Executor["PBFT"], added=("early",)):
     def on_prepare(self, sender: str, message: Prepare) -> None:
         """{self} counts the Prepare of {sender}, and sends a Commit once it has prepared {op}."""
         if sender == self.primary(message.view):
-            # Not in tolerated runs: a lie changes neither the kind nor the view of a message.
             self.because(narration.why_ignore_prepare_of_primary(self, message))
         else:
             self.count_vote(PREPARE, sender, message)
@@ -314,11 +312,8 @@ class Replica(Executor["PBFT"], added=("early",)):
         if not self.may_enter(message.view):
             self.because(narration.why_ignore_other_view(self, message))
         elif sender != self.primary(message.view):
-            # Not in tolerated runs: no lie invents a NewView, and a forwarded one counts as the
-            # primary's.
             self.because(narration.why_ignore_new_view_of_backup(self, sender, message))
         elif len(proofs) < self.protocol.quorum or message.proposed != proposals(proofs):
-            # Not in tolerated runs: both fields are signed, so no lie changes them.
             self.because(narration.why_ignore_unproved_new_view(self, message))
         else:
             self.because(narration.why_new_view(message))

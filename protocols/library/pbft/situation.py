@@ -4,21 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 from protocols.services import quorums
-from protocols.services.byzantine_replication import (
+
+from .._shared.byzantine import too_few_nodes
+from .._shared.byzantine.byzantine_replication import (
     CLIENT,
     Client,
     Reply,
     Request,
     executed_in_words,
 )
-from protocols.services.lagging_replicas import left_behind
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import nodes_with_verb
-
-from .._shared import too_few_nodes
-from .._shared.missed_commits import after_commit
+from .._shared.byzantine.lagging_replicas import left_behind
+from .._shared.byzantine.missed_commits import after_commit
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .constants import NULL
 from .display import reporters
 from .rules import Replica

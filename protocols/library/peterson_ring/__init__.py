@@ -107,11 +107,11 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services.election_result import without_leader
-from protocols.services.election_ring import Ack, ElectionRing, skip_timeout
-from protocols.services.shared_accidents import accidents_of
 
-from .._shared.honest_nodes import without_traitors
+from .._shared.common.honest_nodes import without_traitors
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.election.election_result import without_leader
+from .._shared.election.election_ring import Ack, ElectionRing, skip_timeout
 from . import display, lies, situation
 from .narration import PAPER
 from .presets import PRESETS

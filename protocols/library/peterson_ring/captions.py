@@ -3,11 +3,11 @@
 from protocols.kernel import Caption
 
 FOUR_NODES = (
-    Caption(1,
+    Caption(0,
         "Four nodes in a ring must elect the one with the highest number. Each hears only from "
         "the node before it, its predecessor. The numbers compete in rounds, called phases. In "
         "phase 1, each node sends its own number.",
-        messages="*.Number@0"),
+        messages="*.Number@0", picture="map"),
     Caption(1,
         "Each node compares the number that arrives with its own, and sends the higher one on: "
         "Node 3 sends “3 beats 1”. A number that loses a comparison is out, so 1 and 2 are out.",
@@ -26,5 +26,5 @@ FOUR_NODES = (
         "“Elected” announces the leader. The highest number never loses. Of two neighbouring "
         "numbers, one always loses, so each phase removes at least half of the numbers. Few "
         "phases, and thus few messages, are needed.",
-        messages="4~1.Number*@0-1 1~3.Number*@2 3~2.Number*@3 2~4.Number*@4 *.Elected@5-8"),
+        start=3, messages="1~3.Number*@2 3~2.Number*@3 2~4.Number*@4 *.Elected@5-8"),
 )  # fmt: skip

@@ -27,10 +27,10 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services._instances import tick_before, transfers_of
-from protocols.services.election_result import LEADING, election_result
-from protocols.services.election_ring import announcement, ring_label
 
+from .._shared.common.instances import tick_before, transfers_of
+from .._shared.election.election_result import LEADING, election_result
+from .._shared.election.election_ring import announcement, ring_label
 from .rules import LEADER, RELAY, RESTARTED, Elected, Member, Number
 
 if TYPE_CHECKING:
@@ -117,7 +117,7 @@ def _winners(view: View, members: list[Member]) -> set[int]:
 def _numbers_received(view: Scene, member: Member) -> list[int]:
     """In the node's current election, in order."""
     before, election = member.before, member.instance
-    since = tick_before(election, view.sent(before), Number)
+    since = tick_before(election, view.sent(before, Number), Number)
     received = transfers_of(election, view.received(member.id), since)
     messages = (one.message for one in received if one.sender == before)
     return [m.number for m in messages if isinstance(m, Number)]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
 
-from .._shared.false_winners import with_wrong_winner
+from .._shared.election.false_winners import with_wrong_winner
 from .rules import Elected, Member
 
 

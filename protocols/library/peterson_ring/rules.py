@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, ghost, recovered, request, started, upon
-from protocols.services.election_ring import RingMember
 
+from .._shared.election.election_ring import RingMember
 from . import narration
 
 if TYPE_CHECKING:
@@ -81,11 +81,8 @@ class Member(RingMember["PetersonRing"]):
     def on_number(self, sender: str, message: Number) -> None:
         """An active node compares the two numbers of each phase, and a relay forwards them."""
         number = message.number
-        # Not in tolerated runs: the protocol tolerates no crash.
         if self.mode == RESTARTED:
             self.because(narration.why_sit_out(self))
-        # Not in tolerated runs: another sender, because no node is skipped without a crash or a
-        # late Ack.
         elif not self.accepts(sender):
             return
         elif self.mode == LEADER:
@@ -125,8 +122,6 @@ class Member(RingMember["PetersonRing"]):
     @upon(Elected)
     def on_elected(self, sender: str, elected: Elected) -> None:
         """{self} learns that the node with number {number} is the leader."""
-        # Not in tolerated runs: another sender, because no node is skipped without a crash or a
-        # late Ack.
         if not self.accepts(sender):
             return
         if elected.number == self.number:

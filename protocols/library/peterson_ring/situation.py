@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation
 
-from .._shared.false_winners import false_announcement
+from .._shared.election.false_winners import false_announcement
 from .rules import Elected, Member
 
 if TYPE_CHECKING:

@@ -103,11 +103,11 @@ from protocols.kernel import (
     switch,
     usual_request,
 )
-from protocols.services.client_updates import lost_update_cells
-from protocols.services.shared_accidents import accidents_of
 
-from .._shared.lost_updates import lost_everywhere, may_still_arrive
-from .._shared.repeated_updates import applied_twice
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.storage.client_updates import lost_update_cells
+from .._shared.storage.lost_updates import lost_everywhere, may_still_arrive
+from .._shared.storage.repeated_updates import applied_twice
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

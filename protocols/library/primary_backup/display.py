@@ -6,33 +6,43 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import (
     FINAL,
+    Arrow,
     Cell,
     Grid,
     Lasting,
     Scene,
+    Sending,
     Status,
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     state_view,
     step_label,
 )
-from protocols.services.client_updates import (
+
+from .._shared.storage.client_updates import (
     CONFIRMED,
+    AboutUpdate,
     applied_in_words,
     colour_of,
     requested_updates,
     value_of,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import quantity_or_no
-
-from .._shared.invented_updates import rows_with_invented
-from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server
+from .._shared.storage.invented_updates import rows_with_invented
+from .._shared.texts.verb_agreement import quantity_or_no
+from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, Update
 
 if TYPE_CHECKING:
     from . import PrimaryBackup
+
+
+@display_of(Update).drawn_as
+def update_drawn_as(message: Update, sending: Sending) -> Arrow:
+    """A server recognises a resent update by its request number."""
+    arrow = AboutUpdate.drawn_as(message, sending)
+    return arrow._replace(label=f"{arrow.label}, request #{message.what.rpartition('.')[2]}")
 
 
 @step_label
@@ -46,6 +56,8 @@ def labels(protocol: PrimaryBackup, step: Step) -> str | Cell | None:
         return "becomes the backup"
     if me.duty == ALONE != was.duty:
         action = "takes over" if was.duty == BACKUP else "goes on alone"
+        if isinstance(step.message, Update) and me.log == was.log:
+            action += f" and already has {value_of(step.message.what)}"
         return Cell(state=FINAL, note=f"times out and {action}" if step.timer else action)
     if applied := me.log[len(was.log) :]:
         return Cell("", colour_of(applied[-1]), FINAL, f"applies {value_of(applied[-1])}")

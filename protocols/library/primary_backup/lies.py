@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
 
-from .._shared.invented_updates import invented_like, is_invented
+from .._shared.storage.invented_updates import invented_like, is_invented
 from .rules import BACKUP, Ack, Copy, Forward, Server
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
-from protocols.services.client_updates import update_in_words, value_of
 
-from .._shared.invented_updates import ignores_invented_reply, is_invented
+from .._shared.storage.client_updates import update_in_words, value_of
+from .._shared.storage.invented_updates import ignores_invented_reply, is_invented
 
 if TYPE_CHECKING:
     from .rules import Ack, Client, Done, Server

@@ -16,9 +16,9 @@ from protocols.kernel import (
     upon,
 )
 from protocols.kernel import request as asked_for
-from protocols.services.client_updates import AboutUpdate, client_of
 
-from .._shared.lost_updates import ASKED
+from .._shared.storage.client_updates import AboutUpdate, client_of
+from .._shared.storage.lost_updates import ASKED
 from . import narration
 
 if TYPE_CHECKING:
@@ -113,7 +113,6 @@ class Client(Node["PrimaryBackup"]):
     @timeout("answer", title="reply timeout", countdown=True)
     def on_reply_timeout(self) -> None:
         """{self} has received no reply and sends the update to the other server."""
-        # Not in tolerated runs: one of the two servers replies in time.
         if self.tried == 2 and not self.protocol.rejoin:
             self.narrate(f"{self.title} gives up: neither server has replied.")
             return
@@ -241,8 +240,6 @@ class Server(Recorder["PrimaryBackup"], added=("forwarded",)):
         self.send(self.peer, Forward(update), why)
         if not self.forwarded:
             self.set_copy_timer()
-        # Not in tolerated runs: a repetition, as the Copy or the takeover precedes the client's
-        # timeout.
         if update not in self.forwarded:
             self.forwarded.append(update)
 

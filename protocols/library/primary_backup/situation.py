@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.client_updates import applied_in_words, value_of
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 
-from .._shared.invented_updates import invented_update
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.storage.client_updates import applied_in_words, value_of
+from .._shared.storage.invented_updates import invented_update
+from .._shared.texts.verb_agreement import with_verb
 from .display import result_of
 from .rules import ALONE, BACKUP, EMPTY, PRIMARY, Client, Server, State
 

@@ -89,8 +89,8 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.shared_accidents import accidents_of
 
+from .._shared.common.shared_accidents import accidents_of
 from . import display, lies, situation
 from .old_reads import reads_older_than
 from .presets import PRESETS

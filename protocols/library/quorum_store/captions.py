@@ -19,7 +19,7 @@ OVERLAP = (
     Caption(8,
         "The Client therefore waits for R = 2 answers: the read quorum. The second answer, from "
         "S2, contains a. Version 1 is higher than version 0, so the read returns a.",
-        start=4, messages="c~s[23].Get s[23]~c.Held", cells=("s2/1.1", "c/1.1")),
+        start=4, end="s2~c.Held", messages="c~s[23].Get s[23]~c.Held", cells=("s2/1.1", "c/1.1")),
     Caption(11,
         "The write used S1 and S2, and the read S2 and S3. If R + W exceeds N, the number of "
         "servers, the quorums always share a server, so reads see every finished write.",

@@ -19,6 +19,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
@@ -26,7 +27,6 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
 
 from .rules import IDLE, READING, WRITING, Client, Held, Put, Server, Stored
 

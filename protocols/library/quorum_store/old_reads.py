@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .._shared.invented_updates import INVENTED
+from .._shared.storage.invented_updates import INVENTED
 from .rules import Client
 
 

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 
-from .._shared.client_quorum import quorum_as_reason
-from .._shared.invented_updates import INVENTED
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.storage.client_quorum import quorum_as_reason
+from .._shared.storage.invented_updates import INVENTED
 from .display import newest_value, result_of
 from .old_reads import reads_older_than
 from .rules import IDLE, READING, WRITING, Client, Get, Held, Put, Server, Stored

@@ -160,9 +160,10 @@ from protocols.services import quorums, raft_properties
 from protocols.services.raft_core import LEADER, PAPER
 from protocols.services.raft_properties import newest_leader
 from protocols.services.replicated_log import last_term
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, safety, situation
 from .initial_logs import FIGURE_7, NAMED_LOGS, TERM_MAX, proof_of_unreachability, read_logs
 from .presets import PRESETS
@@ -197,7 +198,7 @@ class Raft(Protocol, parts=(display, lies, situation)):
     )  # fmt: skip
     logs: str = given_state(
         *NAMED_LOGS, read=read_logs, example="111-11222-1123", nodes="n",
-        unreachable=proof_of_unreachability, label="Initial logs",
+        named={"figure-7": FIGURE_7}, unreachable=proof_of_unreachability, label="Initial logs",
         help="One digit per entry gives its term; a hyphen separates servers. Write 0 for an "
         "empty log, dots for terms above 9 (1.9.12), and letters for commands (1a2b). With "
         "“left-over”, only S1 has an entry; “figure-7” has the seven logs of the Raft paper.",
@@ -302,8 +303,6 @@ class Raft(Protocol, parts=(display, lies, situation)):
 
     def check(self) -> str | None:
         """A heartbeat must arrive before the election timeout that it prevents."""
-        if self.logs == "figure-7" and self.n != (needed := len(read_logs(FIGURE_7))):
-            return f"The initial logs “figure-7” need n={needed} servers, not n={self.n}."
         if 0 < self.term < self.initial_term:
             has = f"logs={self.logs} has an entry of term {self.initial_term}"
             return f"{has}, so the initial term cannot be term={self.term}."
@@ -326,16 +325,10 @@ class Raft(Protocol, parts=(display, lies, situation)):
         return 8 * (self.n - 1) if self.logs in NAMED_LOGS else None
 
     election_safety = raft_properties.election_safety._replace(judge=safety.election_safety)
-    leader_append_only = raft_properties.leader_append_only._replace(
-        judge=safety.leader_append_only
-    )
+    leader_append_only = among_honest_nodes(raft_properties.leader_append_only)
     log_matching = raft_properties.log_matching._replace(judge=safety.log_matching)
-    leader_completeness = raft_properties.leader_completeness._replace(
-        judge=safety.leader_completeness
-    )
-    state_machine_safety = raft_properties.state_machine_safety._replace(
-        judge=safety.state_machine_safety
-    )
+    leader_completeness = among_honest_nodes(raft_properties.leader_completeness)
+    state_machine_safety = among_honest_nodes(raft_properties.state_machine_safety)
 
     @liveness(
         "Eventually all live servers follow one leader, store its log and have applied the "

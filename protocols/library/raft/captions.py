@@ -31,7 +31,7 @@ FIGURE_8_BROKEN = (
         "A leader may commit by counting copies only for entries of its own term; earlier entries "
         "are then committed too. S1 would have left 2b uncommitted, so S5 could safely overwrite "
         "it.",
-        messages="s1~s2.AppendEntries@16 s1~s3.AppendEntries@42 s3~s1.AppendReply@43 "
+        start=41, messages="s1~s2.AppendEntries@16 s1~s3.AppendEntries@42 s3~s1.AppendReply@43 "
         "s[234]~s5.VoteReply@56"),
 )  # fmt: skip
 
@@ -69,7 +69,7 @@ LONGEST_LOG = (
     Caption(14,
         "S2 has won term 2 with the vote of S3. Both store entry 2d, and two of three servers are "
         "a majority, so S2 commits 2d. Every later leader must have this entry.",
-        start=8, messages="s2~s3.* s3~s2.*", cells="s[23]/1"),
+        start=12, messages="s2~s3.* s3~s2.*", cells="s[23]/1"),
     Caption(21,
         "S2 crashes, and the partition heals. S1 learns of term 2 and steps down. The next leader "
         "will be S1, with the longer log, or S3, with the committed entry.",
@@ -95,7 +95,8 @@ ELECTED = (
         "Each election starts a new term: a numbered period with at most one leader. S1 wins term "
         "1 with a majority: two of three votes, including its own. Each server votes once per "
         "term, so no rival can also win.",
-        start=2, messages="*.RequestVote *.VoteReply", view="majorities"),
+        start=2, end="s3~s1.VoteReply", messages="*.RequestVote s3~s1.VoteReply",
+        view="majorities"),
     Caption(7,
         "S1 adds command a to its list, the log, as entry 1a: term 1, command a. One copy could "
         "be lost in a crash, so S1 sends AppendEntries, and both followers store 1a at the same "
@@ -105,8 +106,8 @@ ELECTED = (
         "The first reply tells S1 that two of three servers store 1a. S1 now commits the entry: "
         "it declares 1a final and executes the command. Waiting for only a majority means that "
         "one crashed server cannot stop the others.",
-        start=6, messages="s1~*.AppendEntries@6 *.AppendReply@7", view="log_entries",
-        cells="s[13]/1"),
+        start=6, end="s3~s1.AppendReply", messages="s1~*.AppendEntries@6 s3~s1.AppendReply@7",
+        view="log_entries", cells="s[13]/1"),
     Caption(12,
         "The leader regularly sends heartbeats to show that it is alive; without them, a follower "
         "would start a new election. This heartbeat also says that 1a is committed, so S2 and S3 "
@@ -125,7 +126,7 @@ _FIGURE_8_START = (
         "Five servers keep the same log of commands. Each election starts a numbered term. S1, "
         "leader of term 2, copies entry 2b (term 2, command b) only to S2, and crashes. Without a "
         "majority, 2b is not committed (final).",
-        start=14, messages="s1~s2.AppendEntries@16", cells="s[12]/2"),
+        start=16, messages="s1~s2.AppendEntries@16", cells="s[12]/2"),
     Caption(27,
         "S3 and S4, which never saw 2b, elect S5 for term 3. S5 stores entry 3c and crashes "
         "before any server gets a copy. Two entries now compete for position 2 in the log, and 3c "
@@ -150,7 +151,7 @@ FIGURE_8 = (
     Caption(60,
         "A leader makes the other logs match its own, so S2 and S3 replace 2b with 3c. Had S1 "
         "committed 2b, a final command would now be lost. But no server has executed command b.",
-        start=58, messages="s5~s[23].AppendEntries@59", cells="s[23]/2"),
+        start=58, end="s5~s3.AppendEntries", messages="s5~s[23].AppendEntries@59", cells="s[23]/2"),
     Caption(60,
         "Even an entry on a majority can be overwritten. A leader therefore commits by counting "
         "copies only for entries of its own term. Older entries become final only together with "
@@ -175,5 +176,5 @@ FIGURE_8_KEPT = (
         "entry of its own term: once a majority stores that entry, no server without it can win "
         "an election.",
         messages="s1~s2.AppendEntries@16 s1~s3.AppendEntries@42 s1~s[23].AppendEntries@45 "
-        "s[23]~s5.VoteReply@58 s2~s5.AppendEntries@68"),
+        "s[23]~s5.VoteReply@58 *~s2.VoteReply@63 s2~s5.AppendEntries@68"),
 )  # fmt: skip

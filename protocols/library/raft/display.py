@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
@@ -31,15 +31,15 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
+from protocols.services import raft_core
 from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
-from protocols.services.raft_diagram import election_phase, server_label
 from protocols.services.raft_properties import ever_applied, newest_leader
 from protocols.services.replicated_log import last_term, term_of
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import with_verb
 
-from .._shared.running_nodes import running_or_named
-from .adapter import as_raft_server
+from .._shared.raft.raft_diagram import election_phase, server_label
+from .._shared.texts.running_nodes import running_or_named
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import with_verb
 from .narration import all_entries_in_words
 from .rules import AppendEntries, AppendReply, Server
 
@@ -66,6 +66,15 @@ def append_entries_in_words(message: AppendEntries, name_of: Callable[[str], str
     )
 
 
+@display_of(AppendEntries).drawn_as
+def append_entries_drawn_as(message: AppendEntries, sending: Sending) -> Arrow:
+    """A heartbeat also tells the followers what they may execute."""
+    arrow = raft_core.AppendEntries.drawn_as(message, sending)
+    if message.entries or not message.commit:
+        return arrow
+    return arrow._replace(label=f"heartbeat: index {message.commit} is committed")
+
+
 @display_of(AppendReply).in_words
 def append_reply_in_words(message: AppendReply, name_of: Callable[[str], str]) -> str:
     """A rejection does not say whether the term or the previous entry was the reason."""
@@ -89,7 +98,7 @@ def append_reply_drawn_as(message: AppendReply, sending: Sending) -> Arrow:
     if not asked.entries and message.at == asked.prev_index:
         if sending.is_lie:
             return Arrow(f"accepted in {term}", term, reply=True)
-        return Arrow("heartbeat", term, quiet=True)
+        return Arrow("heartbeat reply", term, quiet=True)
     return Arrow(f"stored up to index {message.at}", term, reply=True)
 
 
@@ -100,7 +109,25 @@ def phases(protocol: Raft, message: Message, sending: Sending) -> Phase | None:
 
 @step_label
 def labels(protocol: Raft, step: Step) -> str | Cell | None:
-    return server_label(step)
+    return server_label(step) or _old_term_mark(step)
+
+
+def _old_term_mark(step: Step) -> str | None:
+    """Marks a leader that has copied an entry to a majority, but may not count these copies."""
+    was, me = step.before, step.after
+    if not (isinstance(step.message, AppendReply) and was.role == me.role == LEADER):
+        return None
+    index = _on_a_majority(me)
+    has_sent_it = was.next_index[step.sender] <= index
+    if not has_sent_it or index <= max(me.commit, _on_a_majority(was)):
+        return None
+    return f"does not commit {me.log[index - 1]}"
+
+
+def _on_a_majority(leader: Server) -> int:
+    """Gives the last index that the leader knows to be stored by a majority."""
+    stored = sorted([len(leader.log), *leader.match_index.values()], reverse=True)
+    return min(stored[leader.protocol.majority - 1], len(leader.log))
 
 
 @step_quorum
@@ -228,7 +255,7 @@ def _can_commit(protocol: Raft, period: Period) -> bool:
 
 def _applied_in_words(view: View, up: list[Server]) -> str:
     """Which live servers have applied the most commands."""
-    applied = {s.id: [*ever_applied(as_raft_server(s)).values()] for s in up}
+    applied = {s.id: [*ever_applied(s).values()] for s in up}
     most = max(applied.values(), key=len, default=[])
     if not most:
         return "No live server has applied a command."
@@ -251,15 +278,21 @@ def _failed_terms(protocol: Raft, view: View, term: int) -> str:
     held="not committed here",
 )  # fmt: skip
 def log_entries(protocol: Raft, view: Scene) -> Grid:
-    """The diagram marks an entry where it is first committed."""
-    logs, commits = view.by_node(Server, _log_cells), {}
+    """The diagram marks an entry where it is first committed, and where a follower executes it."""
+    logs, moments = view.by_node(Server, _log_cells), dict[Hashable, Cell]()
     for server in view.each(Server):
-        if server.role == LEADER and (cell := logs[server.id].get(server.commit)):
+        if not (cell := logs[server.id].get(server.commit)):
+            continue
+        if server.role == LEADER:
             note = f"commits {cell.text} at index {server.commit}"
-            commits[note] = Cell(cell.text, cell.colour, FINAL, note)
+            moments[note] = Cell(cell.text, cell.colour, FINAL, note)
+        # A leader's has no note, so that it gets no mark when the leader steps down.
+        note = "" if server.role == LEADER else f"executes {server.log[server.commit - 1][-1]}"
+        moments[server.id, server.commit] = Cell("", cell.colour, FINAL, note)
     example = next((s.log[0] for s in view.each(Server) if s.log), "")
     caption = example and f"{example} is command {example[-1]} from term {term_of(example)}."
-    return Grid(logs, caption=caption, moments=commits)
+    given = max(map(len, protocol.initial_logs))  # these stay in sight beside the first command
+    return Grid(logs, unfolded=given + 1, caption=caption, moments=moments)
 
 
 @state_view("Who has a majority?", colour="term {}", final="majority")

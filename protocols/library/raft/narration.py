@@ -20,8 +20,6 @@ from protocols.services.raft_core import (
 )
 from protocols.services.replicated_log import common_prefix, term_at
 
-from .adapter import as_raft_server
-
 if TYPE_CHECKING:
     from .rules import AppendEntries, AppendReply, RequestVote, Server, VoteReply
 
@@ -37,7 +35,7 @@ def why_ask(me: Server) -> Explanation:
 
 
 def why_refuse_older_log(me: Server, candidate: str, ask: RequestVote) -> Explanation:
-    return raft_core.why_refuse_older_log(as_raft_server(me), candidate, ask)
+    return raft_core.why_refuse_older_log(me, candidate, ask)
 
 
 def why_grant_vote(me: Server, candidate: str) -> Explanation:
@@ -85,7 +83,7 @@ def why_send_new_entry(me: Server) -> Explanation:
 
 
 def why_reject_gap(me: Server, leader: str, append: AppendEntries) -> Explanation:
-    return raft_core.why_reject_gap(as_raft_server(me), leader, append)
+    return raft_core.why_reject_gap(me, leader, append)
 
 
 def why_confirm(

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, ClassVar
 from protocols.kernel import (
     Explanation,
     Message,
-    Node,
     durable,
     ghost,
     recovered,
@@ -22,6 +21,7 @@ from protocols.kernel import (
 )
 from protocols.services import raft_core
 from protocols.services.raft_core import CANDIDATE, FOLLOWER, LEADER
+from protocols.services.raft_log import RaftLog
 from protocols.services.replicated_log import has_entry, last_term, term_at, with_entries
 
 from . import narration
@@ -68,10 +68,10 @@ class AppendReply(Message, tint="term"):
     at: int
 
 
-class Server(Node["Raft"]):
+class Server(RaftLog["Raft"]):
     """Follows a leader, asks for votes as a candidate, or leads; stores a copy of the log."""
 
-    chips: ClassVar[tuple[str, ...]] = ("role", "commit")
+    chips: ClassVar[tuple[str, ...]] = ("role", "commit", "next_index")
     display: ClassVar[dict[str, str]] = {"log": "list"}
 
     log: list[str] = durable([])

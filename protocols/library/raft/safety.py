@@ -1,7 +1,6 @@
-"""Raft: applies the safety properties of `raft_properties` to the servers of this protocol.
+"""Raft: if more than two servers take part in a violation, chooses the two that are named.
 
-That service decides whether a property is violated, and words the violation. If more than two
-servers take part in a violation, this module chooses the two that are named.
+`raft_properties` decides whether a property is violated, and words the violation.
 """
 
 from __future__ import annotations
@@ -12,7 +11,7 @@ from itertools import combinations
 from protocols.kernel import Protocol, View, Violation
 from protocols.services import raft_properties
 
-from .adapter import as_raft_server
+from .._shared.common.honest_nodes import without_traitors
 from .rules import Server
 
 
@@ -29,36 +28,16 @@ def election_safety(protocol: Protocol, view: View) -> str | None:
     return None
 
 
-def leader_append_only(protocol: Protocol, view: View) -> str | None:
-    return raft_properties.leader_append_only.judge(protocol, _adapted(view))
-
-
 def log_matching(protocol: Protocol, view: View) -> str | None:
     violations = _by_pairs(raft_properties.log_matching.judge, protocol, view)
     return next((found for found, _, _ in violations), None)
 
 
-def leader_completeness(protocol: Protocol, view: View) -> str | None:
-    return raft_properties.leader_completeness.judge(protocol, _adapted(view))
-
-
-def state_machine_safety(protocol: Protocol, view: View) -> str | None:
-    """Prefers two servers that applied different entries to one whose entry was overwritten."""
-    judge = raft_properties.state_machine_safety.judge
-    found = judge(protocol, _adapted(view))
-    return found and (judge(protocol, _adapted(view, commit=0)) or found)
-
-
 def _by_pairs(
     judge: Callable[[Protocol, View], str | None], protocol: Protocol, view: View
 ) -> Iterator[tuple[str, Server, Server]]:
-    """Each two servers that violate the property, in order, with the violation."""
-    if judge(protocol, _adapted(view)):
+    """Each two honest servers that violate the property, in order, with the violation."""
+    if judge(protocol, without_traitors(view)):
         for one, other in combinations(view.honest(Server), 2):
-            pair = view._replace(nodes={one.id: one, other.id: other})
-            if found := judge(protocol, _adapted(pair)):
+            if found := judge(protocol, view._replace(nodes={one.id: one, other.id: other})):
                 yield found, one, other
-
-
-def _adapted(view: View, **replaced: object) -> View:
-    return view._replace(nodes={s.id: as_raft_server(s, **replaced) for s in view.honest(Server)})

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
+from protocols.kernel import NetworkView, Problem, Prompt, as_far_as_fits, situation, try_this
 from protocols.services.raft_core import entries_in_words
-from protocols.services.raft_situation import RaftCluster
 
-from .._shared.raft_lies import warned_of_false_term
-from .initial_logs import NAMED_LOGS
+from .._shared.raft.raft_lies import warned_of_false_term
+from .._shared.raft.raft_situation import RaftCluster
 from .rules import AppendReply, Server
 
 if TYPE_CHECKING:
@@ -37,9 +35,10 @@ class _Cluster(RaftCluster[Server]):
 @situation
 def how_things_stand(protocol: Raft, view: NetworkView) -> str | Problem:
     stated, term = warned_of_false_term(_Cluster(view, Server), AppendReply), protocol.initial_term
-    is_given = protocol.logs not in NAMED_LOGS and isinstance(stated, str)
+    is_given = protocol.logs not in ("empty", "left-over") and isinstance(stated, str)
     if is_given and not view.down and all(one.term == term for one in view.each(Server)):
-        return f"All servers are followers in term {term}. Select one to let it time out first."
+        said = f"All servers are followers in term {term}. Select one to let it time out first."
+        return Prompt(said, timer="election")
     return stated
 
 

@@ -142,11 +142,12 @@ from protocols.kernel import (
 )
 from protocols.services import quorums, raft_properties
 from protocols.services.linearizability import linearizability, operations_view
-from protocols.services.raft_core import RaftProtocol, VoteReply, command_of
+from protocols.services.raft_core import RaftProtocol, VoteReply
+from protocols.services.raft_log import command_of
 from protocols.services.raft_properties import newest_leader
-from protocols.services.verb_agreement import with_verb
 
-from .._shared.honest_nodes import among_honest_nodes, trusting
+from .._shared.common.honest_nodes import among_honest_nodes, trusting
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .client import Client
 from .disruptions import disruptions
@@ -189,7 +190,7 @@ class RaftKv(RaftProtocol, parts=(display, lies, situation)):
     faults = faults(*(fault for fault in Fault if fault is not Fault.TRAITOR), *HardwareFault)
     horizon = 150
     roles = (Client, Server)
-    layout = "ring"
+    layout = "clique"
     messages = (
         Write, Written, Read, Value, Redirect, ReadIndex, ReadIndexReply,
         PreVote, PreVoteReply, RequestVote, VoteReply, AppendEntries, AppendReply, TimeoutNow,

@@ -21,6 +21,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     state_view,
@@ -28,21 +29,13 @@ from protocols.kernel import (
     step_quorum,
 )
 from protocols.services import raft_core
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.linearizability import history_of
-from protocols.services.raft_core import (
-    CANDIDATE,
-    LEADER,
-    NO_OP,
-    RaftServer,
-    command_of,
-    shown,
-    term_of,
-)
-from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
+from protocols.services.raft_core import CANDIDATE, LEADER, NO_OP, RaftServer
+from protocols.services.raft_log import command_of, shown, term_of
 from protocols.services.raft_properties import log_cells, newest_leader
 
-from .._shared.raft_quorums import (
+from .._shared.raft.raft_diagram import catch_up_label, election_phase, server_label
+from .._shared.raft.raft_quorums import (
     among_voters,
     commits_as_leader,
     committing_servers,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from protocols.kernel import Lie, Message, lie_of
 from protocols.services.raft_core import LEADER
 
-from .._shared.raft_lies import rejection_in_next_term, with_other_commands
+from .._shared.raft.raft_lies import rejection_in_next_term, with_other_commands
 from .messages import AppendEntries, AppendReply
 from .rules import Server
 

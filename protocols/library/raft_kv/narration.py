@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation
-from protocols.services.raft_core import LEADER, THESIS, command_of, logs_compared, shown
+from protocols.services.raft_core import LEADER, THESIS, logs_compared
+from protocols.services.raft_log import command_of, shown
 
 from .messages import PreVote, Value, Written, parts
 

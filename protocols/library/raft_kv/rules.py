@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, ClassVar, Final
 
 from protocols.kernel import Explanation, Message, buffered, durable, ghost, request, timeout, upon
 from protocols.services import raft_core
-from protocols.services.raft_core import LEADER, NO_OP, RaftServer, command_of
+from protocols.services.raft_core import LEADER, NO_OP, RaftServer
+from protocols.services.raft_log import command_of
 
 from . import narration
 from .messages import (
@@ -42,7 +43,7 @@ SILENT_HEARTBEATS: Final = 2  # a follower that has not answered so many counts 
 class Server(RaftServer["RaftKv"]):
     """A Raft server that stores one value and serves clients."""
 
-    chips: ClassVar[tuple[str, ...]] = ("role", "value")
+    chips: ClassVar[tuple[str, ...]] = ("role", "value", "next_index")
 
     log: list[str] = buffered([])  # `2b c1 3` is operation 3 of C1: a write of b, from term 2
     # The state machine.
@@ -280,7 +281,7 @@ class Server(RaftServer["RaftKv"]):
         elif command in self.waiting_writes:
             self.narrate(f"{self.title} is still waiting to commit this write.")
         elif self.protocol.confirm == "leader":
-            # Not in tolerated runs: with this setting, a confirmed write can be lost.
+            # With this setting, a confirmed write can be lost.
             self.append_command(command)
             self.confirm(command, narration.why_confirm_early(self))
         else:
@@ -334,7 +335,7 @@ class Server(RaftServer["RaftKv"]):
     @timeout("save", title="second disk write")
     def on_save_timeout(self) -> None:
         """{self} saves the value one tick after saving its applied index."""
-        # Not in tolerated runs: only a deliberate bug sets this timer.
+        # Only a deliberate bug sets this timer.
         for index in self.unsaved:
             self.execute(index)
         self.unsaved = []
@@ -366,10 +367,10 @@ class Server(RaftServer["RaftKv"]):
         """{self} receives a read from {sender}."""
         method = self.protocol.reads
         if method == "serializable":
-            # Not in tolerated runs: such a read can return an outdated value.
+            # Such a read can return an outdated value.
             self.answer_read(sender, read.number, narration.why_read_own_copy(self))
         elif self.role == LEADER and method == "local":
-            # Not in tolerated runs: such a read can return an outdated value.
+            # Such a read can return an outdated value.
             self.answer_read(sender, read.number, narration.why_read_locally(self))
         elif self.has_lease and self.knows_commit_index() and not self.unsaved:
             self.answer_read(sender, read.number, narration.why_read_with_lease(self))

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 from protocols.services import quorums
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import LEADER, shown
-from protocols.services.raft_situation import RaftCluster
-from protocols.services.verb_agreement import with_verb
+from protocols.services.raft_core import LEADER
+from protocols.services.raft_log import shown
 
-from .._shared.raft_lies import warned_of_false_term
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.raft.raft_lies import warned_of_false_term
+from .._shared.raft.raft_situation import RaftCluster
+from .._shared.texts.verb_agreement import with_verb
 from .client import Client
 from .display import is_skipped_duplicate, result_of
 from .messages import AppendReply

@@ -47,7 +47,8 @@ could stop all commits.
 A leader that removes itself no longer counts its own copy of an entry, and steps down when the
 change is committed. A removed follower receives no more messages, so it never learns of its removal
 and keeps starting elections. The other servers therefore ignore vote requests while they hear from
-a leader.
+a leader. The leader ignores vote requests only while it hears from a majority. Otherwise a leader
+that has missed a change could block every election.
 
 Each election that a removed server starts raises its term. If you add a removed server again, the
 higher term in its first answer deposes the leader, and the server is not added. To add the removed
@@ -77,6 +78,9 @@ This model follows Ongaro's dissertation of 2014, with his correction of 2015.
 - A message carries any number of entries or a whole snapshot, so a learner catches up in one round
   trip. In the dissertation, a learner catches up in several rounds, and snapshots are sent in
   chunks.
+- In the dissertation, a leader steps down when no majority has answered for an election timeout.
+  Here that leader steps down only when a candidate with a higher term asks for its vote, or when a
+  minority keeps following it. The leader measures the time by its heartbeats and new entries.
 - Only the leader knows the learners, so a change is lost if the leader fails before appending it.
 - A server keeps no entries from before its snapshot, and its disk never loses a write.
 - Requests go straight to a server and get no reply. Nobody shuts down a removed server.
@@ -136,12 +140,12 @@ from protocols.services.raft_core import (
     RaftProtocol,
     RequestVote,
     VoteReply,
-    command_of,
 )
+from protocols.services.raft_log import command_of
 from protocols.services.raft_properties import newest_leader
-from protocols.services.verb_agreement import with_verb
 
-from .._shared.honest_nodes import among_honest_nodes
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .configuration import as_text, configuration_in
 from .narration import names
@@ -200,7 +204,8 @@ class RaftMembership(RaftProtocol, parts=(display, lies, situation)):
     sticky: bool = switch(
         True, label="Ignore candidates while a leader is heard",
         help="A server ignores vote requests for one election timeout after each message of a "
-        "leader, so that a removed server cannot depose the leader.",
+        "leader, so that a removed server cannot depose the leader. The leader ignores them while "
+        "it hears from a majority.",
     )  # fmt: skip
     snapshot_count: int = param(
         0, lo=0, hi=50, label="Entries per snapshot",
@@ -372,6 +377,8 @@ class RaftMembership(RaftProtocol, parts=(display, lies, situation)):
         if leader.commit < last:
             copies = leader.quorum_in_words(leader.holders(leader.commit + 1))
             return f"{leader.title} leads, but only {copies} confirm log index {leader.commit + 1}."
+        if any(last + 1 in one.applied for one in view.honest(Server)):
+            return f"{leader.title} leads, but lacks the committed entry at log index {last + 1}."
         if leader.learners():
             return f"{leader.title} waits for {names(leader, leader.learners())} to catch up."
         voters = [one for one in view.up(Server) if one.id in leader.voters()]

@@ -30,7 +30,7 @@ MEMBERSHIP_BUG = (
     Caption(42,
         "Before changing members, a leader must commit an entry of its own term. S2 would have "
         "needed S4 for that, and with that entry S4 would have refused to elect S1.",
-        messages="s1~s5.AppendEntries@15 s2~s3.AppendEntries@24 s3~s2.AppendReply@25 "
+        start=23, messages="s1~s5.AppendEntries@15 s2~s3.AppendEntries@24 s3~s2.AppendReply@25 "
         "s[45]~s1.VoteReply@41"),
 )  # fmt: skip
 

@@ -21,6 +21,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
@@ -29,12 +30,12 @@ from protocols.kernel import (
     step_quorum,
 )
 from protocols.services import quorums, raft_properties
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer, command_of, shown, term_of
-from protocols.services.raft_diagram import catch_up_label, election_phase, server_label
+from protocols.services.raft_core import FOLLOWER, LEADER, RaftServer
+from protocols.services.raft_log import command_of, shown, term_of
 from protocols.services.raft_properties import commit_moments, log_cells, newest_leader
 
-from .._shared.raft_quorums import (
+from .._shared.raft.raft_diagram import catch_up_label, election_phase, server_label
+from .._shared.raft.raft_quorums import (
     among_voters,
     commits_as_leader,
     committing_servers,

@@ -6,7 +6,7 @@ from protocols.kernel import Lie, Message, View, lie_of
 from protocols.services.raft_core import LEADER, AppendEntries, AppendReply
 from protocols.services.raft_properties import newest_leader
 
-from .._shared.raft_lies import rejection_in_next_term, with_other_commands
+from .._shared.raft.raft_lies import rejection_in_next_term, with_other_commands
 from .rules import Server
 
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, listed, quantity
 from protocols.services.raft_core import LEADER, THESIS
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from .configuration import configuration_from, count_among
 
 if TYPE_CHECKING:
@@ -21,6 +21,7 @@ OWN_TERM: Final = "Ongaro 2015 (raft-dev): a leader commits an entry of its term
 CATCH_UP: Final = f"{THESIS}, §4.2.1: a new server catches up before it becomes a voter"
 GIVE_UP: Final = f"{THESIS}, §4.2.1: the leader aborts a change if the new server is unavailable"
 STEP_DOWN: Final = f"{THESIS}, §4.2.2: a removed leader steps down when its removal is committed"
+NO_MAJORITY: Final = f"{THESIS}, §6.2: a leader that reaches no majority steps down"
 STICKY: Final = f"{THESIS}, §4.2.3: a server that hears from a leader ignores vote requests"
 JOINT: Final = f"{THESIS}, §4.3: the joint configuration is committed before the new one"
 COMPACT: Final = f"{THESIS}, §5.1: a snapshot replaces the entries that a server has applied"
@@ -103,9 +104,14 @@ def why_trust_leader(me: Server, leader: str) -> str:
 def why_ignore_candidate(me: Server, candidate: str) -> Explanation:
     why = f"{me.title} has heard from a leader in the last {me.protocol.t} ticks"
     if me.role == LEADER:
-        why = f"{me.title} is the leader"
+        why = f"{me.title} is the leader and hears from a majority"
     ignores = f"{me.title} ignores the vote request of {me.name_of(candidate)}."
     return Explanation(why, STICKY, ignores)
+
+
+def why_step_down_without_majority(me: Server) -> Explanation:
+    why = f"no majority has answered {me.title} in the last {me.protocol.t} ticks"
+    return Explanation(why, NO_MAJORITY, f"{me.title} has heard from no majority and steps down.")
 
 
 def why_snapshot_is_due(me: Server) -> str:

@@ -135,7 +135,7 @@ PRESETS = (
         "no-learner", "A new voter that is down stops all commits",
         f"mutation=no-catch-up&{DEAD_NEWCOMER}",
         "S1 makes S4 a voter although S4 is down, and S3 crashes. A majority is now 3 of 4 "
-        "voters, so S1 and S2 cannot commit command a.",
+        "voters, so S1 and S2 cannot commit command a, and S1 steps down.",
         "Fix the bug: S4 remains a learner, and S1 commits command a with 2 of 3 voters.",
         at=18,
         action=Action("Fix the bug", DEAD_NEWCOMER, ("settled", "s1.counter=1")),

@@ -16,15 +16,8 @@ from protocols.kernel import (
     upon,
 )
 from protocols.services import raft_core
-from protocols.services.raft_core import (
-    LEADER,
-    NO_OP,
-    AppendReply,
-    RaftServer,
-    RequestVote,
-    command_of,
-    term_of,
-)
+from protocols.services.raft_core import LEADER, NO_OP, AppendReply, RaftServer, RequestVote
+from protocols.services.raft_log import command_of, term_of
 
 from . import narration
 from .configuration import as_text, configuration_from, configuration_in
@@ -68,6 +61,9 @@ class Server(RaftServer["RaftMembership"]):
     stale_entry: str = durable("")  # at `snapshot_index`; only a deliberate bug keeps one
     highest_commit: int = ghost(0)  # since the last restart
     executed: dict[int, str] = ghost({}, in_events=False)  # index -> a command that took effect
+    # Follower -> the ticks for which it has not answered this leader. The rules read it, but it
+    # changes with every heartbeat, so it stays out of events to keep the runs of released links.
+    silence: dict[str, int] = ghost({}, in_events=False)
 
     # Configurations (§4.1)
 
@@ -206,10 +202,17 @@ class Server(RaftServer["RaftMembership"]):
     @upon(AppendReply)
     def on_append_reply(self, sender: str, reply: AppendReply) -> None:
         """{self} learns what {sender} stores, and appends a change once the learners catch up."""
+        had_majority, was_heard = self.hears_majority(), self.hears(sender)
         super().on_append_reply(sender, reply)
-        if self.wanted_voters and self.learners_have_caught_up():
+        if self.role == LEADER and was_heard and not had_majority and sender in self.voters():
+            # Its heartbeats would keep this follower from voting for another leader (§6.2).
+            self.because(narration.why_step_down_without_majority(self))
+            self.become_follower(None)
+        elif self.wanted_voters and self.learners_have_caught_up():
             self.cancel_timer("catch_up", why="every learner has caught up")
             self.append_change()
+        if self.role == LEADER and reply.term == self.term:
+            self.silence.pop(sender, None)
 
     @timeout("catch_up", title="catch-up timeout")
     def on_catch_up_timeout(self) -> None:
@@ -247,7 +250,43 @@ class Server(RaftServer["RaftMembership"]):
             self.cancel_timer("catch_up", why=f"{self.title} is no longer the leader")
         super().become_follower(leader)
 
-    # Disruptive servers (§4.2.3)
+    # Disruptive servers (§4.2.3), and leaders without a majority (§6.2)
+
+    def become_leader(self) -> None:
+        """A majority has just voted."""
+        self.silence = {}
+        super().become_leader()
+
+    def replicate(self, why: Explanation) -> None:
+        """New entries postpone the heartbeat, so each round of messages counts as a tick."""
+        self.add_silence(1)
+        super().replicate(why)
+
+    @timeout("heartbeat", title="heartbeat timer")
+    def on_heartbeat_timeout(self) -> None:
+        """{self}, the leader, contacts all followers again."""
+        self.add_silence(self.protocol.h - 1)
+        super().on_heartbeat_timeout()
+
+    def add_silence(self, ticks: int) -> None:
+        """The counts stop at their limit, so that a search has finitely many states."""
+        if self.protocol.sticky:
+            self.silence = {
+                one: min(self.silence.get(one, 0) + ticks, self.silence_limit())
+                for one in self.recipients()
+            }
+
+    def silence_limit(self) -> int:
+        """An election timeout, after the heartbeat interval in which the last answer came."""
+        return self.protocol.t + self.protocol.h
+
+    def hears(self, follower: str) -> bool:
+        """Whether the follower has answered this leader within an election timeout."""
+        return self.silence.get(follower, 0) < self.silence_limit()
+
+    def hears_majority(self) -> bool:
+        """A leader that is a voter counts itself."""
+        return self.is_quorum([one for one in self.voters() if self.hears(one)])
 
     def follow(self, leader: str) -> None:
         """The leader counts as alive for the shortest election timeout."""
@@ -264,7 +303,8 @@ class Server(RaftServer["RaftMembership"]):
     @upon(RequestVote)
     def on_request_vote(self, sender: str, ask: RequestVote) -> None:
         """{self} answers the vote request of {sender}, unless it has just heard from a leader."""
-        if self.protocol.sticky and (self.hears_leader or self.role == LEADER):
+        has_leader = self.hears_majority() if self.role == LEADER else self.hears_leader
+        if self.protocol.sticky and has_leader:
             self.because(narration.why_ignore_candidate(self, sender))
         else:
             super().on_request_vote(sender, ask)
@@ -301,7 +341,7 @@ class Server(RaftServer["RaftMembership"]):
     def log_start(self) -> tuple[int, int]:
         """The snapshot stands in for the last entry that it replaces."""
         if self.stale_entry:
-            # Not in tolerated runs: only a deliberate bug keeps a stale entry.
+            # Only a deliberate bug keeps a stale entry.
             return self.snapshot_index, term_of(self.stale_entry)
         return self.snapshot_index, self.snapshot_term
 

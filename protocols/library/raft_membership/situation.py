@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from protocols.kernel import NetworkView, Problem, situation, try_this
+from protocols.kernel import NetworkView, Problem, as_far_as_fits, situation, try_this
 from protocols.services import quorums
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.raft_core import CANDIDATE, NO_OP, AppendEntries, AppendReply, command_of
-from protocols.services.raft_situation import RaftCluster
+from protocols.services.raft_core import CANDIDATE, NO_OP, AppendEntries, AppendReply
+from protocols.services.raft_log import command_of
 
-from .._shared.raft_lies import warned_of_false_term
+from .._shared.raft.raft_lies import warned_of_false_term
+from .._shared.raft.raft_situation import RaftCluster
 from .configuration import configuration_from
 from .display import result_of, voters_and_majority
 from .narration import names
@@ -26,6 +26,16 @@ class _Cluster(RaftCluster[Server]):
     def __init__(self, protocol: RaftMembership, view: NetworkView) -> None:
         super().__init__(view, Server, is_sticky=protocol.sticky)
         self.protocol = protocol
+        self._checks_quorum = protocol.sticky and not self._has_only_unheard_followers()
+
+    def _has_only_unheard_followers(self) -> bool:
+        """Then nothing makes the leader step down, and its heartbeats prevent elections."""
+        leader, view = self.leader, self.view
+        if leader is None or not view.partitioned:
+            return False
+        voters = (one for one in view.up(Server) if one.id in leader.recipients())
+        reached = [one for one in voters if view.reaches(leader, one)]
+        return bool(reached) and not any(view.connected(leader, one) for one in reached)
 
     def majorities(self, server: Server) -> list[tuple[tuple[str, ...], int]]:
         sets = configuration_from(server.configuration).sets

@@ -95,8 +95,8 @@ from protocols.kernel import (
     strategy,
 )
 from protocols.services import quorums
-from protocols.services.shortened_lists import still_missing
 
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .presets import PRESETS
 from .rules import SENDER, A, B, Echo, Init, Peer, Ready, Sender

@@ -34,12 +34,12 @@ HONEST = (
         "The Sender might lie, so each node tells everyone what it received (Echo). Node 1 counts "
         "three Echoes for a, including its own. No other value can get three: only the fourth "
         "node and one liar could echo it.",
-        start=0, messages="*~1.Echo@0-1", cells="1/Echo*"),
+        start=0, end="3~1.Echo", messages="0~[13].Init@0 [03]~1.Echo@0-1", cells="1/Echo*"),
     Caption(3,
         "Accepting now could leave others behind: a liar may withhold its Echo from them. After "
         "three Echoes, a node therefore only announces that it is ready (Ready). After three "
         "Readies, including its own, it delivers (finally accepts) the value.",
-        start=2, messages="*~1.Ready", cells="1/Ready*"),
+        start=2, messages="[23]~1.Ready", cells="1/Ready*"),
     Caption(3,
         "Node 1 has three Readies, so at least two come from honest nodes. Honest nodes send "
         "their Ready to everyone, as Nodes 2 and 3 do here. So every node gets at least two "
@@ -49,7 +49,7 @@ HONEST = (
         "Echoes let only one value through. Readies leave no honest node behind: had a node "
         "missed the Echoes, two Readies would make it ready too. This works while fewer than a "
         "third lie.",
-        messages="*.Init@0 [23]~1.Echo@1 1~[03].Ready@2 [023]~1.Ready@2 3~2.Ready@2"),
+        messages="*.Init *.Echo *.Ready", cells="?/"),
 )  # fmt: skip
 
 SEVEN = (

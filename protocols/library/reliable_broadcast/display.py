@@ -28,9 +28,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.shortened_lists import NAMED_NODES_MAX, all_or_named, named_or_counted
 from protocols.services.vote_count import most_votes
 
+from .._shared.texts.shortened_lists import NAMED_NODES_MAX, all_or_named, named_or_counted
 from .rules import SENDER, Echo, Init, Peer, Ready
 
 if TYPE_CHECKING:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, quantity
-from protocols.services.verb_agreement import quantity_with_verb
+
+from .._shared.texts.verb_agreement import quantity_with_verb
 
 if TYPE_CHECKING:
     from .rules import Peer

@@ -4,11 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.reliable_channels import blocked_by_network
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    situation,
+    try_this,
+)
 
+from .._shared.common.reliable_channels import blocked_by_network
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .display import article_of, joiners_in_words, no_delivery_in_words, result_of
 from .rules import SENDER, A, B, Peer
 

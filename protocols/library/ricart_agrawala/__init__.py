@@ -75,11 +75,11 @@ that out. “Keep permissions” turns on the version of Carvalho and Roucairol.
 from __future__ import annotations
 
 from protocols.kernel import Budget, Fault, FreePlay, Mutation, View, faults, switch
-from protocols.services import critical_section
-from protocols.services.critical_section import MutualExclusionWithN, entered_in_turn
 
-from .._shared.entry_requests import starvation_freedom
-from .._shared.honest_nodes import among_honest_nodes
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.mutex import critical_section
+from .._shared.mutex.critical_section import MutualExclusionWithN, entered_in_turn
+from .._shared.mutex.entry_requests import starvation_freedom
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import Peer, Reply, Request

@@ -45,17 +45,17 @@ PUT_OFF = (
         "Node 2 asks too. Node 1 is still idle when the request arrives, so it replies "
         "immediately. Node 0 is in the critical section, so it queues the request and postpones "
         "its Reply. That missing Reply keeps Node 2 out.",
-        start=3, messages="2~*.Request 1~2.Reply@4", cells="2/0"),
+        start=3, end="2~*.Request", messages="2~*.Request 1~2.Reply@4", cells="2/0"),
     Caption(5,
         "Node 1 asks as well. Each request has a timestamp, a number above all that its sender "
         "has seen, and the lower one goes first. Node 2 has 2 against 3, so it postpones its "
         "Reply to Node 1.",
-        start=3, messages="2~1.Request 1~*.Request", cells="1/2"),
+        end="1~2.Request", messages="2~1.Request@3 1~*.Request", cells="1/2"),
     Caption(10,
         "A node sends its postponed Replies when it leaves. Node 0 leaves, so Node 2 has both "
         "permissions and enters. Node 1 still lacks the Reply of Node 2, and enters only after "
         "Node 2 has left.",
-        start=5, messages="0~*.Reply 2~1.Reply", cells="1/*"),
+        messages="0~*.Reply 2~1.Reply", cells="1/*"),
     Caption(13,
         "Of two competing nodes, the one with the lower timestamp (in a tie, the lower id) "
         "withholds its Reply until it leaves, so they never enter together. The price: one "

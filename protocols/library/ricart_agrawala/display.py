@@ -22,7 +22,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
@@ -30,8 +31,7 @@ from protocols.services.critical_section import (
     request_colour,
     section_status,
 )
-from protocols.services.entry_labels import entry_label
-
+from .._shared.mutex.entry_labels import entry_label
 from .rules import Peer, Request
 
 if TYPE_CHECKING:

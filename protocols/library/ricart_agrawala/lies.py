@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, View, lie_of
-from protocols.services.critical_section import WAITING
 
-from .._shared.entry_lies import HANDOVER_TICKS, requests_once_idle
+from .._shared.mutex.critical_section import WAITING
+from .._shared.mutex.entry_lies import HANDOVER_TICKS, requests_once_idle
 from .rules import Peer, Reply, Request
 
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, upon
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     WAITING,
     FromRequester,
     Requester,
     ToRequester,
 )
-
 from . import narration
 
 if TYPE_CHECKING:

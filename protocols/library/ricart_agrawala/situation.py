@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, situation, try_this
-from protocols.services.critical_section import WAITING
-from protocols.services.entry_situation import entry_situation, is_on_its_way, requester_and_next
-from protocols.services.shortened_lists import nodes_with_verb
 
-from .._shared.entry_lies import without_past_entries
+from .._shared.mutex.critical_section import WAITING
+from .._shared.mutex.entry_lies import without_past_entries
+from .._shared.mutex.entry_situation import entry_situation, is_on_its_way, requester_and_next
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .rules import Peer, Reply, Request
 
 if TYPE_CHECKING:

@@ -129,12 +129,12 @@ from protocols.kernel import (
     safety,
     switch,
 )
-from protocols.services.election_result import without_leader
-from protocols.services.election_ring import Ack, ElectionRing, skip_timeout
-from protocols.services.shared_accidents import accidents_of
-from protocols.services.shortened_lists import named_or_counted
 
-from .._shared.honest_nodes import without_traitors
+from .._shared.common.honest_nodes import without_traitors
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.election.election_result import without_leader
+from .._shared.election.election_ring import Ack, ElectionRing, skip_timeout
+from .._shared.texts.shortened_lists import named_or_counted
 from . import display, lies, situation
 from .given_order import read_order
 from .narration import PAPER

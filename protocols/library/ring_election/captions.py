@@ -3,11 +3,11 @@
 from protocols.kernel import Caption
 
 FALLING = (
-    Caption(1,
+    Caption(0,
         "Five nodes must agree on one leader: the node with the highest number. They form a ring: "
-        "each sends only to its right neighbour, and Node 1 to Node 5. Each starts as a candidate "
-        "and sends its own number.",
-        messages="*.Election@0"),
+        "each sends only to the next node, and Node 1 to Node 5. Each starts as a candidate and "
+        "sends its own number.",
+        messages="*.Election@0", picture="map"),
     Caption(2,
         "A node that receives a number higher than its own is defeated, and forwards that number. "
         "A number lower than its own cannot win, so Node 5 discards numbers 1 and 2. Only Node 5 "

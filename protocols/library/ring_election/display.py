@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
+    FINAL,
     GONE,
     Cell,
     Intervals,
@@ -25,9 +26,9 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.election_result import LEADING, election_result, role_intervals
-from protocols.services.election_ring import ring_label
 
+from .._shared.election.election_result import LEADING, election_result, role_intervals
+from .._shared.election.election_ring import ring_label
 from .rules import HS, Elected, Election, Member, Probe, Reply
 
 if TYPE_CHECKING:
@@ -60,12 +61,14 @@ def labels(protocol: RingElection, step: Step) -> Cell | str | None:
     if isinstance(message, Election | Probe) and int(message.number) < int(me.number):
         is_current = message.instance == was.instance and was.is_participant()
         discards = is_current and not me.mutated("forwards-lower")
-        return (
-            Cell("", f"number {message.number}", GONE, "discards a lower number")
-            if discards
-            else None
-        )
-    return ring_label(step)
+        number = f"number {message.number}"
+        return Cell("", number, GONE, f"discards {number}") if discards else None
+    if label := ring_label(step):
+        return label
+    if isinstance(message, Elected) and me.leader and me.leader != was.leader:
+        return Cell("", f"number {me.leader}", FINAL, "learns the leader")
+    is_defeated = message and was.candidate and me.beaten and not was.beaten
+    return Cell(state=GONE, note="is defeated") if is_defeated else None
 
 
 @display_of(Member).shown_as

@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, request, started, upon
-from protocols.services.election_ring import RingMember
 
+from .._shared.election.election_ring import RingMember
 from . import narration
 
 if TYPE_CHECKING:
@@ -132,8 +132,6 @@ class Member(RingMember["RingElection"]):
     @upon(Election)
     def on_election(self, sender: str, election: Election) -> None:
         """{self} forwards a higher number, discards a lower one, and leads if its own returns."""
-        # Not in tolerated runs: another sender, because no node is skipped without a crash or a
-        # late Ack.
         if not self.accepts(sender):
             return
         number = election.number
@@ -208,8 +206,6 @@ class Member(RingMember["RingElection"]):
     @upon(Elected)
     def on_elected(self, sender: str, elected: Elected) -> None:
         """{self} learns that the node with number {number} is the leader."""
-        # Not in tolerated runs: another sender, because no node is skipped without a crash or a
-        # late Ack.
         if not self.accepts(sender):
             return
         if elected.number == self.number:

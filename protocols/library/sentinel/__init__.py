@@ -121,8 +121,8 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .client import Client
 from .masters import (

@@ -192,8 +192,8 @@ FAILOVER = (
         "To lose as few writes as possible, Sentinel 2 asks which replica has the most. Both have "
         "write a, so either will do. It promotes Redis 2 to master, and tells Redis 3 (Follow) "
         "and the other Sentinels (Hello).",
-        start=22, messages="*.Info *.InfoReply *.Promote s2~*.Hello@26 *.Follow", view="writes",
-        cells="r[23]/1"),
+        start=22, messages="*.Info *.InfoReply *.Promote *.Promoted s2~*.Hello@26 *.Follow",
+        view="writes", cells="r[23]/1"),
     Caption(27,
         "One Sentinel, elected by a majority, has replaced the master. Write a survived because "
         "it was copied in time. A master confirms without waiting for its replicas, so a failover "

@@ -25,6 +25,7 @@ from protocols.kernel import (
     Tally,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -33,11 +34,10 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import quantity_or_no
 
-from .._shared.invented_updates import is_invented
+from .._shared.storage.invented_updates import is_invented
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import quantity_or_no
 from .client import Client
 from .masters import (
     current_master,
@@ -142,9 +142,7 @@ def hello_in_words(message: Hello, name_of: Callable[[str], str]) -> str:
 @display_of(Hello).drawn_as
 def hello_drawn_as(message: Hello, sending: Sending) -> Arrow:
     label = f"Hello: {sending.name_of(message.master)}, epoch {message.epoch}"
-    if isinstance(sending.cause, Promoted):
-        return Arrow(label, master_label(message.master))
-    return Arrow(label, quiet=True)
+    return Arrow(label, master_label(message.master), quiet=not isinstance(sending.cause, Promoted))
 
 
 @display_of(Offset).drawn_as
@@ -237,7 +235,7 @@ def labels(protocol: RedisSentinel, step: Step) -> str | Cell | None:
 
 
 def _message_label(step: Step) -> str | Cell | None:
-    """What becomes of a write, which master a Hello brings, and why an old master stays."""
+    """What becomes of a write, what a Sentinel concludes, and why an old master stays."""
     was, me, message = step.before, step.after, step.message
     if isinstance(message, Write) and me.accepted == was.accepted:
         lack = "too few replicas" if me.replicas else "no replica"
@@ -251,11 +249,20 @@ def _message_label(step: Step) -> str | Cell | None:
         colour = master_label(master_of(gone[-1]))
         return Cell("", colour, FINAL, f"deletes {writes_in_words(gone)}")
     if isinstance(message, Hello) and me.master != was.master:
-        return Cell("", master_label(me.master), FINAL, f"adopts {me.name_of(me.master)}")
+        return Cell("", master_label(me.master), FINAL, f"adopts {_configuration(me)}")
+    if isinstance(message, DownReply) and me.phase == WAITING != was.phase:
+        return f"counts {me.name_of(me.master)} as down"
+    if isinstance(message, Vote) and me.phase == SELECTING != was.phase:
+        return f"wins epoch {me.epoch}"
     is_from_master = isinstance(message, Pong) and message.master == step.sender
     if is_from_master and step.sender in me.disagreeing - was.disagreeing:
         return "sees two masters and waits"
     return None
+
+
+def _configuration(me: Sentinel) -> str:
+    """“Redis 2, epoch 1”, as in a Hello."""
+    return f"{me.name_of(me.master)}, epoch {me.master_epoch}"
 
 
 @step_quorum
@@ -417,7 +424,7 @@ def support(protocol: RedisSentinel, view: Scene) -> Tally:
     """Who shares the suspicion of a Sentinel, and who has voted for it."""
     rows = {
         one.id: (
-            Cell(one.name_of(one.master), master_label(one.master)),
+            Cell(_configuration(one), master_label(one.master)),
             {
                 "Suspect it": (one.suspecting, protocol.quorum),
                 "Votes": (one.votes, protocol.votes_needed),
@@ -425,7 +432,9 @@ def support(protocol: RedisSentinel, view: Scene) -> Tally:
         )
         for one in view.each(Sentinel)
     }
-    return Tally(rows)
+    # The row already shows a suspicion, and its words would leave no room for the votes.
+    suspecting = (one for one in view.up(Sentinel) if one.phase in (WATCHING, WAITING))
+    return Tally(rows, notes={one.id: "" for one in suspecting if one.suspecting})
 
 
 @lru_cache(1024)

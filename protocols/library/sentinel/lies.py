@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
 
-from .._shared.invented_updates import invented_like
+from .._shared.storage.invented_updates import invented_like
 from .client import Client
 from .messages import PING_TICKS, Copy, MasterIs, Ping, Promote
 from .rules import Sentinel

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, listed, quantity
-from protocols.services.shortened_lists import LISTED_VALUES_MAX, listed_or_counted
-from protocols.services.verb_agreement import quantity_with_verb
 
+from .._shared.texts.shortened_lists import LISTED_VALUES_MAX, listed_or_counted
+from .._shared.texts.verb_agreement import quantity_with_verb
 from .messages import (
     AskVote,
     Copy,

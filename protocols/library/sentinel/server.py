@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Node, durable, recovered, started, timeout, upon
-from protocols.services.verb_agreement import quantity_or_no
 
+from .._shared.texts.verb_agreement import quantity_or_no
 from . import narration
 from .messages import (
     ALL_SERVERS,
@@ -63,7 +63,7 @@ class Server(Node["RedisSentinel"]):
     def on_restart(self) -> None:
         """{self} restarts with the role and the data that it has persisted."""
         if not self.protocol.persistence:
-            # Not in tolerated runs: without persistence, one restart can delete all data.
+            # Without persistence, one restart can delete all data.
             self.because(narration.why_restart_empty(self))
             self.data = []
         if not self.is_master:

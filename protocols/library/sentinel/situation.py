@@ -5,13 +5,21 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.leader_situation import absent_from, as_far_as_fits, partition_around
-from protocols.services.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
-from protocols.services.verb_agreement import quantity_with_verb, with_verb
+from protocols.kernel import (
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    situation,
+    try_this,
+)
 
-from .._shared.invented_updates import invented_update
-from .._shared.subjects import field_of_each
+from .._shared.common.leader_situation import absent_from, partition_around
+from .._shared.common.subjects import field_of_each
+from .._shared.storage.invented_updates import invented_update
+from .._shared.texts.shortened_lists import listed_or_counted, named_or_counted, nodes_with_verb
+from .._shared.texts.verb_agreement import quantity_with_verb, with_verb
 from .client import Client
 from .display import loss_in_words, result_of
 from .masters import current_master, gone_writes, is_loss_by_design, lost_writes, running_masters

@@ -89,11 +89,11 @@ from protocols.kernel import (
     strategy,
     switch,
 )
-from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
-from protocols.services.shared_accidents import accidents_of
 
-from .._shared.generals_model import RelayingGenerals, faulty_generals
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.generals import generals
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
+from .._shared.generals.generals_model import RelayingGenerals, faulty_generals
 from . import display, situation
 from .narration import PAPER
 from .presets import PRESETS

@@ -34,7 +34,7 @@ TWO_ORDERS = (
         "A commander orders two lieutenants to attack or retreat. One of the three may be a "
         "traitor, yet loyal lieutenants must act alike, and obey a loyal commander. Here the "
         "Commander (C) is the traitor, and sends them opposite orders.",
-        messages="0~*.Signed", cells=("1/attack", "2/retreat")),
+        end="*.Signed", messages="0~*.Signed", cells=("1/attack", "2/retreat")),
     Caption(11,
         "Obeying immediately would split the lieutenants, so they compare orders in a second "
         "round. Each adds his signature and forwards his order. “attack (C, L1)” means: signed by "
@@ -44,7 +44,7 @@ TWO_ORDERS = (
         "Lieutenant 1 now holds two orders. Without signatures, he could not tell whether the "
         "Commander or Lieutenant 2 had lied. But nobody can forge a signature, so two different "
         "signed orders prove that the Commander is the traitor.",
-        start=0, messages="0~*.Signed 2~1.Signed", cells=("1/attack", "1/retreat")),
+        start=0, messages="*.Signed", cells=("1/attack", "1/retreat")),
     Caption(12,
         "After the last round, all lieutenants apply the same rule: obey if you hold exactly one "
         "order, and otherwise retreat. Both hold the same two orders, so both retreat. What the "

@@ -20,10 +20,10 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services import generals
-from protocols.services.generals import ATTACK, COMMANDER, DECISION, RETREAT
-from protocols.services.generals_situation import decision_mark
 
+from .._shared.generals import generals
+from .._shared.generals.generals import ATTACK, COMMANDER, DECISION, RETREAT
+from .._shared.generals.generals_situation import decision_mark
 from .narration import signers_of
 from .rules import Chain, Commander, Lieutenant, Signed
 

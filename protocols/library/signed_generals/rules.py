@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Message, Node, among, on_round, request, upon
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
 from . import narration
 
 if TYPE_CHECKING:

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, NetworkView, Problem, situation, try_this
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
-from protocols.services.generals_situation import situation_of_generals
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import named_or_counted
+from protocols.kernel import Message, NetworkView, Problem, as_far_as_fits, situation, try_this
 
-from .._shared.timely_delivery import with_assumption
+from .._shared.generals.generals import ATTACK, COMMANDER, RETREAT
+from .._shared.generals.generals_situation import situation_of_generals
+from .._shared.generals.timely_delivery import with_assumption
+from .._shared.texts.shortened_lists import named_or_counted
 from .rules import Lieutenant
 
 if TYPE_CHECKING:

@@ -31,7 +31,7 @@ from protocols.kernel import (
     step_quorum,
 )
 
-from .._shared.finality import CACHED_NAMES, CACHED_VIEWS, newest_final
+from .._shared.byzantine.finality import CACHED_NAMES, CACHED_VIEWS, epoch_columns, newest_final
 from .rules import GENESIS, Chain, Propose, Validator, Vote, are_consecutive, epoch_of
 
 if TYPE_CHECKING:
@@ -153,8 +153,9 @@ def _chains(me: Validator) -> _Chains:
 
 
 @state_view(
-    "Which blocks are final?", final="final", held="notarised", missing="proposed", gone="abandoned"
-)
+    "Which blocks are final?", columns="epoch", final="final", held="notarised",
+    missing="proposed", gone="abandoned",
+)  # fmt: skip
 def block_tree(protocol: Streamlet, view: Scene) -> Tree:
     """A block is notarised or final here once an honest validator knows that."""
     chains, honest = view.by_node(Validator, _chains), view.honest(Validator)
@@ -195,7 +196,7 @@ def _tree(
         if parent in extensible:
             extensible.add(block)
         if block not in votes:
-            state, notes = HELD, [] if block == GENESIS else [f"{quorum}+ votes"]
+            state, notes = HELD, []
         else:
             state, notes = MISSING, [quantity(votes[block], "vote")]
         state = FINAL if block in final else state if block in extensible else GONE
@@ -206,7 +207,8 @@ def _tree(
     if three and is_consistent:
         epochs = listed([str(epoch_of(one)) for one in three])
         caption = f"Epochs {epochs} are consecutive, so the second block, {three[1]}, is final."
-    return Tree(rows, caption=caption)
+    headings, levels = epoch_columns({block: epoch_of(block) for block in rows})
+    return Tree(rows, headings, levels, caption=caption)
 
 
 def _last_three(me: Validator) -> list[str]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import InEpochs, Message, among, durable, signed, upon
 
-from .._shared.finality import CACHED_NAMES, Finaliser
+from .._shared.byzantine.finality import CACHED_NAMES, Finaliser
 from . import narration
 
 if TYPE_CHECKING:

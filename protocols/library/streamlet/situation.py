@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
 
-from .._shared.finality import (
+from .._shared.byzantine.finality import (
     conflict,
     cut_in_halves,
     cut_off,

@@ -76,12 +76,12 @@ from protocols.kernel import (
     param,
     safety,
 )
-from protocols.services import critical_section
-from protocols.services.critical_section import INSIDE, MutualExclusionWithN
-from protocols.services.shortened_lists import nodes_with_verb
 
-from .._shared.entry_requests import starvation_freedom
-from .._shared.honest_nodes import among_honest_nodes
+from .._shared.common.honest_nodes import among_honest_nodes
+from .._shared.mutex import critical_section
+from .._shared.mutex.critical_section import INSIDE, MutualExclusionWithN
+from .._shared.mutex.entry_requests import starvation_freedom
+from .._shared.texts.shortened_lists import nodes_with_verb
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import ASCENDING, CYCLIC, Peer, Request, Token

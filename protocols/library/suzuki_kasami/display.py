@@ -22,7 +22,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
@@ -33,9 +34,8 @@ from protocols.services.critical_section import (
     section_status,
     undelivered,
 )
-from protocols.services.entry_labels import entry_label
-from protocols.services.shortened_lists import nodes_with_verb
-
+from .._shared.mutex.entry_labels import entry_label
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .rules import Peer, Request, Token
 
 if TYPE_CHECKING:
@@ -65,9 +65,19 @@ def token_drawn_as(message: Token, sending: Sending) -> Arrow:
 def labels(protocol: SuzukiKasami, step: Step) -> Cell | str | None:
     if step.timer and step.after.token:
         return Cell("", request_colour(step.after.title), HELD, "leaves and keeps the token")
+    if step.timer and (number := _newly_served(step)):
+        note = f"leaves and marks no. {number} as served"
+        return Cell("", request_colour(step.after.title), HELD, note)
     if step.message and step.before.token and not step.after.token:
         return Cell("", request_colour(step.after.title), HELD, "passes on the unused token")
     return entry_label(step)
+
+
+def _newly_served(step: Step) -> int:
+    """The number of the node's own request if the step marks it as served, else 0."""
+    own = step.after.index
+    number: int = step.after.served[own]
+    return number if number != step.before.served[own] else 0
 
 
 @display_of(Peer).shown_as

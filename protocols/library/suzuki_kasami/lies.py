@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, View, lie_of
-from protocols.services.critical_section import OUTSIDE
 
-from .._shared.entry_lies import requests_once_idle
+from .._shared.mutex.critical_section import OUTSIDE
+from .._shared.mutex.entry_lies import requests_once_idle
 from .rules import Peer, Token
 
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Explanation, ghost, recovered, upon
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     OUTSIDE,
     WAITING,
     FromRequester,
     Requester,
     ToRequester,
 )
-
 from . import narration
 
 if TYPE_CHECKING:
@@ -90,8 +90,6 @@ class Peer(Requester["SuzukiKasami"]):
         self.token, self.served = True, list(token.served)
         # A duplicated token may still queue this node.
         self.queue = [one for one in token.queue if one != self.id]
-        # Not in tolerated runs: a token for a node that does not wait, which needs a duplicate or a
-        # restart.
         if self.section == WAITING:
             self.enter("receives the token", f"{self.title} now has the token", narration.ENTER)
         else:

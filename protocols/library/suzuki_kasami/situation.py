@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.critical_section import OUTSIDE, WAITING
-from protocols.services.entry_situation import entry_situation, requester_and_next
 
+from .._shared.mutex.critical_section import OUTSIDE, WAITING
+from .._shared.mutex.entry_situation import entry_situation, requester_and_next
 from .rules import Peer, Token
 
 if TYPE_CHECKING:

@@ -110,8 +110,8 @@ from protocols.kernel import (
     switch,
     witness,
 )
-from protocols.services.shortened_lists import named_or_counted
 
+from .._shared.texts.shortened_lists import named_or_counted
 from . import display, lies, situation
 from .member_status import DEAD, MemberStatus
 from .narration import PAPER, VERBS

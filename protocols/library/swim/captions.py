@@ -89,7 +89,7 @@ CRASH = (
         "A group of servers, the members, must notice crashes with few messages. Every 12 ticks, "
         "each member sends a Ping (“are you alive?”) to just one random member. C answers with an "
         "Ack (“yes”), but D has crashed.",
-        messages="a~d.Ping b~c.Ping c~b.Ack"),
+        end="c~b.Ack", messages="a~d.Ping b~c.Ping c~b.Ack"),
     Caption(6,
         "Member A gets no Ack from D, but perhaps only their connection is broken. So A asks a "
         "helper, C, to ping D too (PingReq). D does not answer C either.",
@@ -97,7 +97,7 @@ CRASH = (
     Caption(15,
         "D might only be slow, so A merely suspects D. News travels on the regular Pings and Acks "
         "and needs no extra messages: A's next Ping makes B suspect D too.",
-        start=13, messages="a~b.Ping b~a.Ack", cells="[ab]/d"),
+        start=13, end="b~a.Ack", messages="a~b.Ping b~a.Ack", cells="[ab]/d"),
     Caption(20,
         "B happens to ping D next, and then asks A to help. Both Pings carry the suspicion. A "
         "live D would refute it by announcing that it is alive, and would stay in the group. But "

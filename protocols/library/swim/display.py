@@ -22,8 +22,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.shortened_lists import named_or_counted
 
+from .._shared.texts.shortened_lists import named_or_counted
 from .member_status import ALIVE, DEAD, SUSPECT, MemberStatus
 from .narration import status_text
 from .rules import Ack, Member, Ping, PingReq, Rejoin, Updates

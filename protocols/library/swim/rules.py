@@ -140,7 +140,6 @@ class Member(Node["Swim"]):
     @timeout("wait", title="Ack timeout", countdown=True)
     def on_ack_timeout(self) -> None:
         """{self} receives no Ack and asks up to k other members to ping the target."""
-        # Not in tolerated runs: this timer outlasts its period only if a timer is moved.
         if self.target is None:  # the period ended early, and all others are declared dead
             self.because(narration.why_no_helper(self))
             return

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.shortened_lists import nodes_with_verb
 
-from .._shared.subjects import field_of_each
+from .._shared.common.subjects import field_of_each
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .display import wrong_verdicts
 from .member_status import DEAD, MemberStatus
 from .rules import Ack, Member, Ping
@@ -29,7 +29,8 @@ def how_things_stand(protocol: Swim, view: NetworkView) -> str | Problem:
         return Problem("Broken", _all_wronged(view), view.repair(heal=True) if heals else None)
     if not live:
         return "All members are down."
-    if wronged := [one for one in live if any(one.id in other.dead() for other in live)]:
+    declared = {dead for one in live for dead in one.dead()}
+    if wronged := [one for one in live if one.id in declared]:
         return _declared_dead(protocol, view, live, wronged)
     if view.down:
         return _detection(view, live)

@@ -43,8 +43,8 @@ newer than its lock.
 
 The position of a block in the chain is its height. With “Go on and catch up”, each transaction
 makes the validators decide one more block. Each new height begins with the next proposer and
-without locks. In this mode, the number of rounds is unlimited. With “Distinct block names”, each
-new block gets a letter of its own.
+without locks. In this mode, the number of rounds is unlimited. A new block never reuses the
+letter of a recent block.
 
 With “Go on and catch up”, the validators also resend lost votes. A validator that has decided
 nothing for a while tells all validators its height, its round and whose votes it has (Status). The
@@ -120,9 +120,9 @@ from protocols.kernel import (
     usual_request,
 )
 from protocols.services import quorums
-from protocols.services.shortened_lists import still_missing
 
-from .._shared import too_few_nodes
+from .._shared.byzantine import too_few_nodes
+from .._shared.texts.shortened_lists import still_missing
 from . import display, situation
 from .constants import BAD, NIL, RIVAL
 from .display import DECIDED, height_row
@@ -192,10 +192,6 @@ class Tendermint(Protocol, parts=(display, situation)):
         False, label="Go on and catch up", added=True,
         help="The validators decide one height after another, and send lost votes again.",
         varied=(False,),
-    )  # fmt: skip
-    distinct: bool = switch(
-        False, label="Distinct block names", added=True,
-        help="With “Go on and catch up”, a new block never reuses the letter of a recent block.",
     )  # fmt: skip
     too_few: bool = too_few_nodes.parameter("validators")
 
@@ -320,7 +316,7 @@ class Tendermint(Protocol, parts=(display, situation)):
     }  # fmt: skip
 
     free_play = FreePlay(
-        "endless=1&distinct=1", strategy="equivocate", instance="Height", introduction="honest"
+        "endless=1", strategy="equivocate", instance="Height", introduction="honest"
     )
 
     presets = PRESETS

@@ -165,29 +165,29 @@ HONEST = (
         "Four servers, called validators, must agree on the next block of a blockchain, even if "
         "one crashes or lies. Each attempt is a round, with one proposer. In round 0, Validator 0 "
         "proposes a block: the value a.",
-        view="quorum_votes", messages="*.Proposal", cells="?/"),
+        end="0~3.Proposal", view="quorum_votes", messages="*.Proposal", cells="?/"),
     Caption(2,
         "A lying proposer could send different values, so each validator announces the value it "
         "accepts: its prevote. Three equal prevotes are a quorum. Honest validators prevote once "
         "per round, so two values cannot both get a quorum in one round.",
-        start=0, view="quorum_votes", messages="*~1.Prevote", cells="1/Prevote*"),
+        start=0, end="2~0.Prevote", view="quorum_votes", messages="[123]~0.Prevote@1 0~*.Prevote@0",
+        cells="0/Prevote*"),
     Caption(2,
         "Deciding now would be unsafe: others might miss the quorum, and try another value in a "
         "new round. So a validator with a quorum only locks on a: it refuses other values, unless "
         "they get a newer quorum.",
-        start=1, view="locks", messages="[12]~[03].Prevote", cells="Locked*/*"),
+        start=1, end="1~0.Prevote", view="locks", messages="[12]~0.Prevote@1", cells="Locked*/0"),
     Caption(3,
         "Each validator announces its lock with a second vote, the precommit. Three precommits "
         "decide a. Even if one is a lie, two honest validators are locked, and the other two "
         "cannot form a quorum for another value.",
-        start=2, view="quorum_votes", messages="*~1.Precommit", cells="1/Precommit*"),
+        start=2, view="quorum_votes", messages="[12]~0.Precommit", cells="0/Precommit*"),
     Caption(3,
         "Prevotes allow only one value per round, and precommits prove that enough locks protect "
         "it in later rounds. The decision is therefore final. The price: everyone sends both "
         "votes to everyone, 27 messages in all.",
-        view="locks", cells="Decided/*",
-        messages="0~*.Proposal 1~[03].Prevote 3~[12].Prevote 1~[03].Precommit 2~1.Precommit "
-        "3~2.Precommit"),
+        view="locks", messages="0~*.Proposal *~0.Prevote 0~*.Prevote *~0.Precommit 0~*.Precommit",
+        cells="Decided/*"),
 )  # fmt: skip
 
 ONE_LOCKED = (

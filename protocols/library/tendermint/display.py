@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from protocols.kernel import (
@@ -30,9 +31,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.shortened_lists import all_or_named, listed_or_counted
 from protocols.services.vote_count import most_votes
 
+from .._shared.texts.shortened_lists import all_or_named, listed_or_counted
 from .constants import NIL, OVER, PRECOMMIT, PREVOTE, PROPOSE
 from .heights import Blocks, ChainValidator
 from .narration import named
@@ -197,6 +198,7 @@ def validator_waits_for(me: Validator) -> Waits | None:
     return Waits(what, tuple(other for other in me.others if other not in heard), votes)
 
 
+@lru_cache(256)
 def _value_cell(value: str | None, state: CellState = HELD, note: str = "") -> Cell:
     return Cell(value, _colour(value), state, note, derived=True) if value else Cell(state=MISSING)
 
@@ -282,15 +284,20 @@ def height_row(height: int) -> str:
     return f"Height {height}"
 
 
+def _counted_votes(me: Validator) -> tuple[int, Cell, dict[str, tuple[list[str], int]]]:
+    """The round, its leading value, and for each phase who has voted for it and how many must."""
+    number, value = _leading_vote(me)
+    counted = {
+        Prevote.kind: (me.prevotes.get(number, {}).get(value, []), me.protocol.quorum),
+        Precommit.kind: (me.precommits.get(number, {}).get(value, []), me.protocol.quorum),
+    }
+    return number, _value_cell(value), counted
+
+
 @state_view("Who has a quorum?", held="voter", final="quorum reached")
 def quorum_votes(protocol: Tendermint, view: Scene) -> Tally:
     """The votes that each validator has counted in its own round."""
-    rows, notes = {}, {}
-    for one in view.each(Validator):
-        number, value = _leading_vote(one)
-        counted = {
-            Prevote.kind: (one.prevotes.get(number, {}).get(value, []), protocol.quorum),
-            Precommit.kind: (one.precommits.get(number, {}).get(value, []), protocol.quorum),
-        }
-        rows[one.id], notes[one.id] = (_value_cell(value), counted), f"round {number}"
+    own = view.by_node(Validator, _counted_votes)
+    rows = {node: (cell, counted) for node, (_, cell, counted) in own.items()}
+    notes = {node: f"round {number}" for node, (number, _, _) in own.items()}
     return Tally(rows, notes=notes, caption="Each row counts only its leading value.")

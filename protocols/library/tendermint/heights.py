@@ -124,10 +124,10 @@ class ChainValidator(Validator, Repeating["Tendermint"]):
             self.apply_rules(*earlier_steps, self.start_round(0, narration.why_next_height(self)))
 
     def new_value(self) -> str:
-        """With distinct values, the letters go on after the last decided one."""
+        """The letters go on after the last decided one."""
         letters = (value.removesuffix(RIVAL) for value in self.chain[-RECENT_HEIGHTS:])
         recent = [value for value in letters if value in VALUES]
-        if not (self.protocol.distinct and recent):
+        if not recent:
             return super().new_value()
         last = VALUES.index(recent[-1])
         unused = [one for one in VALUES[last:] + VALUES[:last] if one not in recent]

@@ -121,7 +121,6 @@ class Validator(Node["Tendermint"]):
         """{self} receives the proposal of value {value} from {sender}."""
         proof = proposal.proof
         valid_round = proof[0] if proof and proof[1] == proposal.value else -1
-        # Not in tolerated runs: another sender, because no lie changes a message's kind or round.
         if sender == self.proposer(proposal.round):
             self.proposals.setdefault(proposal.round, (valid_round, proposal.value))
         self.apply_rules()

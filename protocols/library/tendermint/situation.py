@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.lagging_replicas import left_behind
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import all_or_named, nodes_with_verb
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 
-from .._shared import too_few_nodes
-from .._shared.missed_commits import after_commit
+from .._shared.byzantine import too_few_nodes
+from .._shared.byzantine.lagging_replicas import left_behind
+from .._shared.byzantine.missed_commits import after_commit
+from .._shared.texts.shortened_lists import all_or_named, nodes_with_verb
 from .constants import NIL, OVER, PRECOMMIT, PROPOSE
 from .display import result_of
 from .rules import Validator

@@ -112,11 +112,11 @@ from protocols.kernel import (
     switch,
     witness,
 )
-from protocols.services import atomic_commitment, transactions
-from protocols.services.atomic_commitment import Vote
-from protocols.services.transactions import Transactions
 
-from .._shared.honest_sites import among_honest_sites
+from .._shared.commit import atomic_commitment, transactions
+from .._shared.commit.atomic_commitment import Vote
+from .._shared.commit.honest_sites import among_honest_sites
+from .._shared.commit.transactions import Transactions
 from . import display, lies, situation
 from .narration import SKEEN
 from .presets import PRESETS

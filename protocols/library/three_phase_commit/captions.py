@@ -75,20 +75,20 @@ RETURNS_AND_DECIDES = (
 )  # fmt: skip
 
 COMMIT = (
-    Caption(1,
+    Caption(0,
         "A transaction, such as a bank transfer, changes three databases, the sites. All must "
         "keep the changes (commit) or all undo them (abort), even if their Coordinator crashes. "
         "The Coordinator first asks each site whether it can commit.",
-        messages="*.CanCommit"),
-    Caption(2,
+        messages="*.CanCommit@0", picture="map"),
+    Caption(1,
         "Phase 1: each site votes yes and is then in doubt: it does not know the outcome. If the "
         "Coordinator committed now and crashed, the sites could not tell whether it had committed "
         "or aborted. They would have to wait.",
-        start=1, messages="*.Vote", cells="p?/vote"),
+        start=0, messages="*.CanCommit *.Vote@1", cells="p?/vote"),
     Caption(3,
         "Phase 2 prevents that wait. Before any node commits, the Coordinator sends PreCommit, "
         "which means “all have voted yes”. Each site confirms with an Ack (acknowledgement).",
-        start=2, messages="*.PreCommit *.Ack@3", cells="p?/pre"),
+        start=1, messages="*.Vote *.PreCommit *.Ack@3", cells="p?/pre"),
     Caption(5,
         "Phase 3: only after the Acks does the Coordinator commit and send DoCommit. This order "
         "matters after a crash: if no running site has received PreCommit, no node can have "

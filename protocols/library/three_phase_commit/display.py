@@ -26,7 +26,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.atomic_commitment import (
+
+from .._shared.commit.atomic_commitment import (
     ABORTED,
     COLOUR,
     COMMITTED,
@@ -36,9 +37,8 @@ from protocols.services.atomic_commitment import (
     Vote,
     vote_and_outcome,
 )
-from protocols.services.transactions import TransactionSite, latest_transaction, site_label
-
-from .._shared.unanimity import all_of
+from .._shared.commit.transactions import TransactionSite, latest_transaction, site_label
+from .._shared.commit.unanimity import all_of
 from .rules import (
     Abort,
     Ack,

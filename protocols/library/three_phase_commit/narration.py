@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message
-from protocols.services.atomic_commitment import COORDINATOR, PREPARED, VERB, WORKING
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.commit.atomic_commitment import COORDINATOR, PREPARED, VERB, WORKING
+from .._shared.texts.verb_agreement import with_verb
 from .states import PRE, SITUATION
 
 if TYPE_CHECKING:

@@ -9,7 +9,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Message, recovered, request, started, timeout, upon
-from protocols.services.atomic_commitment import (
+
+from .._shared.commit.atomic_commitment import (
     ABORTED,
     COMMITTED,
     COORDINATOR,
@@ -21,8 +22,7 @@ from protocols.services.atomic_commitment import (
     ForCommit,
     Vote,
 )
-from protocols.services.transactions import TransactionSite
-
+from .._shared.commit.transactions import TransactionSite
 from . import narration
 from .states import LOST, PRE
 
@@ -179,7 +179,6 @@ class Leader(TransactionSite["ThreePhaseCommit"]):
             return
         self.asked = [*(one for one in self.asked if one != sender), sender]
         all_have_restarted = self.state == LOST and len(self.asked) == len(self.others)
-        # Not in tolerated runs: all nodes have crashed.
         if all_have_restarted and self.protocol.keep_asking:
             # Each asker has restarted undecided, and such a node is never the first to commit.
             self.decide_and_announce(ABORTED, narration.why_abort_after_total_failure(self))

@@ -5,12 +5,19 @@ from __future__ import annotations
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.atomic_commitment import ABORTED, COMMITTED, COORDINATOR, PREPARED, WORKING
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    situation,
+    try_this,
+)
 
-from .._shared.false_votes import needless_abort
+from .._shared.commit.atomic_commitment import ABORTED, COMMITTED, COORDINATOR, PREPARED, WORKING
+from .._shared.commit.false_votes import needless_abort
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .rules import Abort, Coordinator, DoCommit, Inquiry, Leader, Participant
 from .states import LOST, PRE
 

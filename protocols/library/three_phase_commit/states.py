@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from protocols.services.atomic_commitment import ABORTED, COMMITTED, PREPARED, WORKING
+from .._shared.commit.atomic_commitment import ABORTED, COMMITTED, PREPARED, WORKING
 
 PRE, LOST = "pre", "lost"
 # What a node in each state “has …”, for sentences.

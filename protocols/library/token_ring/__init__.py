@@ -92,15 +92,15 @@ from protocols.kernel import (
     usual_request,
     witness,
 )
-from protocols.services.critical_section import (
+
+from .._shared.common.shared_accidents import accidents_of
+from .._shared.mutex.critical_section import (
     INSIDE,
     OUTSIDE,
     WAITING,
     accidents_in_a_ring,
     still_waiting,
 )
-from protocols.services.shared_accidents import accidents_of
-
 from . import display, lies, situation
 from .presets import PRESETS
 from .rules import (

@@ -20,11 +20,13 @@ from protocols.kernel import (
     View,
     Waits,
     display_of,
+    listed,
     quantity,
     state_view,
     step_label,
 )
-from protocols.services.critical_section import (
+
+from .._shared.mutex.critical_section import (
     INSIDE,
     WAITING,
     section_notes,
@@ -32,8 +34,7 @@ from protocols.services.critical_section import (
     undelivered,
     unfinished_requests,
 )
-from protocols.services.entry_labels import entry_label
-
+from .._shared.mutex.entry_labels import entry_label
 from .rules import ACCEPTED, Ack, Member, Resource, Station, Token, Write, Written, number_parts
 
 if TYPE_CHECKING:
@@ -111,7 +112,9 @@ def labels(protocol: TokenRing, step: Step) -> Cell | str | None:
     if not isinstance(me, Station):
         return None
     if step.timer == "silence":
-        return Cell("", _colour(me.seen), FINAL, f"times out and creates {_name(me.seen)}")
+        creates = f"creates {_name(me.seen)}"
+        enters = ("enters",) if me.section == INSIDE != was.section else ()
+        return Cell("", _colour(me.seen), FINAL, listed(("times out", creates, *enters)))
     if step.timer == "write":
         return ""
     if step.timer == "ack" and was.unacked:
@@ -132,8 +135,11 @@ def labels(protocol: TokenRing, step: Step) -> Cell | str | None:
 @display_of(Station).shown_as
 def station_shown_as(me: Station) -> Status:
     """A node keeps the token only while it is in the critical section."""
-    colour = _colour(me.entries[-1]) if me.section == INSIDE else ""
-    return section_status(me.section, "the token", colour)
+    if me.section != INSIDE:
+        return section_status(me.section, "the token")
+    number = me.entries[-1]
+    holds = f"holds {'the token' if number_parts(number)[0] == 1 else _name(number)}"
+    return section_status(INSIDE, "the token", _colour(number))._replace(detail=holds)
 
 
 @display_of(Station).waits_for
@@ -204,8 +210,11 @@ def tokens(protocol: TokenRing, view: Scene) -> Intervals:
     if "resource" in view.down | view.traitors and (write := rows["resource"]):
         number, cell = write  # the fault takes the place of the row's note
         rows["resource"] = number, cell._replace(text=f"written by {cell.text}")
-    caption = "“→2” means that the token is on its way to Node 2."
+    caption, facts = "“→2” means that the token is on its way to Node 2.", {}
     if is_empty and any(_is_lost(view, *one) for one in sent.values() if one):
         caption = "No node holds a token, and no token is on its way."
+        if not protocol.ack:  # otherwise its sender will resend it
+            newest = max((one.seen for one in view.each(Station)), key=number_parts)
+            facts[newest] = Cell(state=GONE, note="the token is lost")
     notes = section_notes(view, Station) | {"resource": "written by"}
-    return Intervals(rows, notes=notes, caption=caption)
+    return Intervals(rows, notes=notes, caption=caption, facts=facts)

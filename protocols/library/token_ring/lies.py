@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from protocols.kernel import Lie, Message, View, lie_of
-from protocols.services.critical_section import INSIDE, OUTSIDE
 
+from .._shared.mutex.critical_section import INSIDE, OUTSIDE
 from .rules import Station, Token, number_after, number_parts
 
 REQUEST_DELAY_TICKS: Final = 2  # from the state that `needs` reads to its first request

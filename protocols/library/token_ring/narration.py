@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, quantity
-from protocols.services.critical_section import INSIDE, OUTSIDE
+
+from .._shared.mutex.critical_section import INSIDE, OUTSIDE
 
 if TYPE_CHECKING:
     from .rules import Resource, Station

@@ -16,8 +16,8 @@ from protocols.kernel import (
     timeout,
     upon,
 )
-from protocols.services.critical_section import INSIDE, OUTSIDE, WAITING
 
+from .._shared.mutex.critical_section import INSIDE, OUTSIDE, WAITING
 from . import narration
 
 if TYPE_CHECKING:

@@ -5,11 +5,10 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.critical_section import WAITING, unfinished_requests
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import named_or_counted, nodes_with_verb
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 
+from .._shared.mutex.critical_section import WAITING, unfinished_requests
+from .._shared.texts.shortened_lists import named_or_counted, nodes_with_verb
 from .display import result_of
 from .rules import Ack, Member, Station, Token, number_parts
 

@@ -22,6 +22,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
@@ -29,10 +30,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import LISTED_VALUES_MAX, nodes_with_verb
 
-from .._shared.running_nodes import running_or_named
+from .._shared.texts.running_nodes import running_or_named
+from .._shared.texts.shortened_lists import LISTED_VALUES_MAX, nodes_with_verb
 from .account import operation_text
 from .deliveries import find_disorder, forgotten_count, not_delivered
 from .member import Broadcast, Member

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
-from protocols.services.shortened_lists import LISTED_VALUES_MAX
 
+from .._shared.texts.shortened_lists import LISTED_VALUES_MAX
 from .account import operation_text
 from .notation import Priority, priority_text, sender_of
 

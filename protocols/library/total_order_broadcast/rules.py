@@ -80,7 +80,6 @@ class IsisMember(Member):
         """{self} marks {name} as deliverable, and delivers from the head of its queue."""
         name, agreed = message.name, (message.number, message.member)
         if not self.has_received(name):  # only the other copy of a twin has proposed for it
-            # Not in tolerated runs: without twins, every member has proposed before an Agreed.
             self.narrate(f"{self.title} has not received {name}, and ignores its priority.")
             return
         if name in self.agreed or self.has_delivered(name):

@@ -4,10 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from protocols.kernel import Message, NetworkView, Problem, WayOut, listed, situation, try_this
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import (
+    Message,
+    NetworkView,
+    Problem,
+    WayOut,
+    as_far_as_fits,
+    listed,
+    situation,
+    try_this,
+)
 
+from .._shared.texts.verb_agreement import with_verb
 from .account import DEPOSIT, INTEREST
 from .awaited import Awaited, awaited, in_words, on_their_way
 from .deliveries import find_disorder, find_divergence, not_delivered

@@ -47,5 +47,6 @@ LAST_LOST = (
     Caption(18,
         "A fourth message would not help, because it could be lost in the same way. The sender of "
         "the last message never learns whether it arrived, so no number of Acks guarantees "
-        "agreement."),
+        "agreement.",
+        cells="*Ack?2*/a"),
 )  # fmt: skip

@@ -21,8 +21,8 @@ from protocols.kernel import (
     state_view,
     step_label,
 )
-from protocols.services.shortened_lists import nodes_with_verb
 
+from .._shared.texts.shortened_lists import nodes_with_verb
 from .constants import ATTACK, CHAIN, HOLD, RANDOM
 from .narration import named
 from .rules import Ack, Attack, ChainGeneral, General, Level, RandomGeneral

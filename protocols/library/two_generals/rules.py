@@ -137,7 +137,6 @@ class RandomGeneral(General):
     def decide_at_dawn(self) -> None:
         """Attacks if both generals want to, and the level has reached the key."""
         if self.key is None or self.theirs is None:
-            # Not in tolerated runs: without a loss, both arrive in round 1.
             self.decide(HOLD, narration.why_nothing_arrived(self))
         elif HOLD in (self.wish, self.theirs):
             self.decide(HOLD, narration.why_not_both_want(self, self.theirs))

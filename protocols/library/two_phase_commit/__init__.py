@@ -110,12 +110,12 @@ write no actual data.
 from __future__ import annotations
 
 from protocols.kernel import Budget, Fault, FreePlay, Mutation, View, faults, param, switch, witness
-from protocols.services import atomic_commitment, transactions
-from protocols.services.atomic_commitment import PREPARED, Vote
-from protocols.services.transactions import Transactions
-from protocols.services.verb_agreement import with_verb
 
-from .._shared.honest_sites import among_honest_sites
+from .._shared.commit import atomic_commitment, transactions
+from .._shared.commit.atomic_commitment import PREPARED, Vote
+from .._shared.commit.honest_sites import among_honest_sites
+from .._shared.commit.transactions import Transactions
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .narration import GRAY
 from .presets import PRESETS

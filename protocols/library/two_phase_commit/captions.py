@@ -29,16 +29,16 @@ TELLS_FIRST = (
 )  # fmt: skip
 
 COMMIT = (
-    Caption(1,
+    Caption(0,
         "A transaction, such as a bank transfer, changes three databases, the sites. All must "
         "keep the changes (commit), or all undo them (abort). A site may be unable to commit, so "
         "the Coordinator first asks each with “Prepare”.",
-        messages="*.Prepare"),
-    Caption(2,
+        messages="*.Prepare@0", picture="map"),
+    Caption(1,
         "Phase 1 is the vote. A yes promises that the site can commit and will obey the "
         "Coordinator. The site logs it (writes it to disk) to survive a crash. It is now in "
         "doubt: it must not decide alone.",
-        start=1, messages="*.Vote", cells="p?/vote"),
+        start=0, messages="*.Prepare *.Vote@1", cells="p?/vote"),
     Caption(3,
         "A single “no” or a missing vote would mean abort. All three votes are yes, so the "
         "Coordinator decides to commit. It logs the decision before it tells any site, so it "

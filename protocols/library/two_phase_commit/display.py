@@ -22,7 +22,8 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.atomic_commitment import (
+
+from .._shared.commit.atomic_commitment import (
     ABORTED,
     COLOUR,
     COMMITTED,
@@ -34,9 +35,8 @@ from protocols.services.atomic_commitment import (
     Vote,
     vote_and_outcome,
 )
-from protocols.services.transactions import latest_transaction, site_label
-
-from .._shared.unanimity import all_of
+from .._shared.commit.transactions import latest_transaction, site_label
+from .._shared.commit.unanimity import all_of
 from .rules import END, Ack, Coordinator, Decision, DecisionReq, Participant, Prepare
 
 if TYPE_CHECKING:
@@ -70,6 +70,8 @@ def phases(protocol: TwoPhaseCommit, message: Message, sending: Sending) -> Phas
 def labels(protocol: TwoPhaseCommit, step: Step) -> str | Cell | None:
     if step.timer == "written":
         return "logs the decision" if step.after.log != step.before.log else ""
+    if isinstance(step.message, Prepare) and step.after.state == PREPARED != step.before.state:
+        return Cell("", COLOUR[COMMITTED], note="logs the yes vote")
     label = site_label(step)
     is_from_site = isinstance(step.message, Decision) and step.sender != COORDINATOR
     if label and is_from_site and not step.after.other_logs:  # else the number matters more

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
-from protocols.services.atomic_commitment import Vote
 
-from .._shared.false_votes import with_opposite_vote
+from .._shared.commit.atomic_commitment import Vote
+from .._shared.commit.false_votes import with_opposite_vote
 from .rules import Coordinator, Decision, DecisionReq, Participant
 
 

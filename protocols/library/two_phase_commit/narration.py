@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, listed
-from protocols.services.atomic_commitment import ABORTED, COORDINATOR, PREPARED, VERB, WORKING
-from protocols.services.verb_agreement import with_verb
+
+from .._shared.commit.atomic_commitment import ABORTED, COORDINATOR, PREPARED, VERB, WORKING
+from .._shared.texts.verb_agreement import with_verb
 
 if TYPE_CHECKING:
     from .rules import Coordinator, Participant

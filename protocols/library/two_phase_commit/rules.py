@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from protocols.kernel import Explanation, Message, recovered, request, started, timeout, upon
-from protocols.services.atomic_commitment import (
+
+from .._shared.commit.atomic_commitment import (
     ABORTED,
     COMMITTED,
     COORDINATOR,
@@ -23,8 +24,7 @@ from protocols.services.atomic_commitment import (
     ForCommit,
     Vote,
 )
-from protocols.services.transactions import TransactionSite
-
+from .._shared.commit.transactions import TransactionSite
 from . import narration
 
 if TYPE_CHECKING:

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.atomic_commitment import ABORTED, COORDINATOR, NO, PREPARED, VERB
-from protocols.services.leader_situation import as_far_as_fits
-from protocols.services.shortened_lists import (
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
+
+from .._shared.commit.atomic_commitment import ABORTED, COORDINATOR, NO, PREPARED, VERB
+from .._shared.commit.false_votes import false_no_voters, needless_abort
+from .._shared.texts.shortened_lists import (
     all_or_named,
     listed_or_counted,
     named_or_counted,
     nodes_with_verb,
 )
-
-from .._shared.false_votes import false_no_voters, needless_abort
 from .rules import UNLIMITED, Coordinator, Decision, DecisionReq, Participant
 
 if TYPE_CHECKING:

@@ -130,10 +130,10 @@ from protocols.kernel import (
     witness,
 )
 from protocols.services import quorums
-from protocols.services.client_updates import value_of
 from protocols.services.replicated_log import common_prefix
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.storage.client_updates import value_of
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .client import Client
 from .display import EXECUTED

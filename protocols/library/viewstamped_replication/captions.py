@@ -153,15 +153,15 @@ VIEW_CHANGE = (
         "crashes and loses its log.",
         view="logs", cells="r2/1"),
     Caption(13,
-        "The replicas take turns as primary in numbered views. R1 hears nothing from R0 and "
-        "requests view 1, in which R1 itself is the primary. But starting with its own empty log "
-        "would lose operation a.",
-        start=12, messages="r1~*.StartViewChange", view="logs", cells="r2/1"),
+        "C1's next request, b, must wait. The replicas take turns as primary in numbered views. R1 "
+        "hears nothing from R0 and requests view 1, in which R1 itself is the primary. But "
+        "starting with its own empty log would lose operation a.",
+        start=12, view="logs", messages="r1~*.StartViewChange", cells="r2/1"),
     Caption(14,
         "A new primary must first have the logs of a majority. R2 joins the view change and sends "
         "its log in DoViewChange. R1 adopts the more up-to-date of the two logs, which contains "
         "operation a.",
-        start=13, messages="*.DoViewChange r2~r1.StartViewChange", view="logs", cells="r[12]/1"),
+        start=13, view="logs", messages="*.DoViewChange", cells="r[12]/1"),
     Caption(17,
         "R1 announces view 1 with this log in StartView, so that all replicas continue from the "
         "same log. R2 confirms, and R1 executes operation a as number 1, just as R0 did.",

@@ -24,6 +24,7 @@ from protocols.kernel import (
     Tally,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     message_phase,
     quantity,
@@ -31,10 +32,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.client_updates import value_of
-from protocols.services.leader_situation import as_far_as_fits
 
-from .._shared.running_nodes import running_or_named
+from .._shared.storage.client_updates import value_of
+from .._shared.texts.running_nodes import running_or_named
 from .client import Client
 from .messages import (
     Commit,
@@ -108,7 +108,8 @@ def commit_in_words(message: Commit, name_of: Callable[[str], str]) -> str:
 
 @display_of(Commit).drawn_as
 def commit_drawn_as(message: Commit, sending: Sending) -> Arrow:
-    return Arrow("Commit (heartbeat)", "", quiet=True)
+    number = f" {message.commit}" if message.commit else ""
+    return Arrow(f"Commit{number} (heartbeat)", "", quiet=True)
 
 
 @display_of(StartViewChange).drawn_as
@@ -124,8 +125,7 @@ def do_view_change_in_words(message: DoViewChange, name_of: Callable[[str], str]
 
 @display_of(DoViewChange).drawn_as
 def do_view_change_drawn_as(message: DoViewChange, sending: Sending) -> Arrow:
-    """With its log, the label would be shortened to that, and read as the StartViewChange's."""
-    return Arrow(f"DoViewChange {message.view}", "")
+    return Arrow(f"DoViewChange {message.view}: {_short(message.entries)}", "")
 
 
 @display_of(StartView).in_words

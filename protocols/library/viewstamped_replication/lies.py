@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from protocols.kernel import Lie, Message, lie_of
-from protocols.services.client_updates import value_of
 
-from .._shared.invented_values import other_letter
+from .._shared.common.invented_values import other_letter
+from .._shared.storage.client_updates import value_of
 from .messages import Prepare, PrepareOk, StartViewChange
 from .rules import Replica
 

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, Reason, listed
-from protocols.services.client_updates import value_of
 from protocols.services.replicated_log import common_prefix
-from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.storage.client_updates import value_of
+from .._shared.texts.shortened_lists import listed_or_counted
 from .states import NORMAL, RECOVERING, TRANSFERRING, VIEW_CHANGE
 
 if TYPE_CHECKING:

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, ClassVar
 
 from protocols.kernel import Explanation, Node, durable, ghost, recovered, started, timeout, upon
-from protocols.services.client_updates import client_of
 
+from .._shared.storage.client_updates import client_of
 from . import narration
 from .messages import (
     Commit,

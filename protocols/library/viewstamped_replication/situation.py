@@ -4,16 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.client_updates import value_of
-from protocols.services.leader_situation import (
-    as_far_as_fits,
-    partition_around,
-    successors,
-)
-from protocols.services.verb_agreement import with_verb
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
 
-from .._shared.invented_values import never_requested
+from .._shared.common.invented_values import never_requested
+from .._shared.common.leader_situation import partition_around, successors
+from .._shared.storage.client_updates import value_of
+from .._shared.texts.verb_agreement import with_verb
 from .client import Client
 from .display import result_of
 from .messages import Prepare, RecoveryResponse, Reply, StartViewChange

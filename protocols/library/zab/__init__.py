@@ -150,8 +150,8 @@ from protocols.kernel import (
 )
 from protocols.services import quorums
 from protocols.services.replicated_log import common_prefix
-from protocols.services.verb_agreement import with_verb
 
+from .._shared.texts.verb_agreement import with_verb
 from . import display, lies, situation
 from .connections import Ping, Pong
 from .election import Leading, Vote

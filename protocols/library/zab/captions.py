@@ -121,21 +121,21 @@ MISSED_PROPOSAL = (
 )  # fmt: skip
 
 ELECTED = (
-    Caption(2,
+    Caption(4,
         "Servers Z1 to Z3 must keep the same list of writes, their history, despite a crash. "
         "Reader is a client. The servers elect a leader to order writes: the newest history wins. "
         "All are empty, so the highest id wins: Z3.",
-        messages="z3~*.Vote@0 z1~z3.Vote.3@1 z2~z3.Vote.2@1", view="histories"),
+        view="candidates", messages="z3~*.Vote@0 z1~z3.Vote.3@1 z2~z3.Vote.2@1", cells="z3/*"),
     Caption(6,
         "Each period of leadership has a number, its epoch. Z3's followers, Z1 and Z2, report "
         "their last epoch (CEPOCH), and Z3 picks a higher one (NEWEPOCH). The followers promise to "
         "reject lower epochs (ACK-E), so no earlier leader can interfere.",
-        start=3, messages="*.CEpoch *.NewEpoch *.AckEpoch", view="histories"),
+        start=3, messages="*.CEpoch *.NewEpoch *.AckEpoch"),
     Caption(12,
         "Crashes can leave histories different, so Z3 tells its followers how to match its own "
         "(NEWLEADER); here nothing changes. They persist it (save it to disk) and confirm "
         "(ACK-LD). Once two servers, a majority, share its history, Z3 accepts writes.",
-        start=6, messages="*.NewLeader *.AckLeader", view="histories"),
+        start=6, view="candidates", messages="*.NewLeader *.AckLeader", cells="z?/current"),
     Caption(17,
         "Z3 proposes write 1.1a: epoch 1, write 1, value a. Its id, 1.1, is called a zxid. "
         "Followers store it and acknowledge (ACK). One crash cannot lose two copies, so Z3 then "

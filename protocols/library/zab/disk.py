@@ -44,7 +44,7 @@ class Disk(ServerState):
         self.writes_due.pop(0)
         if self.writes_due:
             self.start_disk_write()
-        # Not in tolerated runs: only a deliberate bug confirms before the last write.
+        # Only a deliberate bug confirms before the last write.
         elif self.leader and not self.confirmed_leader:
             self.confirm_leader(self.leader, narration.why_confirm_leader(self))
 

@@ -24,6 +24,7 @@ from protocols.kernel import (
     Step,
     View,
     Waits,
+    as_far_as_fits,
     display_of,
     listed,
     message_phase,
@@ -31,10 +32,9 @@ from protocols.kernel import (
     step_label,
     step_quorum,
 )
-from protocols.services.leader_situation import as_far_as_fits
 from protocols.services.replicated_log import common_prefix
 
-from .._shared.running_nodes import running_or_named
+from .._shared.texts.running_nodes import running_or_named
 from .election import Leading, Vote
 from .narration import credentials, last, transactions_in_words
 from .reads import Client, Read, Value
@@ -168,6 +168,10 @@ def labels(protocol: Zab, step: Step) -> str | Cell | None:
         return Cell(deleted[0], epoch, GONE, f"deletes {_short(deleted)}")
     if isinstance(me, Server) and me.is_established() and not was.is_established() and step.message:
         return Cell("", f"epoch {me.current_epoch}", FINAL, f"leads epoch {me.current_epoch}")
+    if isinstance(me, Server) and was.role == LOOKING and me.role == LEADER:
+        return "is elected"
+    if isinstance(step.message, NewEpoch) and me.accepted_epoch > was.accepted_epoch:
+        return f"promises epoch {me.accepted_epoch}"
     if step.message and isinstance(me, Server) and me.unknown_commit != was.unknown_commit:
         return f"cannot commit zxid {me.unknown_commit}"
     if step.timer == "ping" and me.role != was.role:

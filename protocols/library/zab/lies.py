@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from protocols.kernel import Lie, Message, View, lie_of
 
-from .._shared.invented_values import other_letter
+from .._shared.common.invented_values import other_letter
 from .reads import Value
 from .rules import Propose, Server
 from .state import LEADER

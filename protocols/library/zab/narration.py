@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from protocols.kernel import Explanation, Reason, quantity
-from protocols.services.shortened_lists import listed_or_counted
 
+from .._shared.texts.shortened_lists import listed_or_counted
 from .state import BROADCAST, EPOCH, FOLLOWER, HISTORY, LEADER, Candidate, ServerState, rank
 from .transactions import NO_ZXID, count_up_to, describe_value, last_zxid
 

@@ -192,7 +192,6 @@ class Server(Reads, Connections, Disk, Election):
         if not self.receive(sender, new.seq):
             return
         if new.epoch < self.accepted_epoch:
-            # Not in tolerated runs: a leader sends no epoch below the one in CEPOCH.
             self.start_election(narration.why_refuse_epoch(self, sender, new))
             return
         why = narration.why_accept_epoch(self, new)
@@ -363,7 +362,6 @@ class Server(Reads, Connections, Disk, Election):
         known = self.known()
         count = count_up_to(known, commit.zxid)
         if last_zxid(known[:count]) != commit.zxid:
-            # Not in tolerated runs: a connection brings each transaction before its commit.
             self.unknown_commit = commit.zxid
             self.start_election(narration.why_unknown_commit(self, sender))
             return

@@ -4,18 +4,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from protocols.kernel import NetworkView, Problem, WayOut, situation, try_this
-from protocols.services.leader_situation import (
+from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
+
+from .._shared.common.invented_values import never_requested
+from .._shared.common.leader_situation import (
     absent_from,
-    as_far_as_fits,
     crashes_of_majority,
     partition_around,
     successors,
 )
-from protocols.services.shortened_lists import listed_or_counted
-from protocols.services.verb_agreement import with_verb
-
-from .._shared.invented_values import never_requested
+from .._shared.texts.shortened_lists import listed_or_counted
+from .._shared.texts.verb_agreement import with_verb
 from .display import result_of
 from .reads import Client, Value
 from .rules import Propose, Server

@@ -13,8 +13,9 @@ from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.search.counterexample.fresh_run import fresh_simulation
 from protocols.story.captions.declared import Mistake, checked, key_of, scenario_of
+from protocols.story.captions.extent import extent_of
 from protocols.story.captions.library_digests import LIBRARY_DIGESTS
-from protocols.story.captions.steps import count_of, step_of, within_run
+from protocols.story.captions.steps import CaptionStep, step_of, within_run
 from protocols.story.readers.annotations import Annotations
 from protocols.story.short_version.dependencies import Window
 
@@ -61,8 +62,11 @@ def _mistakes_in_run(captions: tuple[Caption, ...], scenario: Scenario) -> list[
         machine, events = simulation.live.machine, simulation.events
         annotations = Annotations(machine, events)
         captions, mistakes = within_run(captions, events)
+        steps: list[CaptionStep] = []
         for place in range(len(captions)):
-            count = count_of(captions, place, events)
+            count = extent_of(captions, place, events).count
             window = Window(machine, events, annotations.beside, 0, count)
-            mistakes += step_of(captions, place, window, annotations.views_at)[1]
+            step, found = step_of(captions, steps, window, annotations.views_at)
+            steps.append(step)
+            mistakes += found
     return mistakes

@@ -36,22 +36,19 @@ CHOICE: Final = VALUE._replace(pattern=r"[\w.:,/@*~=-]*[^\W_]")
 
 
 def link_names(protocol: type[Protocol]) -> Iterator[ProtocolWarning]:
-    """The declared names: of messages, timers, requests, parameters, bugs, strategies and nodes."""
+    """The declared names: of messages, requests, parameters, bugs, strategies and nodes."""
     for what, name, form, place in _declared(protocol):
         if not re.fullmatch(form.pattern, name):
             yield ProtocolWarning(*place_of(*place), _advice(what, name, form))
 
 
-def coin_names(program: Program) -> Iterator[ProtocolWarning]:
-    """The names and outcomes of `self.choose`, as far as the source shows them."""
+def choice_outcomes(program: Program) -> Iterator[ProtocolWarning]:
+    """The outcomes of `self.choose`, as far as the source shows them."""
     for call in program.every(ast.Call):
         if last_name(call.func) != "choose" or program.callees(call):
             continue
         given = dict(zip(("name", "options"), call.args, strict=False))
         given |= {one.arg: one.value for one in call.keywords if one.arg}
-        for name in _constants(program, given.get("name")):
-            if not re.fullmatch(NAME.pattern, str(name)):
-                yield program.warning(call, _advice("random choice", str(name), NAME))
         for options in _constants(program, given.get("options")):
             outcomes = map(text, options) if isinstance(options, tuple | list) else ()
             for one in outcomes:
@@ -96,8 +93,6 @@ def _declared(protocol: type[Protocol]) -> Declared:
 
 def _events(protocol: type[Protocol]) -> Declared:
     for role in protocol.roles:
-        for timer, method in role.handlers.timers.items():
-            yield "timer", timer, NAME, (_owner(role, method.__name__), method.__name__, timer)
         for name, request in role.handlers.requests.items():
             yield "request", name, NAME, (_owner(role, name), name)
             for argument in request.args:

@@ -111,7 +111,12 @@ def spent(scenario: protocols.Scenario) -> Counter[str]:
 
 
 def _report(scenario: protocols.Scenario) -> dict[str, Any]:
-    return report_without_premises(protocols.Run(scenario).finish())
+    return report_for_goals(protocols.Run(scenario))
+
+
+def report_for_goals(run: protocols.Run) -> dict[str, Any]:
+    """Finishes the run, and reports only what goals and counts of faults need."""
+    return report_without_premises(run.finish())
 
 
 def counted_faults(report: Mapping[str, Any]) -> Counter[str]:

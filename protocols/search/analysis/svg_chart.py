@@ -7,7 +7,7 @@ from html import escape
 from math import ceil, floor, log10
 from typing import Any, Final, NamedTuple
 
-from protocols.measures import SHARE
+from protocols.search.measures import SHARE
 
 WIDTH: Final = 380
 HEIGHT: Final = 300

@@ -66,6 +66,9 @@ def _values(text: str) -> Iterator[str]:
         raise Malformed(f"“{text[:40]}” is no range.", f"Write it as {_HINT}.") from None
     if step <= 0:
         raise Malformed(f"“{text[:40]}” goes nowhere.", "The step is more than 0.")
+    if first > last:
+        upwards = f"{matched[2]}..{matched[1]}"
+        raise Malformed(f"“{text[:40]}” is an empty range.", f"Write it as {upwards[:40]}.")
     places = max(len(one.partition(".")[2]) for one in matched.groups() if one)
     for number in range(POINTS_MAX + 1):
         value = first + number * step

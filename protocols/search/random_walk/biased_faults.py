@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from protocols.kernel.authoring.fault import AnyFault, Fault, HardwareFault
 from protocols.kernel.authoring.strategy import person
-from protocols.kernel.common.names import name_parts, numbered
+from protocols.kernel.common.names import link_name, name_parts, numbered
 from protocols.kernel.common.randomness import KeyedRandom
 from protocols.kernel.common.values import text
 from protocols.kernel.scenario import intervention as do
@@ -217,6 +217,6 @@ class EarlyTimeouts(KeyedRandom):
         self._left -= 1
         node, name, k = rest.split("\x1f")
         self.interventions.append(
-            do.Fire(numbered(f"{node}.{name}", int(k)), self._live.world.now + soon)
+            do.Fire(numbered(f"{node}.{link_name(name)}", int(k)), self._live.world.now + soon)
         )
         return soon

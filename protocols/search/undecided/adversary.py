@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 
 from protocols.kernel.common.errors import NotEnabled
 from protocols.kernel.simulation.world_state import Flight
+from protocols.library._shared.paxos.paxos_acceptors import Accept, Prepare
 from protocols.library.paxos import Paxos
 from protocols.search.undecided.continuations import PROPOSALS, chosen_value, continuation
 from protocols.search.undecided.ordered_run import OrderedRun, Step
-from protocols.services.paxos_acceptors import Accept, Prepare
 
 BALLOTS: Final = 10
 """that the adversary makes fail"""

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from contextlib import suppress
 from hashlib import sha256
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, get_args
 from weakref import WeakKeyDictionary
 
-from protocols.kernel.authoring.preset import Caption, Preset
+from protocols.kernel.authoring.preset import Caption, Picture, Preset
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.errors import Refused
+from protocols.kernel.common.wording import listed
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.scenario import Scenario
 from protocols.story.captions.library_digests import LIBRARY_DIGESTS
@@ -19,6 +21,8 @@ CAPTIONS_MAX: Final = 20
 TEXT_MAX_CHARS: Final = 600
 """of one caption; a phone has room for less than half of that"""
 DIGEST_CHARS: Final = 12
+NAMES_MAX: Final = 12
+"""that a warning offers in place of a pattern that matches nothing"""
 
 _by_scenario: WeakKeyDictionary[type[Protocol], dict[str, tuple[Caption, ...]]]
 _by_scenario = WeakKeyDictionary()
@@ -64,19 +68,24 @@ def checked(preset: Preset) -> tuple[tuple[Caption, ...], list[Mistake]]:
         if not isinstance(caption, Caption):
             said = f"`captions` has a {type(caption).__name__}. Write `Caption(tick, text)`."
             mistakes.append(Mistake("", said))
-        elif said := _wrong_form(caption, usable):
+        elif said := _wrong_type(caption) or _wrong_form(caption, usable):
             mistakes.append(Mistake(str(caption.text), f"{said} The caption is not shown."))
         else:
             usable.append(caption)
     return tuple(usable), mistakes
 
 
-def _wrong_form(caption: Caption, earlier: list[Caption]) -> str:
+def _wrong_type(caption: Caption) -> str:
     fields: dict[str, object] = caption._asdict()
     for name, value in fields.items():
         if name in ("tick", "start"):
             is_right = (type(value) is int and value >= 0) or (name == "start" and value is None)
             expected = "a tick, such as 12"
+        elif name == "picture":
+            is_right, expected = value in get_args(Picture), "“diagram”, “view” or “map”"
+        elif name == "end":
+            is_right = isinstance(value, str) and len(value.split()) <= 1
+            expected = "a node's id or one pattern of a message"
         elif name in ("text", "view"):
             is_right, expected = isinstance(value, str), "a text"
         else:
@@ -85,6 +94,10 @@ def _wrong_form(caption: Caption, earlier: list[Caption]) -> str:
             expected = "a text or a tuple of texts"
         if not is_right:
             return f"A caption's `{name}` must be {expected}, not {value!r}."
+    return ""
+
+
+def _wrong_form(caption: Caption, earlier: list[Caption]) -> str:
     if not 0 < len(caption.text.strip()) <= TEXT_MAX_CHARS:
         length = len(caption.text.strip())
         return f"A caption's text needs 1 to {TEXT_MAX_CHARS} characters, and one has {length}."
@@ -95,6 +108,14 @@ def _wrong_form(caption: Caption, earlier: list[Caption]) -> str:
     if len(earlier) >= CAPTIONS_MAX:
         return f"A scenario can have {CAPTIONS_MAX} captions, and this one has more."
     return ""
+
+
+def no_match(subject: str, noun: str, names: Iterable[str]) -> str:
+    known = [f"“{name}”" for name in dict.fromkeys(names)]
+    if len(known) > NAMES_MAX:
+        known[NAMES_MAX:] = [f"{len(known) - NAMES_MAX} more"]
+    offered = listed(known) if known else "none"
+    return f"{subject} of a caption matches no {noun}. Its step has {offered}."
 
 
 def key_of(captions: tuple[Caption, ...]) -> str:

@@ -7,12 +7,12 @@ from typing import Final
 
 LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "0d3b8b3edb48": "1135b590cdf6",  # abd-register write-and-read
-    "f54ac864c0ba": "07c7a2d2e35b",  # ben-or three-coins
+    "526e4685bbac": "07c7a2d2e35b",  # ben-or three-coins
     "bba015704b4b": "5b9b3112f583",  # ben-or a-tick-late
     "ec88228733bd": "b6d70ea1c28f",  # ben-or two-crash
     "55e2b5d29d0b": "7c9684975e58",  # ben-or half-may-crash
     "9847c0852c0b": "628bb4a99ec9",  # ben-or built-against-lies
-    "02be66b6eef8": "d6eab18c34a6",  # bully happy
+    "f564624f3c7d": "d6eab18c34a6",  # bully happy
     "5ea305e730f6": "faacd45ea3f1",  # bully oks-lost
     "1e6074887f92": "d7cc51c2c441",  # byzantine-generals one-liar
     "d18377ef13c0": "1a7f9bdf4a35",  # byzantine-generals three-generals
@@ -24,7 +24,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "c873b2081e57": "160e622d50e6",  # byzantine-generals scripted-split
     "7b08cf5ed9a0": "2fd9ae5acc15",  # byzantine-generals scripted-harmless
     "89d174162a4a": "2e20a2954b3b",  # byzantine-generals both-flip
-    "bdf8c3132a20": "3f796eadb87c",  # casper-ffg steady
+    "61eb736501a3": "3f796eadb87c",  # casper-ffg steady
     "1b3aba143578": "13e5fa671b07",  # casper-ffg late-votes
     "b1e32dd88d3a": "79b021d158e9",  # casper-ffg surround-votes
     "595955f7c107": "cc65cbd30cca",  # casper-ffg leak
@@ -32,7 +32,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "278185f1231c": "22a8c3a10d1e",  # casper-ffg finalises-across-gap
     "e49b68bc970a": "62313080e472",  # casper-ffg only-double-votes
     "33d9703b993d": "d97089818fa4",  # casper-ffg longest-chain
-    "22b5144a7673": "6539e24c6f57",  # causal-broadcast answer-first
+    "309bcb25be01": "6539e24c6f57",  # causal-broadcast answer-first
     "04e40c4b8bb5": "53aa5d5de84c",  # chain-replication update-and-query
     "fbd3e30ba580": "d6c882c3088d",  # chain-replication false-alarm
     "eea351c21ee4": "8709f56c166a",  # chain-replication carries-out-twice
@@ -44,7 +44,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "786016127a68": "a29e79530a28",  # coffee-shop machine-broken
     "da4eb28cd5fa": "379a17297b4c",  # coffee-shop cancel-late
     "8ae094810f09": "8888bfca359a",  # coffee-shop nobody-comes
-    "17db58543a63": "dfbb57797123",  # crdt three-counters
+    "21439e1b5581": "755f1cc99761",  # crdt three-counters
     "64d143e6c5d5": "8dff323c479c",  # crdt forgets-tombstones
     "c6d95e8c1bcb": "d5fdc5870516",  # durable-execution worker-dies
     "c008736a8a0b": "d5e66e52a674",  # durable-execution lost-result
@@ -56,21 +56,21 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "ae87b9f977c4": "52fe0c8d2595",  # event-driven one-event
     "d7d8b52dff00": "2b871d643410",  # event-driven down-queue
     "fb2101bf92b7": "0b4f9694344c",  # event-driven long-outage
-    "e34dd7ba251c": "572dc1f2ec74",  # event-driven orphan
-    "f61d18928731": "70812db481c4",  # event-driven tombstone
+    "a7f90515cbe8": "572dc1f2ec74",  # event-driven orphan
+    "ab3ea895affc": "70812db481c4",  # event-driven tombstone
     "06aae96cf33b": "1e4883641545",  # event-driven competing
-    "0024bacf70e5": "3daeff1eba9a",  # event-driven partitioned
-    "324d616bfa62": "8f4889f491b9",  # event-driven poison
-    "d9d3f6143b30": "54e72186bdae",  # event-driven thrown-away
+    "6f110939d6bf": "3daeff1eba9a",  # event-driven partitioned
+    "78e03ba0002c": "8f4889f491b9",  # event-driven poison
+    "793700eaa52d": "54e72186bdae",  # event-driven thrown-away
     "457c19b02550": "0b0bfe5db5a8",  # flooding-consensus one-crash
     "e374cbd8c912": "3871d48bdb3f",  # flooding-consensus safe-timeout
     "f467d943df8e": "4ed987e4ba3f",  # gossip four-calls
     "d501b001ef30": "410cc2e4cb11",  # gossip call-lost
     "8231204552d5": "d35680adb79c",  # gossip push-pull
-    "f533cae851d1": "07c0558219a3",  # gossip cut-and-healed
+    "ba612d425ea6": "07c0558219a3",  # gossip cut-and-healed
     "0abef3d261a3": "f693c926921e",  # gossip asleep
     "d39cf4e42c37": "0b4c214638b2",  # hotstuff dead-leader
-    "bc5347b391ee": "5af1376e3ded",  # hotstuff steady
+    "66011fe9ac58": "5af1376e3ded",  # hotstuff steady
     "b877289d9d5a": "0ab5f45674e1",  # hotstuff same-leader
     "eee414bbfce0": "3a8b717bc7fa",  # hotstuff five
     "1d372e01c331": "4a3afeaf39bc",  # hotstuff seven
@@ -79,18 +79,18 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "965c359ca8d4": "44a59bdb8ebf",  # hotstuff ignores-gaps
     "67ac0117d6f0": "d0cb10ab1630",  # hotstuff wants-both
     "6921e9a6ca4f": "f7d58deadc1a",  # kafka replicated
-    "cd3115dfecd8": "41cf66e5983c",  # kafka unclean-election
-    "3f95e237d584": "d979be65d974",  # kafka only-copy
-    "87516faa0cbb": "7ee4ba4fa2f2",  # kafka kip-279
-    "c5a2fbf108c1": "0e161b98d79a",  # kafka kip-966
+    "53121f14f5b2": "41cf66e5983c",  # kafka unclean-election
+    "8a71c7b00a65": "d979be65d974",  # kafka only-copy
+    "a6747a222943": "7ee4ba4fa2f2",  # kafka kip-279
+    "320d8923c826": "0e161b98d79a",  # kafka kip-966
     "b6d9bf556428": "914b0c93cf6e",  # lamport-mutex two-at-once
     "b293147ca1cc": "0369627c0d63",  # lease sleeper
-    "b01c5803400e": "9f84e1bd3305",  # lease in-turn
+    "2eab47fa68a4": "9f84e1bd3305",  # lease in-turn
     "689696e23e2b": "2b0b594a0ba0",  # lease slow-write
-    "64b4efa3b340": "7832f1cefb2a",  # maekawa shared-lock
+    "d9871f28bf37": "7832f1cefb2a",  # maekawa shared-lock
     "f13bee05eae3": "830221323823",  # multi-paxos three-commands
     "c2993c0fbea8": "6e62ef7daed1",  # multi-paxos forgets-promise
-    "1c08dcca11e5": "b39de5f2dfe0",  # mysticeti steady
+    "71274b4f2657": "b39de5f2dfe0",  # mysticeti steady
     "aa01770813a9": "6e6b8a62282b",  # mysticeti dead-leader
     "1a058cd9e843": "59b7f9728899",  # mysticeti indirect-commit
     "56d139ea08b1": "6ff73349a445",  # mysticeti indirect-skip
@@ -98,7 +98,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "477a027583ac": "99e4a4a2dcc3",  # mysticeti one-certificate
     "5ac4a8ad1e2f": "57d70dad18da",  # mysticeti votes-suffice
     "5089dcbcf855": "6665f67d5c5f",  # mysticeti passes-undecided
-    "eac03ea55857": "8bcbb6e9bf34",  # nakamoto two-at-once
+    "89b0f3105d35": "8bcbb6e9bf34",  # nakamoto two-at-once
     "efb5264b1622": "e4bee51878c1",  # orders four-gone
     "2ba62a598ef3": "4f4681987865",  # orders happy
     "01666a034d40": "f66c7f89f022",  # orders paid-order
@@ -106,7 +106,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "b76e4bc4bb5e": "fd4dbbb2b305",  # orders user-down
     "9e80badfbb2e": "d883d4c1808a",  # orders breaker
     "b019399b4382": "221b4ac14be5",  # orders expired
-    "b33d31e3edf8": "d8d2632b9b6b",  # paxos late
+    "f8c3852b31b1": "d8d2632b9b6b",  # paxos late
     "d1997d3a6dd6": "bb7c51d5c902",  # paxos three-ballots
     "f70426e4ed2c": "919f876bc309",  # paxos not-chosen
     "704a2bcea38c": "b437ef22de7b",  # paxos adopts-lowest
@@ -119,7 +119,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "116c8084dcf7": "43c98e5a774a",  # pbft skipped-number
     "336faf926024": "873f87c0a528",  # pbft no-proof
     "f62403d28858": "67e3755d5de4",  # pbft no-order
-    "4e08bd1b5667": "2e5243900891",  # peterson-ring four-nodes
+    "b6bb2bb7d2b3": "2e5243900891",  # peterson-ring four-nodes
     "7a8bb7181d04": "00c2c0734176",  # primary-backup dies
     "79f00905fd03": "48cba9ad0aa7",  # quorum-store overlap
     "3b11b6b6da69": "6bb8dd014982",  # raft elected
@@ -148,7 +148,7 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "07ab32826c11": "ae1ddd32735b",  # reliable-broadcast small-quorum
     "3ad0546e9149": "65d36e1b152c",  # ricart-agrawala put-off
     "314ae5c9f9f8": "a26a683669c8",  # ricart-agrawala deaf-clock
-    "437828cac4f6": "5bd68a42cbf5",  # ring-election falling
+    "1d465975ba47": "5bd68a42cbf5",  # ring-election falling
     "419306dec4b2": "52f5b85e9148",  # sentinel lost-write
     "99b2a480c8a0": "e475b3b68ab5",  # sentinel split-brain
     "e2e73fe5351c": "9d063e41e521",  # sentinel failover
@@ -182,27 +182,27 @@ LIBRARY_DIGESTS: Final[dict[str, str]] = {
     "cf33a76cff69": "7b0da2d480ea",  # tendermint this-round-only
     "1cfc9442388a": "79be1dbb1fda",  # tendermint counts-copies
     "e1339d3e2a29": "4bd385e8e6fa",  # three-phase-commit cut
-    "90f80364853e": "067a1501a302",  # three-phase-commit commit
+    "6e34db667cd9": "067a1501a302",  # three-phase-commit commit
     "1362019d7b38": "afc52fcfb750",  # three-phase-commit no-ack-aborts
     "67d160965558": "ed35428f1e86",  # three-phase-commit returns-and-decides
-    "90ee699b0a58": "221cd76fc5e2",  # token-ring taking-turns
+    "1d7b6e94cd19": "221cd76fc5e2",  # token-ring taking-turns
     "3c68800cd77b": "5f82a11c3d32",  # token-ring lost-token
     "bfecba65efb4": "a09c8218bce2",  # token-ring skipped
     "e4f35ac5d556": "865d85fabf3f",  # token-ring partition
-    "76f8a4c44a2b": "ca04c8acb5b7",  # total-order-broadcast same-order
+    "a5f9ef49f3f1": "ca04c8acb5b7",  # total-order-broadcast same-order
     "6bdd48ef316e": "11b914447923",  # two-generals last-lost
     "4a03fe1cf320": "78b8079ee116",  # two-generals nothing-lost
-    "f7fc0900738b": "842826fc8d18",  # two-phase-commit commit
+    "8fe051167fac": "842826fc8d18",  # two-phase-commit commit
     "28880b8f32d9": "77b3770192cd",  # two-phase-commit tells-first
     "361e50026d66": "e312d72749cb",  # viewstamped-replication normal-operation
-    "ec6b6e1bd0c2": "f1c59f2a39a4",  # viewstamped-replication view-change
+    "70d6aaf22d89": "f1c59f2a39a4",  # viewstamped-replication view-change
     "53708757a67b": "6ad5561408c2",  # viewstamped-replication next-primary-down
     "ec8b36ff4e80": "a88ae9236feb",  # viewstamped-replication two-primaries
     "63cd296167f8": "ae05e691206f",  # viewstamped-replication forgotten-view-change
     "0c5a31b09b44": "0d6f3132fc98",  # viewstamped-replication state-transfer-loses-data
     "0db8b61323a6": "3460c5f137bd",  # viewstamped-replication longest-log
     "55301ed8a206": "d9619e26b6b8",  # viewstamped-replication joins-too-early
-    "709cb759077e": "cf4653a3bc4f",  # zab elected
+    "a3a97a6c8995": "cf4653a3bc4f",  # zab elected
     "04df92252332": "b9acd9f0b27a",  # zab proposal-deleted
     "fedcbd83d9d7": "2c3eed0ab6a1",  # zab isolated-leader
     "3924ed26c9a2": "2eb7815d1907",  # zab late-joiner

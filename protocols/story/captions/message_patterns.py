@@ -29,13 +29,25 @@ class MessagePattern(NamedTuple):
 
 
 def patterns_of(caption: Caption) -> list[MessagePattern]:
-    """Parses the caption's `messages`, which spaces separate."""
+    """Parses those of the caption's `messages` that name what to draw."""
+    return [parsed_pattern(one) for one in written_patterns(caption) if not one.startswith("-")]
+
+
+def exclusions_of(caption: Caption) -> list[MessagePattern]:
+    """Parses those that name what to leave out."""
+    return [parsed_pattern(one[1:]) for one in written_patterns(caption) if one.startswith("-")]
+
+
+def written_patterns(caption: Caption) -> list[str]:
+    """Splits the caption's `messages`, which spaces separate."""
     given = caption.messages if isinstance(caption.messages, str) else " ".join(caption.messages)
-    patterns = []
-    for written in given.split():
-        if found := WITH_TICKS.fullmatch(written):
-            ticks = range(int(found[2]), int(found[3] or found[2]) + 1)
-            patterns.append(MessagePattern(written, found[1], ticks))
-        else:
-            patterns.append(MessagePattern(written, written, None))
-    return patterns
+    return list(dict.fromkeys(given.split()))
+
+
+def parsed_pattern(written: str) -> MessagePattern:
+    """Separates the name from the ticks."""
+    if found := WITH_TICKS.fullmatch(written):
+        return MessagePattern(
+            written, found[1], range(int(found[2]), int(found[3] or found[2]) + 1)
+        )
+    return MessagePattern(written, written, None)

@@ -1,22 +1,31 @@
 """Chooses the events and the cells that a caption's step shows.
 
-CaptionStep in playground/infrastructure/wire/ is the JSON of a step.
+CaptionStep in playground/runs/wire/ is the JSON of a step.
 """
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Final
 
-from protocols.kernel.authoring.preset import Caption
+from protocols.kernel.authoring.preset import Caption, Picture
+from protocols.kernel.authoring.protocol import is_own
 from protocols.kernel.common.event_kinds import BENIGN_FAULTS, REPAIRS, SENDS
-from protocols.kernel.common.wording import listed
+from protocols.kernel.scenario.link_notes import Declared
 from protocols.kernel.simulation.event import Event
-from protocols.story.captions.declared import Mistake
-from protocols.story.captions.message_patterns import MessagePattern, patterns_of
+from protocols.story.captions.causes import Causes, is_reply
+from protocols.story.captions.declared import Mistake, no_match
+from protocols.story.captions.extent import extent_of
+from protocols.story.captions.message_patterns import (
+    MessagePattern,
+    exclusions_of,
+    patterns_of,
+    written_patterns,
+)
+from protocols.story.captions.remarks import Remark, on_alike_decisions, on_lost_attempts
+from protocols.story.captions.whole_story import whole_story
 from protocols.story.short_version.dependencies import Dependencies, Window
 from protocols.story.short_version.selection import has_words, round_starts
 from protocols.story.short_version.short_version import ShortVersion
@@ -26,8 +35,6 @@ from protocols.views.view_state import ViewState
 ALWAYS_DRAWN: Final = BENIGN_FAULTS | REPAIRS | {"node-turned", "property-violated"}
 QUORUMS_MAX: Final = 2
 """labels in one step"""
-NAMES_MAX: Final = 12
-"""that a warning offers in place of a pattern that matches nothing"""
 CELL_PREFIX: Final = "cell "
 
 ViewsAt = Callable[[int], Mapping[str, ViewState]]
@@ -41,7 +48,9 @@ class CaptionStep:
     `events` are those to draw, with the send and the end of each message. `others` are the sends of
     the messages that the author has left out, without heartbeats. The steps in `quorums` get the
     label of their quorum. `view` is the id of the state view, or empty for the page's own choice.
-    `cells` are the keys of its groups to ring. The last step shows the whole story.
+    `cells` are the keys of its groups to ring. `picture` is the main one. `remarks` tell of what
+    is not drawn. A `whole` step shows the whole story. `declared` has what its author has said of
+    its picture. Only a note has a `key`, and a `misfit`, which says why it does not fit this run.
     """
 
     number: int
@@ -55,6 +64,12 @@ class CaptionStep:
     quorums: tuple[int, ...]
     view: str
     cells: tuple[str, ...]
+    picture: Picture
+    remarks: tuple[Remark, ...]
+    whole: bool
+    declared: Declared
+    key: str = ""
+    misfit: str = ""
 
 
 def within_run(
@@ -72,77 +87,126 @@ def within_run(
     return tuple(inside), mistakes
 
 
-def count_of(captions: Sequence[Caption], place: int, events: Sequence[Event]) -> int:
-    """Gives the playhead of a step: the end of its tick, but before the event that ends the run.
-
-    If the next caption has the same tick, that one shows the tick's violation.
-    """
-    tick = captions[place].tick
-    count = bisect_right(events, tick, key=lambda event: event.at)
-    count -= events[count - 1].kind == "run-ended"
-    if place + 1 < len(captions) and captions[place + 1].tick == tick:
-        of_tick = range(_first_of(tick, events), count)
-        return next((seq for seq in of_tick if events[seq].kind == "property-violated"), count)
-    return count
-
-
-def _first_of(tick: int, events: Sequence[Event]) -> int:
-    return bisect_left(events, tick, key=lambda event: event.at)
-
-
 def step_of(
     captions: Sequence[Caption],
-    place: int,
+    earlier: Sequence[CaptionStep],
     window: Window,
     views_at: ViewsAt,
     short: ShortVersion | None = None,
+    *,
+    has_whole: bool = True,
+    also: frozenset[int] = frozenset(),
 ) -> tuple[CaptionStep, list[Mistake]]:
-    """Makes the step of one caption, and lists its patterns that match nothing.
+    """Makes the step that follows the `earlier` ones, and lists its patterns that match nothing.
 
-    The window goes from the first event to the step's `count_of`. `short` is the short version of
-    the harm at the last step, which that step draws unless its author names messages.
+    The window ends at the step's playhead. With `has_whole`, the last step shows the whole story:
+    `short`, the short version of its harm, unless its author names messages. The step `also` draws
+    these events.
     """
+    place = len(earlier)
     caption, graph = captions[place], Dependencies(window)
-    is_last = place == len(captions) - 1
-    start = _start_of(captions, place)
-    first = _first_of(start, window.events)
+    is_last = has_whole and place == len(captions) - 1
+    extent = extent_of(captions, place, window.events, has_whole=has_whole)
+    start, first = extent.start, max(extent.first, window.start)
     usual = [send for send in graph.messages.values() if _is_usual(graph, send, first, caption)]
     patterns = patterns_of(caption)
     named, said = _named_messages(graph, patterns, usual)
-    if is_last and short and short.events and not patterns and caption.start is None:
-        events = {*short.events, *_faults(graph, first)}
+    causes = Causes(graph)
+    messages = named if patterns else set(usual)
+    own = _declared_events(graph, caption, first, messages, short, is_last=is_last)
+    own = frozenset(seq for seq in own | also if seq >= window.start)
+    if is_last:
+        pictures = [{seq for seq in one.events if seq >= first} for one in earlier]
+        events = whole_story(causes, own, _needed(graph, first, own, short), pictures)
+        seen = frozenset[int]()
     else:
-        drawn = named if patterns else set(usual)
-        events = drawn | {graph.end[send] for send in drawn if send in graph.end}
-        events.update(_faults(graph, first))
-        events.update(_labelled(graph, first, drawn if is_last and patterns else None, short))
-        events |= round_starts(graph, events)
-    if is_last and short:
-        events.update(short.sides)
-    view, cells, unknown = _view_and_cells(caption, views_at(max(window.stop, 1) - 1))
+        before = (seq for one in earlier for seq in one.events)
+        seen = frozenset(seq for seq in before if window.start <= seq < window.stop)
+        events = causes.completed(own, seen)
+    events -= _excluded(graph, exclusions_of(caption))
+    folded = on_lost_attempts(graph, events) if is_last else ()
+    remarks = [*folded, *on_alike_decisions(causes, events, seen)]
+    if events != own:
+        events |= round_starts(graph, set(events))
+    views = views_at(max(window.stop, 1) - 1)
+    view, cells, unknown = _view_and_cells(caption, views)
     step = CaptionStep(
         number=place + 1,
         total=len(captions),
         text=" ".join(caption.text.split()),
-        start=min([start, *(graph.events[send].at for send in named - set(usual))]),
+        start=min(
+            [start, *(graph.events[seq].at for seq in (named | also | events - own) - set(usual))]
+        ),
         tick=caption.tick,
         count=window.stop,
         events=tuple(sorted(events)),
         others=tuple(send for send in usual if send not in events),
-        quorums=() if is_last else _quorums(graph, events),
+        quorums=() if is_last else _quorums(causes, events, seen),
         view=view,
         cells=cells,
+        picture="diagram" if caption.picture == "view" and not views else caption.picture,
+        remarks=tuple(sorted(remarks, key=lambda remark: remark.seq)),
+        whole=is_last,
+        declared=_declared_by(caption, is_whole=is_last),
     )
-    return step, [Mistake(caption.text, sentence) for sentence in (*said, *unknown)]
+    sentences = filter(None, (extent.mistake, *said, *unknown))
+    return step, [Mistake(caption.text, sentence) for sentence in sentences]
 
 
-def _start_of(captions: Sequence[Caption], place: int) -> int:
-    caption = captions[place]
-    if caption.start is not None:
-        return caption.start
-    if place in (0, len(captions) - 1):
-        return 0
-    return min(captions[place - 1].tick + 1, caption.tick)
+def _declared_by(caption: Caption, *, is_whole: bool) -> Declared:
+    return Declared(
+        start=caption.start,
+        messages=" ".join(written_patterns(caption)),
+        cells=_cell_patterns(caption),
+        view=caption.view,
+        end=caption.end.strip(),
+        picture=caption.picture,
+        whole=is_whole,
+    )
+
+
+def _cell_patterns(caption: Caption) -> tuple[str, ...]:
+    return tuple(filter(None, [caption.cells] if isinstance(caption.cells, str) else caption.cells))
+
+
+def _excluded(graph: Dependencies, patterns: Sequence[MessagePattern]) -> set[int]:
+    """Finds the sends and the ends of the messages that the author leaves out."""
+    sends = graph.messages.values() if patterns else ()
+    found = {send for send in sends if any(one.matches(graph.events[send]) for one in patterns)}
+    return found | {graph.end[send] for send in found if send in graph.end}
+
+
+def _declared_events(
+    graph: Dependencies,
+    caption: Caption,
+    first: int,
+    messages: set[int],
+    short: ShortVersion | None,
+    *,
+    is_last: bool,
+) -> frozenset[int]:
+    """Gives what the caption itself asks for, before any cause is added."""
+    names_messages = bool(patterns_of(caption))
+    is_chosen = names_messages or caption.start is not None
+    # The short version of a person's own protocol may leave out the cause.
+    is_trusted = not is_own(type(graph.window.machine.protocol))
+    if is_last and short and short.events and is_trusted and not is_chosen:
+        events = {*short.events, *_faults(graph, first)}
+    else:
+        events = messages | {graph.end[send] for send in messages if send in graph.end}
+        events.update(_faults(graph, first))
+        only_at = messages if is_last and names_messages else None
+        events.update(_labelled(graph, first, only_at, short))
+        events |= round_starts(graph, events)
+    return frozenset(events.union(short.sides if is_last and short else ()))
+
+
+def _needed(
+    graph: Dependencies, first: int, own: frozenset[int], short: ShortVersion | None
+) -> frozenset[int]:
+    """Finds what the last step cannot do without: the faults, and how the harm comes about."""
+    harm = [*short.sides, *(seq for _, seq in short.causes)] if short else []
+    return own.intersection([*_faults(graph, first), *harm])
 
 
 def _is_usual(graph: Dependencies, send: int, first: int, caption: Caption) -> bool:
@@ -156,13 +220,19 @@ def _is_usual(graph: Dependencies, send: int, first: int, caption: Caption) -> b
 
 
 def _has_effect(graph: Dependencies, heartbeat: int) -> bool:
-    """Tells whether a fault drops the heartbeat, or a label or a real message follows from it."""
+    """Tells whether a fault drops the heartbeat, or something visible follows from it.
+
+    That is a label, a change of a log or another state view, or a real message such as a rejection.
+    """
     if heartbeat in graph.end and graph.events[graph.end[heartbeat]].by == "you":
         return True
     step = graph.receiving_step.get(heartbeat)
     if step is None or graph.events[step].kind != "message-delivered":
         return False
-    return step in graph.labelled or not all(map(graph.is_quiet, graph.sends[step]))
+    if step in graph.labelled or not all(map(graph.is_quiet, graph.sends[step])):
+        return True
+    changes_view = bool(graph.events[step].state) and "views" in graph.window.beside(step)
+    return changes_view and not is_reply(graph, heartbeat)
 
 
 def _named_messages(
@@ -175,9 +245,9 @@ def _named_messages(
         among = usual if pattern.ticks is None else graph.messages.values()
         found = [send for send in among if pattern.matches(graph.events[send])]
         named.update(found)
-        if not found:
+        if not found and pattern.written != "*":
             names = [graph.events[send].message or "" for send in usual]
-            said.append(_no_match(f"The pattern “{pattern.written}”", "message", names))
+            said.append(no_match(f"The pattern “{pattern.written}”", "message", names))
     return named, said
 
 
@@ -205,20 +275,22 @@ def _labelled(
             yield seq
 
 
-def _quorums(graph: Dependencies, events: set[int]) -> tuple[int, ...]:
-    """Takes the latest steps with different quorums of which the step draws a counted message.
+def _quorums(causes: Causes, events: frozenset[int], seen: frozenset[int]) -> tuple[int, ...]:
+    """Takes the latest steps with different quorums whose votes are drawn, the last one here.
 
     A label names only the first quorum, so it would seem to contradict the arrows of further votes.
     """
+    graph, known = causes.graph, events | seen
     found: dict[str, int] = {}
     for seq in sorted(events.intersection(graph.steps)):
         quorum = graph.window.beside(seq).get("quorum")
-        if quorum and events.intersection(graph.inbox[seq]) and not _has_more(graph, seq, events):
+        is_drawn = quorum and events.intersection(graph.inbox[seq]) and causes.has_votes(seq, known)
+        if quorum and is_drawn and not _has_more(graph, seq, events):
             found.setdefault(quorum["text"], seq)
     return tuple(found.values())[-QUORUMS_MAX:]
 
 
-def _has_more(graph: Dependencies, step: int, events: set[int]) -> bool:
+def _has_more(graph: Dependencies, step: int, events: frozenset[int]) -> bool:
     """Tells whether a later drawn message with the same label reaches the step's node."""
     labels = {graph.look(send)["label"] for send in graph.inbox[step]}
     for send in events.intersection(graph.receiving_step):
@@ -236,10 +308,11 @@ def _view_and_cells(
 
     Without a `view`, it takes the first one that has such cells.
     """
-    patterns = [caption.cells] if isinstance(caption.cells, str) else list(caption.cells)
-    patterns = [pattern for pattern in patterns if pattern]
+    patterns = _cell_patterns(caption)
     if caption.view and caption.view not in views:
-        return "", (), [_no_match(f"The view “{caption.view}”", "state view", views)]
+        return "", (), [no_match(f"The view “{caption.view}”", "state view", views)]
+    if caption.picture == "view" and not views:
+        return "", (), ['A caption has `picture="view"`, but the protocol has no state view.']
     if not patterns:
         return caption.view, (), []
     cells = {view: _cell_names(views[view]) for view in ([caption.view] if caption.view else views)}
@@ -247,7 +320,7 @@ def _view_and_cells(
     view = next(having, next(iter(cells), ""))
     names = cells.get(view, [])
     unknown = [pattern for pattern in patterns if not _matching(names, [pattern])]
-    said = [_no_match(f"The pattern “{pattern}”", "cell", names) for pattern in unknown]
+    said = [no_match(f"The pattern “{pattern}”", "cell", names) for pattern in unknown]
     return view, tuple(CELL_PREFIX + name for name in _matching(names, patterns)), said
 
 
@@ -263,11 +336,3 @@ def _matching(names: Iterable[str], patterns: Sequence[str]) -> list[str]:
         for name in names
         if any(name == pattern or fnmatchcase(name, pattern) for pattern in patterns)
     ]
-
-
-def _no_match(subject: str, noun: str, names: Iterable[str]) -> str:
-    known = [f"“{name}”" for name in dict.fromkeys(names)]
-    if len(known) > NAMES_MAX:
-        known[NAMES_MAX:] = [f"{len(known) - NAMES_MAX} more"]
-    offered = listed(known) if known else "none"
-    return f"{subject} of a caption matches no {noun}. Its step has {offered}."

@@ -117,6 +117,7 @@ class Episode(NamedTuple):
     `has_new_request`: one has come since its onset, and the situation may be about that one.
     `is_repaired`: it has ended with a fault.
     `is_overtaken`: it has ended with a new fault or request, so the nodes may not have solved it.
+    `also_broken` has the further violated properties, each with its first tick.
     """
 
     word: str
@@ -133,6 +134,7 @@ class Episode(NamedTuple):
     latest_seq: int
     is_repaired: bool
     is_overtaken: bool
+    also_broken: tuple[tuple[str, int], ...] = ()
 
     @property
     def has_new_causes(self) -> bool:
@@ -255,7 +257,8 @@ def gist_of(account: Account) -> Gist:
             one for one in found.sets if found.is_shared or len(one) == len(found.sets[0])
         )
         # A later fault may change the sentence while the first cause still blocks the run.
-        causes = sorted({*causes, *({*worst.finding.causes} & {*found.further})})
+        lasting = {one for one in worst.finding.causes if account.faults[one].until is None}
+        causes = sorted({*causes, *(lasting & {*found.further})})
         return Gist(Claim.CAUSE if causes else Claim.COINCIDE, causes or everything, worst)
     if blockers := groups[-1].blockers:
         return Gist(Claim.WOULD_BLOCK, blockers.causes)

@@ -40,10 +40,12 @@ class Traffic:
         self.flights: dict[str | None, Event] = {}  # the sending, by the message's name
         self.timers: dict[tuple[str | None, str], Event] = {}  # the setting, by node and name
         self.cut = self.held = self.blocked = frozenset[Pair]()
-        self._kinds_read: tuple[type[Message], ...] = ()
+        # For each class that a protocol has asked for, its messages in flight by their names.
+        self._of_kind: dict[type[Message], dict[str | None, Sent[Any]]] = {}
+        self._kinds_read: tuple[type[Message], ...] = ()  # its keys, for `isinstance`
         self._timers_read = frozenset[str | None]()  # their nodes
         self._is_loss_read = False
-        self._dropped: dict[tuple[Any, ...], Event] = {}
+        self._dropped: dict[tuple[Any, ...], Sent[Any]] = {}
         self._lies: dict[tuple[Any, ...], tuple[str | None, SentLie[Any]]] = {}  # with names
         self._lying = frozenset[str | None]()
         self.former_liars = frozenset[str | None]()  # traitors that have stopped lying
@@ -54,6 +56,7 @@ class Traffic:
         made = shallow_copy(self)
         made.flights, made.timers = dict(self.flights), dict(self.timers)
         made._dropped, made._latest = dict(self._dropped), dict(self._latest)
+        made._of_kind = {kind: dict(flying) for kind, flying in self._of_kind.items()}
         return made
 
     def read(self, event: Event) -> None:
@@ -62,10 +65,10 @@ class Traffic:
         if event.honest or (self._lies and event.body):
             self._follow_lie(event)
         if kind == "message-sent":
-            self.flights[event.message] = event
+            self._depart(event)
             self._latest[event.node, event.receiver, type(event.body)] = event.message
         elif kind == "message-delivered":
-            del self.flights[event.message]
+            self._arrive(event)
         elif kind == "timer-set":
             name = event.more[0][1]
             key = (event.node, name_parts(name).kind)
@@ -74,6 +77,22 @@ class Traffic:
             del self.timers[event.node, name_parts(event.more[0][1]).kind]
         else:
             self._read_rare(event)
+
+    def _depart(self, event: Event) -> None:
+        self.flights[event.message] = event
+        for kind, flying in self._of_kind.items():
+            if isinstance(event.body, kind):
+                flying[event.message] = self._as_sent(event)
+
+    def _arrive(self, event: Event) -> None:
+        del self.flights[event.message]
+        for flying in self._of_kind.values():
+            flying.pop(event.message, None)
+
+    def _as_sent(self, event: Event) -> Sent[Any]:
+        sender, receiver = channel_of(event)
+        cause = CAUSES[event.by].format(receiver=self._titles[receiver]) if event.by else ""
+        return Sent(sender, receiver, event.body, cause)
 
     def _follow_lie(self, event: Event) -> None:
         message = event.body or event.honest
@@ -101,12 +120,12 @@ class Traffic:
     def _read_rare(self, event: Event) -> None:  # noqa: C901 (one case each)
         match event.kind:
             case "message-dropped":
-                del self.flights[event.message]
+                self._arrive(event)
                 key = (event.sender, event.receiver, type(event.body))
                 self._dropped.pop(key, None)
-                self._dropped[key] = event
+                self._dropped[key] = self._as_sent(event)
             case "message-duplicated":
-                self.flights[event.message] = event
+                self._depart(event)
             case "message-withheld":
                 self._latest[event.node, event.receiver, type(event.honest)] = event.message
             case "coin-tossed":
@@ -137,18 +156,18 @@ class Traffic:
         parts = map(name_parts, self._latest.values())
         return {f"{owner}.{kind}": number for owner, kind, number in parts}
 
-    def sent(self, kind: type[Message], *, lost: bool) -> Iterator[Sent[Any]]:
-        """Those of this class in flight, or the latest dropped one of each kind on each channel."""
-        if lost:
-            self._is_loss_read = True
-        elif kind not in self._kinds_read:
+    def in_flight(self, kind: type[Message]) -> Iterable[Sent[Any]]:
+        """Those of this class. Only the first question for a class looks at all messages."""
+        if kind not in self._of_kind:
+            flying = (one for one in self.flights.values() if isinstance(one.body, kind))
+            self._of_kind[kind] = {one.message: self._as_sent(one) for one in flying}
             self._kinds_read += (kind,)
-        for one in (self._dropped if lost else self.flights).values():
-            if not isinstance(one.body, kind):
-                continue
-            sender, receiver = channel_of(one)
-            cause = CAUSES[one.by].format(receiver=self._titles[receiver]) if one.by else ""
-            yield Sent(sender, receiver, one.body, cause)
+        return self._of_kind[kind].values()
+
+    def lost(self, kind: type[Message]) -> Iterable[Sent[Any]]:
+        """Of this class, the latest dropped message of each kind on each channel."""
+        self._is_loss_read = True
+        return [sent for sent in self._dropped.values() if isinstance(sent.message, kind)]
 
     def lies(self, kind: type[Message]) -> Iterator[SentLie[Any]]:
         """The latest named lie of this class on each channel."""

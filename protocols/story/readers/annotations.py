@@ -27,6 +27,7 @@ from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.authoring.property import Violation
 from protocols.kernel.authoring.state_view import HELD, MISSING, StateView
 from protocols.kernel.common.event_kinds import HANDLED, SENT_OR_WITHHELD, TIMER_EFFECTS
+from protocols.kernel.common.pauses import pause
 from protocols.kernel.common.twins import identity, is_second_copy
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
@@ -116,6 +117,7 @@ class Annotations:
         if not 0 <= number < len(events):
             number = range(len(events))[number]
         while (count := len(news)) <= number:
+            pause()
             reader = self._reader or self._reader_after(count)
             self._reader = None  # if reading raises, the next call starts from a checkpoint
             # A client gets the whole views with the first event that is laid out.
@@ -191,6 +193,7 @@ class Annotations:
         reader = self._checkpoints[start].copy() if start else self._first_reader()
         reader.follow(self._replay, self._effective, self._moved)
         for number in range(start, count):
+            pause()
             reader.read(self._events, number, omits=True)
         return reader
 
@@ -575,7 +578,7 @@ def _marks(cells: Sequence[MarkedCell], events: Sequence[Event], number: int) ->
 
     Of a forgotten event it reads only what a long run keeps: its node, and a field's last change.
     """
-    for cell, subject in cells:
+    for cell, subject, is_fact in cells:
         seq = cell.wrote if cell.final is None else cell.final
         look = {"text": cell.text, "hue": cell.hue, "state": str(cell.state)}
         if subject:
@@ -589,7 +592,8 @@ def _marks(cells: Sequence[MarkedCell], events: Sequence[Event], number: int) ->
             words = {"label": cell.note, "plural": in_plural(cell.note)}
             is_apart = cell.broken and not subject and cell.wrote not in (None, seq)
             wrote = {"wrote": cell.wrote} if is_apart else {}
-            yield {"seq": seq, **look, **words, **wrote, "broken": cell.broken}
+            fact = {"is_fact": True} if is_fact else {}
+            yield {"seq": seq, **look, **words, **wrote, **fact, "broken": cell.broken}
 
 
 def _number_of_last_change(

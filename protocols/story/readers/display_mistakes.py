@@ -30,5 +30,5 @@ def raised_in(
 
 
 def stop_json(why: ProtocolMistake) -> dict[str, Any]:
-    """The `ViewStop` of playground/infrastructure/wire/view_shapes.py."""
+    """The `ViewStop` of playground/runs/wire/view_shapes.py."""
     return {"sentence": why.said, "file": why.file, "line": why.line}

@@ -1,7 +1,7 @@
 """“Who is guilty?”: after a violation of safety, the pairs of messages that prove a lie.
 
 Only messages that honest nodes have received count, because traitors would not show theirs.
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations

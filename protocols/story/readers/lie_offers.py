@@ -1,6 +1,6 @@
 """What the page offers of the named lies: for a node, for one message, and the requests they need.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON. A lie that raises here is not
+playground/runs/wire/view_shapes.py describes the JSON. A lie that raises here is not
 offered; the run reports the mistake if somebody tells it.
 """
 

@@ -34,7 +34,7 @@ class EventMoments:
         self._keys: tuple[str, ...] = ()  # of the latest tick that has any, without their numbers
 
     def read(self, event: Event, step: Step | None) -> Json | None:
-        """See EventMoment in playground/infrastructure/wire/view_shapes.py."""
+        """See EventMoment in playground/runs/wire/view_shapes.py."""
         protocol, details = self._protocol, dict(event.more)
         if is_by_user(event):
             self._kinds = frozenset()

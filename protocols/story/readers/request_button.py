@@ -1,6 +1,6 @@
 """The buttons for a protocol's usual requests: their recipients and values after each event.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations

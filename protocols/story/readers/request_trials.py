@@ -2,7 +2,7 @@
 
 A request is ignored if its handler changes no field and has no effect. A handler that also reads no
 field and does not call `narrate` decides nothing: it stands for a local event, which is possible.
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations

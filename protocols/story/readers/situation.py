@@ -1,6 +1,6 @@
 """The situation after each step of a run: the protocol's own, the general one, or a violation.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.network_view import NetworkView
 from protocols.kernel.authoring.property import Nature, Property, Violation
 from protocols.kernel.authoring.protocol import Protocol
-from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Problem, WayOut
+from protocols.kernel.authoring.situation import WORDS, DeclaredSituation, Problem, Prompt, WayOut
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake, Refused
 from protocols.kernel.common.event_kinds import FAULTS, REPAIRS
-from protocols.kernel.common.sentences import fitted, without_remark
+from protocols.kernel.common.sentences import as_far_as_fits, without_remark
 from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.common.wording import quoted
 from protocols.kernel.execution.liar_verdicts import among_honest_nodes
@@ -38,7 +38,6 @@ from protocols.story.readers.muted import muted
 from protocols.story.readers.network_views import Moments
 from protocols.story.readers.twin_sentences import Stated
 from protocols.story.readers.twin_situation import Outlook, twin_situation
-from protocols.story.words.tolerance import traitor_warning
 
 Json = dict[str, Any]
 STARTING: Final = "The nodes start."
@@ -128,7 +127,6 @@ class SituationReader:
         self._moments, self._is_live = moments, is_live
         self._protocol = moments.past.machine.protocol
         self._declared = declared_in(type(self._protocol), DeclaredSituation)
-        self._budget = self._protocol.budget()
         self._state_warning = state_warning(self._protocol)
         self._violated: dict[str, Violated] = {}
         self._was_repaired = False  # whether the user's last change was a repair
@@ -196,11 +194,11 @@ class SituationReader:
         self.covered = self._covered_by(broken) if broken and self._is_live else None
         self.subjects = self._subjects_of(stated, broken)
         shown = self._json(self._with_state_warning(stated)) | stopped
+        if isinstance(stated, Prompt):
+            shown |= {"prompt": stated.action}
         if isinstance(stated, str) and view.traitors and view.idle:
             lies = self._protocol._collusion(view)
             shown |= {"collusion": lies} if lies and not view.lost(Message) else {}
-        if moments.past.twins and not self._violated and self._may_do_harm(view):
-            shown |= {"find_harm": True}
         changed, self.shown = shown != self.shown, shown
         return shown if changed else None
 
@@ -244,7 +242,7 @@ class SituationReader:
         way_out = stated.way_out if isinstance(stated, Problem) else None
         if way_out and "timeout=" in way_out.parameters:
             return False
-        if not (view._liars or self._moments.past.liars):
+        if not (view.liars or self._moments.past.liars):
             return True
         has_others = view.down or view.paused or view.partitioned
         return bool(has_others) and not self._stays_after_repairs(stated, view)
@@ -330,7 +328,7 @@ class SituationReader:
         """
         for one in violated_later_in_tick(self._protocol, events, number):
             if reason := self._judged(one, Violated(0, 0, "", "")).reason:
-                return fitted(reason)
+                return as_far_as_fits(reason)
         return ""
 
     def _with_violations(self, stated: str | Problem, broken: dict[str, str]) -> str | Problem:
@@ -354,22 +352,16 @@ class SituationReader:
         reason = one.first_reason if one.is_over else one.reason
         return reason.subjects if isinstance(reason, Violation) else ()
 
-    def _may_do_harm(self, view: NetworkView) -> bool:
-        has_safety = any(one.nature is Nature.SAFETY for one in self._protocol.properties)
-        warning = traitor_warning(self._protocol, view.traitors, self._moments.past.twins)
-        return has_safety and bool(self._budget.nothing or warning)
-
     def _with_state_warning(self, stated: str | Problem) -> str | Problem:
-        """Warns of a given state at the start, and with every violation."""
+        """Warns of a given state with every violation, and at the start if it is unreachable."""
         warning = self._state_warning
         if warning is None:
             return stated
         if isinstance(stated, Problem):
             warned = stated._replace(sentence=_followed_by(stated.sentence, warning.headline))
             return warned if stated.word == "Broken" else stated
-        if self._moments.now > 0:
-            return stated
-        return str(warning) if warning.reason else _followed_by(stated, warning.headline)
+        is_due = warning.reason and self._moments.now <= 0
+        return _followed_by(stated, warning.headline) if is_due else stated
 
     def _at_end(self, sentence: str, view: NetworkView, events: Sequence[Event]) -> str:
         """A run with an end says how long it was out of service, then what it has not reached."""
@@ -405,7 +397,7 @@ class SituationReader:
         subjects = {"subjects": list(stated.subjects)} if stated.subjects else {}
         return subjects | {
             "word": stated.word,
-            "text": str(fitted(stated.sentence, word=stated.word)),
+            "text": str(as_far_as_fits(stated.sentence, word=stated.word)),
             "way_out": stated.way_out and way_out_json(stated.way_out),
             "kind": list(self.question.problem.kind),
             "broken": list(self.question.problem.broken),

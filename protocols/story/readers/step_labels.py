@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredQuorums, Step
+from protocols.kernel.authoring.handler import written_timer
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import State
 from protocols.kernel.authoring.state_view import FINAL, Cell, CellState
@@ -100,7 +101,7 @@ def _step(past: Past, before: State, event: Event) -> Step:
         case "message-delivered":
             return Step(was, now, event.body, identity(event.sender or ""))
         case "timer-fired":
-            return Step(was, now, timer=_timer_of(event))
+            return Step(was, now, timer=written_timer(was.handlers, _timer_of(event)))
         case "request-made":
             return Step(was, now, request=more["request"], args=dict(more["args"]))
         case "coin-tossed":

@@ -1,13 +1,15 @@
 """The faults under “Try this” after each step of a live run, with their ticks and names.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Any, Final, NamedTuple, Self
 
+from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.try_this import TRIES_MAX, TryThis, tries_of
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import ProtocolMistake, Refused
@@ -27,6 +29,8 @@ from protocols.story.readers.try_outcome import Outcome
 Json = dict[str, Any]
 NAMES: Final = ("copy", "message", "after", "timer", "coin")
 """the fields of interventions that name a message, a timer or a random choice"""
+PARSED_MAX: Final = 256
+"""interventions in the cache; each request offers the same ones again"""
 AT_REQUEST: Final = "Not possible at the latest request. "
 
 
@@ -151,18 +155,21 @@ class Tries:
         """Raises TypeError or ValueError."""
         if not (isinstance(found, (list, tuple)) and found):
             raise TypeError(f"it returned {quoted(found)}. Return a list of interventions")
+        protocol = self._moments.past.machine.protocol
         if origin is not None:
-            return [str(_counted_from(origin, self._parsed(text))) for text in found]
+            return [str(_counted_from(origin, _parsed(protocol, text))) for text in found]
         for text in found:
             if text not in self._canonical:
-                self._canonical[text] = str(self._parsed(f"{text}@0")).removesuffix("@0")
+                self._canonical[text] = str(_parsed(protocol, f"{text}@0")).removesuffix("@0")
         return [self._canonical[text] for text in found]
 
-    def _parsed(self, text: str) -> Intervention:
-        try:
-            return legal(self._moments.past.machine.protocol, parse_intervention(text))
-        except Refused as refused:
-            raise ValueError(str(refused)) from None
+
+@lru_cache(PARSED_MAX)
+def _parsed(protocol: Protocol, text: str) -> Intervention:
+    try:
+        return legal(protocol, parse_intervention(text))
+    except Refused as refused:
+        raise ValueError(str(refused)) from None
 
 
 def _is_alone(fault: Sequence[str], effective: Mapping[str, Onset], number: int) -> bool:

@@ -15,7 +15,7 @@ from protocols.kernel.authoring.node_status import Lasting
 from protocols.kernel.authoring.property import Nature, View
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.situation import DeclaredSituation, Problem
-from protocols.kernel.common.sentences import fits, fitted, parts_of, without_remark
+from protocols.kernel.common.sentences import as_far_as_fits, fits, sentence_parts, without_remark
 from protocols.kernel.common.twins import identity, is_second_copy, second_copy
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.execution.twin_verdicts import TwinViews
@@ -61,7 +61,7 @@ class TwinSentences:
             texts = [self._waits(), self._missing_by_name(), "No property is violated now."]
             return _with_remark(_first_fitting(texts), [self._withheld()])
         if unused := self._unused_copies():
-            return fitted(own, unused)
+            return as_far_as_fits(own, unused)
         if own != (other := self._sentence(self._other_said, self._other)):
             return self._of_differing_copies(own, other)
         if self._missing(self._active):
@@ -76,12 +76,14 @@ class TwinSentences:
         named = self._sentence(self._said_by_name, self._active_by_name) or own
         if self._moments.twin_activity.used.isdisjoint(self._other_copies):
             return _with_remark(named, remarks)
-        sentence, shared = without_remark(own), parts_of(other)
+        sentence, shared = without_remark(own), sentence_parts(other)
         if sentence not in shared:
-            return fitted(without_remark(named), *remarks)
+            return as_far_as_fits(without_remark(named), *remarks)
         if sentence != shared[0]:  # the other copy says the same, after something weightier
-            return fitted(shared[0], sentence)
-        return fitted(sentence, *(one for one in parts_of(own)[1:] if one in shared), *remarks)
+            return as_far_as_fits(shared[0], sentence)
+        return as_far_as_fits(
+            sentence, *(one for one in sentence_parts(own)[1:] if one in shared), *remarks
+        )
 
     @cached_property
     def _active_by_name(self) -> View:
@@ -202,4 +204,4 @@ def _first_fitting(texts: Sequence[str], word: str = "") -> str:
 
 def _with_remark(text: str, remarks: Iterable[str], word: str = "") -> str:
     """The protocol's own remark says more, and there is no room for another."""
-    return text if text != without_remark(text) else fitted(text, *remarks, word=word)
+    return text if text != without_remark(text) else as_far_as_fits(text, *remarks, word=word)

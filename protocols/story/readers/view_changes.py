@@ -1,6 +1,6 @@
 """A state view as the page gets it: with each event, the groups of shapes that have changed.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations
@@ -8,7 +8,6 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any, Final, Self
 
-from protocols.graphics.shapes import Box, Line, Symbol, Text
 from protocols.kernel.common.author_lines import first_line
 from protocols.kernel.common.errors import Interrupted, ProtocolMistake
 from protocols.kernel.common.limits import view_groups_max, view_work_max
@@ -16,6 +15,7 @@ from protocols.kernel.common.values import shallow_copy
 from protocols.kernel.simulation.event import Event
 from protocols.story.readers.display_mistakes import is_too_early, raised_in, stop_json
 from protocols.views.expected_forms import wrong_forms
+from protocols.views.graphics.shapes import Box, Line, Symbol, Text
 from protocols.views.layout.parts import Group, Shape
 from protocols.views.layout.table import HEADER, Entry, Table
 from protocols.views.layout.view_layout import ViewLayout, lay_out

@@ -347,6 +347,7 @@ class Finder:
             has_changed=any(o.question and o.question.problem != problem for o in shown),
             has_new_request=any(one.at > first.at for one in history.requests[-1:]),
             broken="".join(problem.broken[:1]),
+            also_broken=_violations(shown)[1:],
             finding=early,
             latest=late,
             latest_seq=last.seq,
@@ -388,6 +389,15 @@ def _spans(history: History) -> list[Span]:
             is_same = is_retry or (gone and _is_same_violation(history, before[0], run[0]))
             spans.append((spans.pop()[0] + run if is_same else run, end))
     return spans
+
+
+def _violations(shown: Sequence[Shown]) -> tuple[tuple[str, int], ...]:
+    """Lists the violated properties in the order in which they are first shown, with that tick."""
+    onsets: dict[str, int] = {}
+    for one in shown:
+        for name in one.question.problem.broken if one.question else ():
+            onsets.setdefault(name, one.at)
+    return tuple(onsets.items())
 
 
 def _is_same_violation(history: History, first: Shown, later: Shown) -> bool:

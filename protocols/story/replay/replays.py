@@ -15,6 +15,7 @@ from typing import Final, NamedTuple
 from protocols.kernel.authoring.fault import AnyFault
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.limits import memo_values_max, ticks_max
+from protocols.kernel.common.pauses import pause
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.kernel.scenario.intervention import Intervention
@@ -260,6 +261,7 @@ class Replay:
         scenario, steps, problems = self.variant.scenario, [], []
         is_kept, sent, delivery = events[start].at >= self.since, set(), None
         for number in range(start, len(events)):
+            pause()
             event = events[number]
             delivery = event if event.kind == "message-delivered" else delivery
             if (

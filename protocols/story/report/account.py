@@ -1,6 +1,6 @@
 """The account of a run as pages, pictures and the command line get it.
 
-playground/infrastructure/wire/view_shapes.py describes the JSON.
+playground/runs/wire/view_shapes.py describes the JSON.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ class RunAccount:
         self.told_until = -1
         self.short_versions: dict[tuple[int, int], ShortVersion] = {}  # by their tick and event
         self.captions: tuple[Caption, ...] | None = None  # those that fit the run, once known
-        self.caption_steps: dict[int, CaptionStep] = {}  # by the place of their caption
+        self.caption_steps: list[CaptionStep] = []  # of the first captions
 
     def adopt(self, other: RunAccount, tick: int) -> None:
         """Takes over what a run knows that has the same interventions before that tick."""

@@ -19,7 +19,7 @@ from protocols.kernel.authoring.named_lie import lies_of, roles_without_lie
 from protocols.kernel.authoring.node import HiddenName, Node
 from protocols.kernel.authoring.parameter import Parameter
 from protocols.kernel.authoring.preset import Preset
-from protocols.kernel.authoring.protocol import Protocol
+from protocols.kernel.authoring.protocol import Protocol, is_own
 from protocols.kernel.authoring.seat import Place
 from protocols.kernel.authoring.state_warning import state_warning
 from protocols.kernel.authoring.strategy import Documented, title_of
@@ -102,6 +102,7 @@ def describe(
         ],
         "raw_fields": shows_raw_fields(protocol),
         **({"drawn": True} if declared_in(protocol, Drawn) else {}),
+        **({"own": True} if is_own(protocol) else {}),
         **({"evidence": True} if declared_in(protocol, DeclaredEvidence) else {}),
         "formulas": [
             {
@@ -162,7 +163,10 @@ def _parameter(one: Parameter, protocol: type[Protocol]) -> dict[str, Any]:
     labels = {name: bug.label for name, bug in protocol.mutations.items()}
     labels = labels if one.name == MUTATION else {}
     shown = {key: value for key, value in one._asdict().items() if key not in ("varied", "text")}
-    text = {"example": one.text.example, "nodes": one.text.nodes} if one.text else {}
+    text: dict[str, Any] = {}
+    if one.text:
+        text = {"example": one.text.example, "nodes": one.text.nodes}
+        text |= {"named": [word for word, _ in one.text.named]} if one.text.named else {}
     return {**shown, "choices": list(one.choices), "labels": labels, **text}
 
 
@@ -329,7 +333,7 @@ def header(scenario: Scenario) -> dict[str, Any]:
         ],
         **_broken(scenario),
         **_for_requests(scenario),
-        **({"given_state": str(warning)} if (warning := state_warning(protocol)) else {}),
+        **_given_state(scenario),
         **({"figure": drawn.figure_of(scenario)} if drawn else {}),
     }
 
@@ -340,6 +344,17 @@ def _is_for_crashes_only(protocol: Protocol) -> bool:
         return False
     budget = protocol.tolerates()
     return (budget.counting | budget.free) & {Fault.CRASH, Fault.TRAITOR} == {Fault.CRASH}
+
+
+def _given_state(scenario: Scenario) -> dict[str, Any]:
+    protocol, values = scenario.protocol, scenario.values
+    warning = state_warning(protocol)
+    is_named = any(values[p.name] in dict(p.text.named) for p in protocol.parameters if p.text)
+    return {
+        **({"given_state": str(warning)} if warning else {}),
+        **({"unreachable": warning.proof} if warning and warning.proof else {}),
+        **({"starts_paused": True} if warning or is_named else {}),
+    }
 
 
 def _for_requests(scenario: Scenario) -> dict[str, Any]:

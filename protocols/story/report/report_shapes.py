@@ -83,12 +83,17 @@ class Result(TypedDict):
 
 
 class Report(TypedDict):
-    """What is known of a run once it has ended."""
+    """What is known of a run once it has ended.
+
+    If a limit has cut it short, the interventions that have not taken effect are `unreached`, and
+    none is `ineffective`.
+    """
 
     counts: Counts
     properties: list[PropertyLine]
     nodes: dict[str, NodeReport]
     budget: Budget
     ineffective: list[Ineffective]
+    unreached: NotRequired[list[Ineffective]]
     end: End
     result: Result

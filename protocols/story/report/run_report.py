@@ -16,6 +16,7 @@ from protocols.kernel.simulation.live_run import LiveRun
 from protocols.kernel.simulation.property_check import global_state, is_idle, liars, twin_views
 from protocols.story.facts.periods import periods
 from protocols.story.readers.premises import Unjudged, trusted_traitors
+from protocols.story.report.cut import cut_sentence, is_cut, not_applied
 from protocols.story.report.report_shapes import (
     Budget,
     Counts,
@@ -40,7 +41,7 @@ TYPES: Final[dict[Nature, PropertyType]] = {
 
 def report(live: LiveRun, unjudged: Unjudged) -> Report:
     """The report as JSON; complete once the run has ended."""
-    return {
+    found: Report = {
         "counts": counts(live),
         "properties": properties(live, unjudged),
         "nodes": nodes(live),
@@ -49,6 +50,9 @@ def report(live: LiveRun, unjudged: Unjudged) -> Report:
         "end": end(live),
         "result": result(live),
     }
+    if is_cut(live.world):
+        found["unreached"], found["ineffective"] = found["ineffective"], []
+    return found
 
 
 def report_basis(live: LiveRun) -> tuple[object, ...]:
@@ -72,11 +76,12 @@ def result(live: LiveRun) -> Result:
     first liveness property that the run has not reached by its end. The rest is the protocol's.
     A live run has no end in this sense. Its headline describes a violation as it is now, or says
     that it is over, and warns if the properties hold although there are too many traitors.
-    After a violation it says that a given state may be unreachable.
+    After a violation it says that a given state may be unreachable. A cut by a limit comes last.
     """
     found = _result(live)
     warning = state_warning(live.scenario.protocol) if found["broken"] else None
-    return {"broken": True, "text": f"{found['text']} {warning.headline}"} if warning else found
+    parts = found["text"], warning and warning.headline, cut_sentence(live.scenario, live.world)
+    return {"broken": found["broken"], "text": " ".join(filter(None, parts))}
 
 
 def _result(live: LiveRun) -> Result:
@@ -211,6 +216,6 @@ def budget(live: LiveRun) -> Budget:
 
 def ineffective(live: LiveRun) -> list[Ineffective]:
     """The interventions that had no effect in this run."""
-    idle = [one for one in live.scenario.do if str(one) not in live.world.effective]
+    idle = not_applied(live.scenario, live.world)
     protocol = live.scenario.protocol
     return [{"text": str(one), "sentence": intervention_sentence(one, protocol)} for one in idle]

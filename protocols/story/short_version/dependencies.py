@@ -24,6 +24,7 @@ from protocols.kernel.authoring.node import Desk, State, Toss
 from protocols.kernel.common.errors import Interrupted
 from protocols.kernel.common.event_kinds import SENDS
 from protocols.kernel.common.names import name_parts
+from protocols.kernel.common.pauses import pause
 from protocols.kernel.common.twins import identity
 from protocols.kernel.execution.fields_read import FieldsRead
 from protocols.kernel.execution.handler_step import handler_for
@@ -95,6 +96,7 @@ class Dependencies:
                 marks = self.window.beside(seq).get("marks", ())
                 self.cell_writers |= {one["seq"]: one["wrote"] for one in marks if "wrote" in one}
                 continue
+            pause()
             state = states.get(node) or places[node].fresh()
             if seq >= self.window.start:
                 self._read(seq, event, node, state)
@@ -292,6 +294,7 @@ class Dependencies:
             distance, step, child, message = heappop(queue)
             if step in found:
                 continue
+            pause()
             found[step] = Link(
                 distance, child if child >= 0 else None, message if message >= 0 else None
             )

@@ -1,4 +1,4 @@
-"""The short version of one harm. ShortVersion in playground/infrastructure/wire/ is its JSON."""
+"""The short version of one harm. ShortVersion in playground/runs/wire/ is its JSON."""
 
 from __future__ import annotations
 

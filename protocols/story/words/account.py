@@ -1,4 +1,4 @@
-"""The lines of an account. See AccountLine in playground/infrastructure/wire/view_shapes.py."""
+"""The lines of an account. See AccountLine in playground/runs/wire/view_shapes.py."""
 
 from __future__ import annotations
 
@@ -39,6 +39,12 @@ from protocols.story.words.tolerance import fault_warning, timing_warning
 from protocols.story.words.twins import TWO_COPIES, why_no_effect
 
 INNER_QUOTES: Final = str.maketrans("“”", "\u2018\u2019")
+ONSETS: Final = {
+    "Waiting": "Began to wait",
+    "Stuck": "Became stuck",
+    "Inconsistent": "Became inconsistent",
+}
+"""for a problem that lasts a while, in a line that has only its first tick"""
 
 
 class Line(NamedTuple):
@@ -179,9 +185,21 @@ def _has_onset(lasting: Episode) -> bool:
 def _past_wait(account: Account, one: Episode) -> Line:
     """Its sentence is in the present tense, so it is quoted. Several faults leave it no room."""
     is_whole = one.served_at is not None and not (one.is_overtaken or one.has_new_causes)
-    when = f"from tick {one.at} to {one.served_at}" if is_whole else f"at tick {one.at}"
+    whole = f"Was {one.word.lower()} from tick {one.at} to {one.served_at}"
     text = "" if account.faults[1:] else f"“{one.text.translate(INNER_QUOTES)}”"
-    return Line("problem", one.seq, one.at, text, f"Was {one.word.lower()} {when}", is_over=True)
+    return Line("problem", one.seq, one.at, text, whole if is_whole else _onset(one), is_over=True)
+
+
+def _onset(one: Episode) -> str:
+    return f"{ONSETS.get(one.word, one.word)} at tick {one.at}"
+
+
+def _also_violated(protocol: Protocol, episode: Episode) -> Parts:
+    named = [
+        f"“{_title(protocol, name)}”" + f" (tick {at})" * (at != episode.at)
+        for name, at in episode.also_broken
+    ]
+    return (f" Also violated: {', '.join(named)}.",) if named else ()
 
 
 def _episode(protocol: Protocol, account: Account, one: Episode) -> Iterator[Line]:
@@ -190,13 +208,12 @@ def _episode(protocol: Protocol, account: Account, one: Episode) -> Iterator[Lin
     causes = _causes(
         protocol, account, one.finding if is_worse else one.finding._replace(others=()), one.word
     )
-    is_over, when = one.end is not None, f"at tick {one.at}"
+    is_over, word = one.end is not None, _onset(one)
     if one.broken:
         violated = f"“{_title(protocol, one.broken)}” is violated." + " " * bool(causes)
         text = one.text if is_over or one.has_changed else ""
-        yield Line("violation", one.seq, one.at, text, f"Broken {when}").with_causes(
-            (violated, *causes)
-        )
+        parts = (violated, *causes, *_also_violated(protocol, one))
+        yield Line("violation", one.seq, one.at, text, word).with_causes(parts)
         return
     if is_over and one.word in BLOCKED:
         yield _past_wait(account, one).with_causes(causes)
@@ -205,9 +222,9 @@ def _episode(protocol: Protocol, account: Account, one: Episode) -> Iterator[Lin
     if one.is_repaired and one.word == "Inconsistent" and not one.has_new_causes:
         causes += (" " * bool(causes) + f"The fault ended at tick {one.end}.",)
     elif one.end and one.word == "Inconsistent" and not (one.is_repaired or one.is_overtaken):
-        when = f"from tick {one.at} to {one.end}"
+        word = f"{one.word} from tick {one.at} to {one.end}"
     if is_over or one.has_new_causes:
-        line = Line("problem", one.seq, one.at, one.text, f"{one.word} {when}", is_over=is_over)
+        line = Line("problem", one.seq, one.at, one.text, word, is_over=is_over)
         yield line.with_causes(causes)
     if not is_over:
         when = f"since tick {one.at}" if _has_onset(one) else "now"

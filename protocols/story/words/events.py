@@ -21,7 +21,7 @@ from protocols.kernel.execution.lie_step import NO_MESSAGE
 from protocols.kernel.scenario import intervention as do
 from protocols.kernel.simulation.event import Event, copied_node, sides_of
 from protocols.story.facts.faults import stops_lying
-from protocols.story.words.lies import lie_clause
+from protocols.story.words.lies import depends_on_status, lie_clause
 
 KEPT_SENTENCES_MAX: Final = 128
 """sentences about messages in the cache of one run"""
@@ -100,6 +100,11 @@ class EventNarrator:
             case _:
                 limit = f"The run was cut short ({more['reason']})."
                 return ENDED.get(more["reason"], limit)
+
+    def turn_with_other_lie(self, event: Event, lie: str) -> str:
+        """For a traitor whose chosen lie does not fit its status. `lie` is empty if none does."""
+        clause = lie_clause(self._protocol, lie) or "does not lie"
+        return f"{self._title(event.node or '')} is a traitor: in its present role, it {clause}."
 
     def end_after_violation(self, name: str) -> str:
         """For a run that ends at its goal: to say so would suggest that all went well."""
@@ -277,6 +282,9 @@ def intervention_sentence(  # noqa: C901
             return f"{titles[node]} {FAULT_WORDS['truthful'].verb} at tick {at}; {STILL_FAULTY}"
         case do.Traitor(node, strategy, at):
             since = f" from tick {at}" if at else ""
+            if depends_on_status(protocol, strategy):
+                lie = f"while its role allows, it {lie_clause(protocol, strategy)}"
+                return f"{titles[node]} is a traitor{since}: {lie}"
             return f"{titles[node]} is a traitor{since}{_strategy(protocol, strategy)}"
         case do.Twin(node, sides, at):
             return f"From tick {at}, {titles[node]} is a traitor{_copies(node, sides, titles)}"

@@ -42,11 +42,13 @@ def never_sent(label: str, request: str) -> str:
 
 
 def quorum_reached(noun: str, have: Sequence[str], needed: int, titles: Mapping[str, str]) -> str:
-    """Says whom a deciding step has counted: “3 votes needed: S2, S4, S5”."""
+    """Says whom a deciding step has counted: “has 3 votes: S2, S4, S5”."""
     names = _names(have, titles)
     if needed == 1:  # the noun is a plural
         return f"{noun} needed: only 1, from {names}"
-    return f"{needed} {noun} needed: {names}"
+    if len(have) != needed:
+        return f"has {len(have)} {noun}, needs {needed}: {names}"
+    return f"has {needed} {noun}: {names}"
 
 
 def quorum_awaited(noun: str, have: Sequence[str], needed: int, titles: Mapping[str, str]) -> str:

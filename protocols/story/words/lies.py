@@ -17,6 +17,12 @@ def lie_clause(protocol: Protocol, name: str) -> str:
     return title[0].lower() + title[1:] if named.doc else f"tells the lie “{title}”"
 
 
+def depends_on_status(protocol: Protocol, name: str) -> bool:
+    """Whether it is a named lie that gives way to another while the traitor's status differs."""
+    named = lies_of(type(protocol)).get(name)
+    return bool(named and named.when)
+
+
 def strategy_title(protocol: Protocol, name: str) -> str:
     """Of a traitor's strategy or named lie: “Sends nothing”."""
     known = protocol.strategies().get(name) or lies_of(type(protocol)).get(name)

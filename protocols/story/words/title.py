@@ -6,6 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from protocols.kernel.authoring.declarations import declared_in
+from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.fault_words import FAULT_WORDS
@@ -35,9 +37,14 @@ PROBLEMS: Final = {
 """while the problem lasts, and once it has ended; a wait that is over gets no title"""
 
 
+def has_story(protocol: Protocol) -> bool:
+    """The crashes and arrivals of a drawn diagram are its content, and no faults of a run."""
+    return declared_in(type(protocol), Drawn) is None
+
+
 def title_of(protocol: Protocol, account: Account) -> str:
     """Empty without faults. One that is too long loses details, and is never cut."""
-    if not account.faults:
+    if not (account.faults and has_story(protocol)):
         return ""
     titles = _titles(protocol, account, gist_of(account))
     return capitalised(next(one for one in titles if len(one) <= TITLE_MAX_CHARACTERS))
@@ -46,7 +53,7 @@ def title_of(protocol: Protocol, account: Account) -> str:
 def title_of_link(scenario: Scenario) -> str:
     """“Paxos with a partition and a delay”, without simulating. Empty without faults."""
     protocol, faults = scenario.protocol, planned_faults(scenario)
-    if not faults:
+    if not (faults and has_story(protocol)):
         return ""
     detailed, short = (f"{protocol.title} with {one}" for one in _namings(protocol, faults))
     return detailed if len(detailed) <= LINK_TITLE_MAX_CHARACTERS else short

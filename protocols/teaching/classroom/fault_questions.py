@@ -330,6 +330,8 @@ def _fate_of(ahead: Outlook, goals: list[Step]) -> Draft | None:
     early, late, late_tick = _timings(ahead, goal, yes)
     if len(taken) < len(nodes):
         rest = {*able} - firsts.keys()
+        if rest <= ahead.ended_otherwise and all(one.seq < ahead.count for one in taken):
+            return None
         instead = [one for one in ahead.unusual if one.node in rest]
         missed = [one for one in goals if one.node in rest]
         if not all(ahead.misses(one, instead) for one in missed):
@@ -512,13 +514,21 @@ def _second_handling(ahead: Outlook) -> Drafts:
         yield Draft("copy", said, (YES, NO), YES if is_repeated else NO, reason)
 
 
+def _has_ended(ahead: Outlook) -> bool:
+    """Whether the class sees already how things stand in the end."""
+    shown = ahead.latest("situation", ahead.count)[1]
+    is_same = (shown["word"] if shown else "") == ahead.word
+    is_unrepaired = all(ahead.end_of(one) <= ahead.now for one in ahead.faults)
+    return ahead.is_after_faults and is_unrepaired and is_same and not ahead.coming
+
+
 def _outcome(ahead: Outlook) -> Drafts:
     """Whether a problem lasts. A violated property has a question of its own."""
     right = OUTCOMES.get(ahead.word) if ahead.word else FINE
     lasting = (part for one in ahead.faults if one.until is None for part in one.parts)
     # While a majority carries on, the nodes behind a partition wait: two options would be right.
     is_ambiguous = right == FINE and any(isinstance(one, do.Cut | do.Hold) for one in lasting)
-    if right and ahead.is_settled and not is_ambiguous:
+    if right and ahead.is_settled and not (is_ambiguous or _has_ended(ahead)):
         reason = from_account(ahead, fact="" if ahead.problem else ahead.situation)
         is_obvious = ahead.word == "Waiting" or not (ahead.group.episodes or ahead.group.reactions)
         said = "Where does the system stand in the end?"

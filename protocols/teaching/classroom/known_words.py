@@ -36,7 +36,7 @@ def known_label(ahead: Outlook, goal: Step) -> str:
     match [(one, words) for one, words in reworded if words != one[0]]:
         case []:
             return label
-        case [(one, words)] if words and in_plural(label[: one.start()]):
+        case [(one, words)] if words and in_plural(label[: one.start()]) and ", " not in label:
             return label[: one.start()] + words + label[one.end() :]
         case _:
             return ""
@@ -60,7 +60,7 @@ def _reworded(ahead: Outlook, goal: Step, mention: re.Match[str]) -> str:
         return mention[0]
     if not noun:
         return f"{verb}the correct {f'number of{unit}' if unit else 'value'}"
-    if noun == _thing(ahead):
+    if ahead.requests and noun == _thing(ahead):
         return f"{_of_request(ahead, noun)}{unit}" if _is_only_one(ahead, goal) else ""
     if goal.value and value not in goal.value:  # its cell names the request that it is about
         subject = _name(ahead, goal, None, goal.value)

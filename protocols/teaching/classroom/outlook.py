@@ -38,6 +38,10 @@ REPLAYS_MAX: Final = 4
 """in which the goal of a request is looked for"""
 BLANK: Final[tuple[Hashable, ...]] = (None, "", (), frozenset())
 
+Replays = dict[frozenset[str], Run]
+"""by their interventions other than requests. Outlooks that differ only after the playhead share
+them, because a run without an early fault has to be simulated from there"""
+
 
 class Step(NamedTuple):
     """The words at a lifeline. `value` is what their cell shows, and `is_final` its state."""
@@ -293,6 +297,18 @@ class Outlook:
         return [one for one in self.coming if one.is_final and one.label not in labels]
 
     @cached_property
+    def ended_otherwise(self) -> set[str]:
+        """The nodes whose last decisive step is an unusual one that the class has seen."""
+        labels = {one.label for one in self.expected}
+        last = {one.node: one for one in self.steps if one.is_final}
+        return {s.node for s in last.values() if s.seq < self.count and s.label not in labels}
+
+    @cached_property
+    def is_after_faults(self) -> bool:
+        """Whether the playhead has left the latest fault's tick, where a hold hides verdicts."""
+        return all(one.onset.tick < self.now for one in self.faults)
+
+    @cached_property
     def goals(self) -> list[Step]:
         """The expected steps that do not recur. If some have a value, those and the requester's."""
         labels = Counter(one.deed for one in self.expected)
@@ -425,18 +441,18 @@ class Outlook:
         return self.situation if self.word else ""
 
 
-def looking_ahead(run: Run, count: int) -> Work[Outlook]:
-    """The outlook with its usual run and its account."""
+def looking_ahead(run: Run, count: int, replays: Replays) -> Work[Outlook]:
+    """The outlook with its usual run and its account. It uses the `replays`, and adds its own."""
     yield from simulating(run)
     ahead = Outlook(run, count)
     yield from annotating(run, ahead.end)
-    ahead.usual = (yield from _usual(ahead)) if ahead.faults else ahead
+    ahead.usual = (yield from _usual(ahead, replays)) if ahead.faults else ahead
     if ahead.faults:
         ahead.account = yield from explaining(run, ahead.end, ahead.last_tick)
     return ahead
 
 
-def _usual(ahead: Outlook) -> Work[Outlook]:
+def _usual(ahead: Outlook, replays: Replays) -> Work[Outlook]:
     """The run without the faults since the latest request, or with as few more left out as
     it takes to end well. An earlier fault may have chosen the node that got the request.
     """
@@ -444,7 +460,10 @@ def _usual(ahead: Outlook) -> Work[Outlook]:
     earlier = sum(one.onset.tick < ahead.first_tick for one in ahead.faults[:-1])
     for kept in range(earlier, -1, -1)[:REPLAYS_MAX]:
         removed = {str(part) for one in ahead.faults[kept:] for part in one.parts}
-        run, _ = ahead.run.branch(scenario.doing(o for o in scenario.do if str(o) not in removed))
+        rest = [one for one in scenario.do if str(one) not in removed]
+        faults = frozenset(str(one) for one in rest if not isinstance(one, do.Request))
+        run, _ = replays.get(faults, ahead.run).branch(scenario.doing(rest))
+        replays[faults] = run
         yield from simulating(run)
         found = Outlook(run, count_after_tick(run, ahead.now))
         yield from annotating(run, found.end)

@@ -1,4 +1,7 @@
-"""Questions about the outcome of a run; the run itself gives the answers."""
+"""Questions about the outcome of a run; the run itself gives the answers.
+
+If nothing is at risk or the answer is obvious, a question adds a request or a repair, and says so.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from protocols.story.facts.faults import repair_for
 from protocols.teaching.classroom.draft import YES, Draft
 from protocols.teaching.classroom.fault_questions import after_faults
 from protocols.teaching.classroom.general_questions import without_faults
-from protocols.teaching.classroom.outlook import Outlook, looking_ahead
+from protocols.teaching.classroom.outlook import Outlook, Replays, looking_ahead
 from protocols.teaching.classroom.premise import premise_of
 from protocols.teaching.classroom.reasons import excess_of_faults
 from protocols.teaching.classroom.turns import Work, completed, simulating
@@ -59,12 +62,14 @@ def questions(run: Run, count: int) -> list[Question]:
 
     The run is simulated to its end. There are none at the end of a run that is not live.
     """
-    return [one.question for one in completed(_offers(completed(looking_ahead(run, count))))]
+    ahead = completed(looking_ahead(run, count, {}))
+    return [one.question for one in completed(_offers(ahead))]
 
 
 def offering(run: Run, count: int) -> Work[list[Offer]]:
     """The questions, one about a new request if none is under way, and one about a repair."""
-    ahead = yield from looking_ahead(run, count)
+    replays: Replays = {}
+    ahead = yield from looking_ahead(run, count, replays)
     found = yield from _offers(ahead)
     if not (ahead.faults and run.scenario.live):
         return found
@@ -72,13 +77,13 @@ def offering(run: Run, count: int) -> Work[list[Offer]]:
     button = ahead.latest("button", count_after_tick(run, due))[1]
     if button and _needs_request(ahead, found):
         request = _next_request(ahead, button["do"])
-        requested = yield from _offers_with(run, ahead, request, due + 1)
+        requested = yield from _offers_with(run, ahead, request, due + 1, replays)
         found = [one for one in requested if not _is_general(one)] + found
     specific = next((one for one in found if not _is_general(one)), None)
     repairs = sorted({repair_for(ahead.protocol, one) for one in ahead.faults} - {""})
     repair_tick = max(ahead.now, ahead.faults[-1].onset.tick) + REPAIR_TICKS
     base = specific.run if specific else run
-    repaired = yield from _offers_with(base, ahead, repairs, repair_tick)
+    repaired = yield from _offers_with(base, ahead, repairs, repair_tick, replays)
     return sorted(found + repaired, key=lambda one: (one.is_obvious, _is_general(one)))
 
 
@@ -117,7 +122,8 @@ def _offers(ahead: Outlook, most: int = QUESTIONS_MAX) -> Work[list[Offer]]:
         return []
     found: dict[str, Offer] = {}
     for draft in after_faults(ahead) if ahead.faults else without_faults(ahead):
-        if offer := _offer(ahead, draft):
+        is_answered = ahead.is_after_faults and draft.reason.seq < ahead.count
+        if not is_answered and (offer := _offer(ahead, draft)):
             found.setdefault(offer.question.text, offer)
         if len(found) == most:
             break
@@ -125,7 +131,9 @@ def _offers(ahead: Outlook, most: int = QUESTIONS_MAX) -> Work[list[Offer]]:
     return list(found.values())
 
 
-def _offers_with(run: Run, shown: Outlook, changes: Sequence[str], tick: int) -> Work[list[Offer]]:
+def _offers_with(
+    run: Run, shown: Outlook, changes: Sequence[str], tick: int, replays: Replays
+) -> Work[list[Offer]]:
     """The first question about the run with these interventions at that tick, at the playhead."""
     if not changes:
         return []
@@ -139,7 +147,7 @@ def _offers_with(run: Run, shown: Outlook, changes: Sequence[str], tick: int) ->
     yield from simulating(changed)
     # A run at rest has verdicts that one with plans lacks, so the same count may reach further.
     count = min(shown.count, count_after_tick(changed, shown.now))
-    ahead = yield from looking_ahead(changed, count)
+    ahead = yield from looking_ahead(changed, count, replays)
     return (yield from _offers(ahead, most=1))
 
 

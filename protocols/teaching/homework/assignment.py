@@ -71,7 +71,7 @@ def _of_link(link: Link) -> Assignment:
     for known in _in_library(run.slug).values():
         same_rules = known.rules.fragment == rules._replace(locked=False).fragment
         if same_rules and settings_of(known.start) == settings_of(run):
-            return known
+            return known._replace(rules=known.rules._replace(locked=rules.locked))
     start = run.doing(one for one in run.do if isinstance(one, Request))
     return Assignment(start, rules, code=link.fields.get("src", ""))
 

@@ -10,22 +10,11 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import Final
 
-from protocols.teaching.homework.answer_columns import has_name
+from protocols.teaching.homework.headings import has_name, is_personal, is_usual_heading
 from protocols.teaching.homework.link_search import Link
 from protocols.teaching.homework.marking import Marker
 
-PERSONAL: Final = re.compile(
-    r"\d{4,}|[^\s@]+@[^\s@]+\.\w+|\d{1,4}([-./])\d{1,2}\1\d{2,4}(?:[ T,].*)?"
-)
-"""a student's number, mail address or time of handing in, which no header has"""
-USUAL_HEADING: Final = re.compile(
-    r"(?:(?:first|last|full|user|student|sur|vor|nach|vollständiger)[ _]?)?(?:names?|id)"
-    r"|students?|nom|nombre|timestamp|e-?mail(?:[ -]add?resse?)?"
-    r"|(?:(?:your|ihre?|deine?) )?(?:links?|urls?|answers?|responses?|solutions?|submissions?"
-    r"|antwort(?:en)?|lösung(?:en)?|abgaben?)(?: \d+)?|q|feedback",
-    re.IGNORECASE,
-)
-WORD: Final = re.compile(r"[^\W\d_]{2}")
+WORD: Final = re.compile(r"(?:[^\W\d_]|[\udc80-\udcff]){2}")
 CANDIDATE_ROWS_MAX: Final = 10
 
 Row = Sequence[str]
@@ -60,23 +49,19 @@ def may_be_header(row: Row, links: Links) -> bool:
     """A header quotes a link only within the sentence of a question."""
     if any(found and " " not in cell.strip() for cell, found in zip(row, links, strict=True)):
         return False
-    return not any(map(_is_personal, row))
+    return not any(map(is_personal, row))
 
 
 def _has_heading(row: Row, column: str | None) -> bool:
     if column and not column.isdigit() and any(has_name(cell, column) for cell in row):
         return True
-    return any(USUAL_HEADING.fullmatch(cell.strip()) for cell in row)
+    return any(map(is_usual_heading, row))
 
 
 def _names_personal_cells(row: Row, below: Sequence[Row]) -> bool:
     """Whether a word stands above a column of such cells, which shows a header in any language."""
     students = [one for one in below if "".join(one).strip()]
     return any(
-        WORD.search(cell) and 2 * sum(_is_personal(one[at]) for one in students) > len(students)
+        WORD.search(cell) and 2 * sum(is_personal(one[at]) for one in students) > len(students)
         for at, cell in enumerate(row)
     )
-
-
-def _is_personal(cell: str) -> bool:
-    return bool(PERSONAL.fullmatch(cell.strip()))

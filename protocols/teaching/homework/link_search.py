@@ -13,7 +13,6 @@ from urllib.parse import unquote
 
 from protocols.kernel.scenario.link_notes import FRAGMENT_START
 from protocols.kernel.scenario.link_text import ENCODINGS_MAX, as_slug
-from protocols.teaching.homework.proofpoint import without_proofpoint
 from protocols.teaching.link_fragment import fragment_fields
 
 ENTITY: Final = re.compile(r"&(?:\w{2,8}|#\d{1,6}|#x[0-9a-f]{1,5});", re.IGNORECASE)
@@ -22,8 +21,8 @@ ANCHOR: Final = re.compile(r"""<a\s[^<>]*?href=["']?([^"'\s<>]+)[^<>]*>[^<]*""",
 INLINE_TAG: Final = re.compile(r"</?(?:wbr|span|b|i|u|em|strong|font)\b[^<>]*>", re.IGNORECASE)
 WRAPPED: Final = re.compile(r"\r?\n[>\t ]*(?=[\w.,:/-]*(?:[=&#~%]|@\d))(?!\S*(?:\?|://))")
 """a line break before what can only be the rest of a link"""
-WORD: Final = re.compile(r'[^\s<>"|“”„«»\u3000-\u9fff\uac00-\ud7af\uff00-\uff5d]+')
-"""Chinese, Japanese and Korean put no spaces around a link."""
+WORD: Final = re.compile(r'[^\s<>"|“”„«»\u3000-\u9fff\uac00-\ud7af\udc80-\udcff\uff00-\uff5d]+')
+"""Chinese, Japanese and Korean put no spaces around a link. An undecoded byte may be a quote."""
 SENDERS_WORDS: Final = re.compile(r"(?<=[#&])(?:title|note)=[^\s&<>\"]*&?")
 """a link's title or note, which may quote another address"""
 ENCODED_LINK: Final = re.compile(r"https?%(?:25)*3A(?:/|%(?:25)*2F)[^\s&<>\"]*", re.IGNORECASE)
@@ -75,7 +74,6 @@ def _plain(text: str) -> str:
     text = WRAPPED.sub("", text)
     for _ in range(ENCODINGS_MAX):
         text = GOOGLE_REDIRECT.sub(lambda one: f"/? {unquote(one[1])} ", text)
-        text = without_proofpoint(text)
         text = SENDERS_WORDS.sub("", text)
         text = ENCODED_LINK.sub(lambda one: f" {unquote(one[0])} ", text)
     return text

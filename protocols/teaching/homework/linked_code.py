@@ -9,8 +9,12 @@ import json
 import re
 import zlib
 from base64 import b64decode
-from collections.abc import Iterable
+from collections.abc import Mapping
+from functools import cache
 from typing import Final
+
+from protocols.own_file.migration import migrated
+from protocols.own_file.original_sources import original_sources
 
 SOURCE_MAX_BYTES: Final = 500_000
 UNESCAPED: Final = {"Za": "+", "Zb": "/", "Zc": "Z"}
@@ -22,11 +26,25 @@ def texts_in(encoded: str) -> frozenset[str] | None:
     try:
         deflated = b64decode(f"{base64}==")
         content = zlib.decompressobj(-zlib.MAX_WBITS).decompress(deflated, SOURCE_MAX_BYTES)
-        return comparable(json.loads(content)["files"].values())
+        source = json.loads(content)
+        return comparable(source["main"], source["files"])
     except (ValueError, zlib.error, LookupError, TypeError, AttributeError, RecursionError):
         return None
 
 
-def comparable(texts: Iterable[str]) -> frozenset[str]:
-    """Without what saving a file changes. The names of files differ between a link and a disk."""
-    return frozenset(text.replace("\r\n", "\n").strip() for text in texts)
+def comparable(main: str, files: Mapping[str, str]) -> frozenset[str]:
+    """The edited texts, without what saving a file changes.
+
+    The names of files differ between a link and a disk. So does the choice of unedited files, which
+    therefore do not count.
+    """
+    return frozenset(map(_plain, migrated(main, files).values())) - _unedited_texts()
+
+
+@cache
+def _unedited_texts() -> frozenset[str]:
+    return frozenset(map(_plain, original_sources().values()))
+
+
+def _plain(text: str) -> str:
+    return text.replace("\r\n", "\n").strip()

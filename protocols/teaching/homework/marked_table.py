@@ -9,11 +9,11 @@ from typing import Final, NamedTuple
 from protocols.teaching.homework.answer_columns import (
     Column,
     answer_columns,
-    has_name,
-    named_column,
+    named_columns,
     source_sentence,
 )
 from protocols.teaching.homework.header_row import Row, first_answer_row, may_be_header
+from protocols.teaching.homework.headings import has_name
 from protocols.teaching.homework.link_search import links_in
 from protocols.teaching.homework.marking import NO_LINK, Mark, Marker
 
@@ -32,7 +32,7 @@ class MarkedTable(NamedTuple):
 
 
 def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> MarkedTable:
-    """`column` is the name or the number of the only one to mark.
+    """`column` is the name of the one to mark, or the numbers of those.
 
     Raises Refused if there is no such column, or if one is needed to tell which links are answers.
     """
@@ -52,9 +52,12 @@ def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> Mar
         )
         for at, name in enumerate(names)
     ]
-    chosen = answer_columns(columns, marker) if column is None else [named_column(column, columns)]
+    if column is None:
+        chosen = answer_columns(columns, marker, has_header=first > 0)
+    else:
+        chosen = named_columns(column, columns)
     marks = {
-        row: marker.best([link for one in chosen for link in one.cells[at]])
+        row: marker.mark_row([link for one in chosen for link in one.cells[at]])
         for at, row in enumerate(students)
     }
     added = [_unused(name, names) for name in Mark._fields]
@@ -73,7 +76,7 @@ def marked_table(rows: Sequence[Row], marker: Marker, column: str | None) -> Mar
 
 
 def _in_ascii(text: str) -> str:
-    """The table is written in the encoding of the input, which may have been guessed wrongly."""
+    """The table is written in the encoding of the input, which may be an unknown code page."""
     return text.translate(PLAIN_QUOTES).encode("ascii", "replace").decode()
 
 

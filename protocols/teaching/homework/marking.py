@@ -18,7 +18,7 @@ from protocols.kernel.authoring.mutation import MUTATION
 from protocols.kernel.common.errors import ProtocolBug, ProtocolMistake
 from protocols.search.analysis.conditions import is_met
 from protocols.search.analysis.goals import read_goal
-from protocols.search.analysis.solve_challenge import asked, counted_faults
+from protocols.search.analysis.solve_challenge import asked, counted_faults, report_for_goals
 from protocols.search.counterexample.twins import TWIN
 from protocols.teaching.homework.assignment import Assignment, scenario_of, slug_of
 from protocols.teaching.homework.goal_sentence import goal_sentence
@@ -97,18 +97,21 @@ class Marker:
         is_ours = slug_of(link) == self._assignment.start.slug
         return not self.is_start(link) if is_ours else link.is_short and not link.may_be_page
 
-    def best(self, links: Sequence[Link]) -> Mark:
-        """The mark of a row: that of its best link, and of equally good ones the last."""
-        attempts = [one for one in links if not self.is_start(one)] or links[:1]
-        distinct = {(one.slug, one.query, one.fields.get("src")): one for one in attempts}
+    def mark_row(self, links: Sequence[Link]) -> Mark:
+        """The mark on which all of a row's runs agree, so that guessing several earns nothing."""
+        changed = [one for one in links if not self.is_start(one)] or links[:1]
+        slug = self._assignment.start.slug
+        runs = [one for one in changed if one.is_short or (slug_of(one) == slug and one.query)]
+        distinct = {(one.slug, one.query, one.fields.get("src")): one for one in runs or changed}
         if len(distinct) > RUNS_PER_ROW_MAX:
             said = f"There are {len(distinct)} links. At most {RUNS_PER_ROW_MAX} are marked."
             return Mark(Solved.UNKNOWN, said)
-        marks = list(dict.fromkeys(map(self.mark, distinct.values())))
-        if len(marks) < 2:
-            return marks[0] if marks else NO_LINK
-        found = min(reversed(marks), key=lambda one: (list(Solved).index(one.solved), not one.run))
-        return found._replace(why=f"{found.why} This is the best of {len(marks)} links.")
+        marks = [self.mark(one) for one in distinct.values()]
+        if len({one.solved for one in marks}) > 1:
+            each = ", ".join(one.solved for one in marks)
+            said = f"There are {len(marks)} different links ({each}). Keep the one that counts."
+            return Mark(Solved.UNKNOWN, said)
+        return marks[-1] if marks else NO_LINK
 
     def mark(self, link: Link) -> Mark:
         """The goal and the faults in the link's own fragment do not count."""
@@ -130,6 +133,10 @@ class Marker:
         found = self._marks[scenario]
         if found.solved is Solved.NO and not any(link.fields):
             return found._replace(why=f"{found.why} The link has no #, so it may be cut off.")
+        is_unlocked = self._assignment.rules.locked and "locked" not in link.fields
+        if found.solved is Solved.YES and is_unlocked:
+            said = "The link has no &locked, so the page may have shown the solution."
+            return found._replace(solved=Solved.UNKNOWN, why=f"{found.why} {said}")
         return found
 
     def _of_run(self, scenario: Scenario) -> Mark:
@@ -142,7 +149,7 @@ class Marker:
                 if process_time() > deadline:
                     said = f"The run takes more than {self._seconds:g} s. Allow more with --within."
                     return Mark(Solved.UNKNOWN, said)
-            report = run.report()
+            report = report_for_goals(run)
         except (ProtocolMistake, ProtocolBug) as error:
             return Mark(Solved.UNKNOWN, f"The protocol's code fails in this run: {error}")
         used = counted_faults(report)

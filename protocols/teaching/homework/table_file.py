@@ -2,38 +2,27 @@
 
 from __future__ import annotations
 
-import codecs
 import csv
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
+import webencodings
+
 from protocols import Refused
+from protocols.teaching.homework.headings import UNDECODED
 from protocols.teaching.spreadsheet import number_or_text_cell
 
 SEPARATORS: Final = "\t;,"
 """in the order in which they are preferred: a comma is the most likely to be part of a text"""
 NO_SEPARATOR: Final = "\udc00"
-SAVE_AS_CSV: Final = "Open it in a spreadsheet, and save it as CSV."
-OTHER_FORMATS: Final = {
-    b"PK\x03\x04": f"an Excel, OpenDocument or .zip file. {SAVE_AS_CSV} Unpack a .zip first.",
-    b"\xd0\xcf\x11\xe0": f"an Excel or Word file. {SAVE_AS_CSV}",
-    b"%PDF": "a PDF file. Export the answers as CSV.",
-    b"{\\rtf": "an RTF file. Save it as plain text.",
-}
 OTHER_TEXTS: Final = {
     re.compile(r'\s*(?:\[\s*)*(?:\{\s*"|\[\s*")'): "a JSON file",
     re.compile(r"\s*<(?:!doctype|\?xml|html|table)\b", re.IGNORECASE): "an HTML or XML file",
+    re.compile(r"%PDF|\{\\rtf"): "a PDF or RTF file",
 }
 """Their lines are not rows: one line may have the answers of a whole class."""
-MARKED_ENCODINGS: Final = {
-    codecs.BOM_UTF8: "utf-8",
-    codecs.BOM_UTF16_LE: "utf-16-le",
-    codecs.BOM_UTF16_BE: "utf-16-be",
-}
-LEGACY_ENCODING: Final = "cp1252"
-"""Other code pages pass through it unchanged, because the result is written in it too."""
 BYTE_ORDER_MARK: Final = "\ufeff"
 SEPARATOR_LINE: Final = re.compile(r'"?sep=([^\r\n])"?[,;\t]*(?:\r\n?|\n)', re.IGNORECASE)
 LINE: Final = re.compile(r"[^\r\n]*(?:\r\n?|\n)|[^\r\n]+")
@@ -65,7 +54,7 @@ class Table(NamedTuple):
 
 def read_table(content: bytes, name: str) -> Table:
     """Raises Refused if the file of that name is empty, or neither a table nor a list."""
-    text, encoding, has_mark = _decoded(content, name)
+    text, encoding = _decoded(content, name)
     for start, what in OTHER_TEXTS.items():
         if start.match(text):
             raise Refused(f"{name} is {what}, not CSV or a list.", "Export the answers as CSV.")
@@ -80,7 +69,8 @@ def read_table(content: bytes, name: str) -> Table:
     if not rows:
         raise Refused(f"{name} is empty.", "It needs one link in each line, or a CSV table.")
     # Excel reads UTF-8 only after a byte order mark. A file with `sep=` keeps its beginning.
-    has_mark = has_mark or (encoding != LEGACY_ENCODING and not named)
+    had_mark = content.startswith(BYTE_ORDER_MARK.encode(encoding))
+    has_mark = had_mark or not (named or UNDECODED.search(text))
     if separator == NO_SEPARATOR:  # Excel splits a file in UTF-16 only at tabs
         separator = "\t" if encoding.startswith("utf-16") else ","
     return Table(rows, Form(separator, encoding, has_mark, bool(named)))
@@ -104,29 +94,17 @@ def _cell(text: str, separator: str) -> str:
     return '"{}"'.format(safe.replace('"', '""')) if needs_quotes else safe
 
 
-def _decoded(content: bytes, name: str) -> tuple[str, str, bool]:
-    """The text, its encoding, and whether it has a byte order mark."""
-    for start, what in OTHER_FORMATS.items():
-        if content.startswith(start):
-            raise Refused(f"{name} is not a text file, but {what}")
-    mark = next((one for one in MARKED_ENCODINGS if content.startswith(one)), b"")
-    encoding = MARKED_ENCODINGS.get(mark) or _guessed_encoding(content)
-    errors = "replace" if encoding.startswith("utf-16") else "surrogateescape"
-    text = content.removeprefix(mark).decode(encoding, errors)
-    if "\0\0\0" in text[:20] or re.search("[\x01-\x06]", text[:20]):
-        raise Refused(f"{name} is not a text file.", "Export the answers as CSV in UTF-8.")
-    return text.replace("\0", ""), encoding, bool(mark)  # a spreadsheet would skip it before a =
-
-
-def _guessed_encoding(content: bytes) -> str:
-    even, odd = content[0:200:2].count(0), content[1:200:2].count(0)
-    if max(even, odd) > len(content[:200]) / 4:
-        return "utf-16-le" if odd > even else "utf-16-be"
-    # A file in UTF-8 may have a damaged letter, but a code page has hardly any that is valid.
-    text = content.decode("utf-8", "replace")
-    invalid = text.count("\ufffd")
-    is_legacy = invalid > sum(not one.isascii() for one in text) - invalid
-    return LEGACY_ENCODING if is_legacy else "utf-8"
+def _decoded(content: bytes, name: str) -> tuple[str, str]:
+    """The text and its encoding. The letters of a code page stay undecoded bytes."""
+    hint = "Open it in a spreadsheet, and save it as CSV in UTF-8. Unpack a .zip first."
+    try:
+        text, encoding = webencodings.decode(content, "utf-8", errors="surrogateescape")
+        text.encode(encoding.name, "surrogateescape")  # only UTF-8 can keep every damaged letter
+    except UnicodeError as error:
+        raise Refused(f"{name} has a damaged letter.", hint) from error
+    if re.search("[\0-\x06]", text[:20]):
+        raise Refused(f"{name} is not a text file in UTF-8.", hint)
+    return text.replace("\0", ""), encoding.name  # a spreadsheet would skip it before a =
 
 
 def _with_hidden_separators(query: re.Match[str]) -> str:

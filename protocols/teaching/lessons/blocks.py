@@ -19,6 +19,7 @@ PARSER: Final = MarkdownIt("commonmark", SETTINGS).enable("table")
 PARSER_WITHOUT_TABLES: Final = MarkdownIt("commonmark", SETTINGS)
 CHECKBOX: Final = re.compile(r"\[\s?([xX]?)\s?\](?:\s+|$)")
 BARE_ADDRESS: Final = re.compile(r"(https?://[^\s<>]*[\w/])")
+BRACKET_AS_ENTITY: Final = "&#91;"
 UNREAD_LINK: Final = re.compile(r"(?<![\w\]])\[[^\[\]]+\](?:\[[^\[\]\d][^\[\]]*\]|\([^)]*\)?)")
 Kind = Literal["title", "step", "paragraph", "item", "option", "quote", "rule"]
 
@@ -212,7 +213,7 @@ def _span(token: Token, open_tags: Sequence[str]) -> LessonSpan:
 def _invalid_link(text: str, source: str) -> str:
     """A sentence about brackets that look like a link, unless the `source` escapes them."""
     unread = UNREAD_LINK.search(text)
-    if unread and f"\\{unread[0][:2]}" not in source:
+    if unread and f"\\{unread[0][:2]}" not in source and BRACKET_AS_ENTITY not in source:
         return (
             f"“{unread[0][:80]}” is not a valid link. Write [text](address) without spaces in the "
             "address, or define its name below an empty line: [name]: address. "

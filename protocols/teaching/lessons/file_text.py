@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from typing import Final
+
+import webencodings
 
 from protocols.teaching.lessons.code_marks import prose_lines
 from protocols.teaching.lessons.errors import mistake
@@ -17,28 +18,25 @@ TITLE_FIELD: Final = re.compile(
 )
 TITLE_LINE: Final = re.compile(r" {0,3}(?:\\?#(?!\\?#)|=+ *$)")
 PASTED_PICTURE: Final = re.compile(r"data:image/[\w+.-]+;base64,[\w+/=]*")
-MISREAD_LETTERS: Final = re.compile(r"\ufffd|[ÃÐ][\x80-\xbf]|â€|[\xa1-\xff]{5}|[a-z][³¹¿£][a-z]")
-"""a byte without a character, or UTF-8 or another code page that was read as Windows-1252"""
+MISREAD_LETTERS: Final = re.compile(r"\ufffd|[ÃÐ][\x80-\xbf]|â€")
+"""what is left of letters that another program has decoded wrongly"""
 TOO_LONG: Final = f"The file has more than {FILE_MAX_CHARS:,} characters. Split the tour."
 
 
 def decode(content: bytes) -> str:
-    """The text of a file in UTF-8, UTF-16 or Windows-1252. Raises BadLesson if it is too long."""
+    """The text of a file in UTF-8 or UTF-16. Raises BadLesson for another, or a long one."""
     if len(content) > FILE_MAX_BYTES:
         before, picture, _ = content.partition(b"data:image/")
         if picture:
             said = "This pasted picture makes the file too long. Delete it, or link to it."
             raise mistake(before.count(b"\n") + 1, said)
         raise mistake(1, TOO_LONG)
-    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return content.decode("utf-16", "replace")
-    if 0 in content[:2]:
-        return content.decode("utf-16-le" if content[0] else "utf-16-be", "replace")
-    text = content.decode("utf-8", "replace")
-    bad_bytes = text.count("\ufffd") - content.count("\ufffd".encode())
-    good_letters = sum(not letter.isascii() for letter in text) - bad_bytes
-    # Text in Windows-1252 hardly ever forms a character of UTF-8.
-    return text if good_letters >= bad_bytes else content.decode("cp1252", "replace")
+    try:
+        text: str = webencodings.decode(content, "utf-8", errors="strict")[0]
+    except UnicodeDecodeError as error:
+        line = error.object[: error.start].decode(error.encoding).count("\n") + 1
+        raise mistake(line, "The file has another encoding. Save it as UTF-8.") from error
+    return text
 
 
 def clean_text(text: str, warnings: list[LessonError]) -> str:
@@ -48,7 +46,7 @@ def clean_text(text: str, warnings: list[LessonError]) -> str:
     """
     text = re.sub(r"\r\n?", "\n", text.lstrip("\ufeff"))
     if "\0" in text:
-        raise mistake(1, "This is not a text file. Save the tour as Markdown (.md).")
+        raise mistake(1, "This is not a text file. Save it as UTF-8 Markdown (.md).")
     text = PASTED_PICTURE.sub("picture", text)
     if len(text) > FILE_MAX_CHARS:
         raise mistake(text.count("\n", 0, FILE_MAX_CHARS) + 1, TOO_LONG)

@@ -13,6 +13,7 @@ from protocols import Scenario
 from protocols.kernel.authoring.declarations import declared_in
 from protocols.kernel.authoring.drawn import Drawn
 from protocols.kernel.common.errors import Malformed
+from protocols.kernel.scenario.link_notes import Declared, read_notes
 from protocols.kernel.scenario.link_text import as_slug, query_pieces
 from protocols.kernel.scenario.scenario import lifelines
 from protocols.search.analysis.goals import read_goal
@@ -26,13 +27,16 @@ PUBLISHED_FOLDER: Final = re.compile(
 """what stands before an exercise or a run in a folder; every link that Share copies has a seed"""
 EXAMPLE_ORIGIN: Final = "https://parley.example"
 RUN_PATH: Final = re.compile(r"/?(?:embed/)?([\w-]+)/?(?=[?#]|$)")
-KEYS: Final = ("e", "vs", "sees", "goal", "with", "do", "set", "view", "quiet", "clocks")
+KEYS: Final = ("e", "vs", "sees", "goal", "with", "do", "set", "view", "quiet", "clocks", "note")
 IGNORED_KEYS: Final = ("b", "d", "locked", "faults", "theme")
 """keys of the links that Share copies, without a meaning in a lesson"""
 
 
 class RunLink(NamedTuple):
-    """A run and the values of its fragment. `changed` is the run after `do` and `set`."""
+    """A run and the values of its fragment. `changed` is the run after `do` and `set`.
+
+    `note` is the key and the declaration of a close-up.
+    """
 
     scenario: Scenario
     changed: Scenario
@@ -44,6 +48,7 @@ class RunLink(NamedTuple):
     quiet: str = ""
     clocks: str = ""
     sees: str = ""
+    note: tuple[str, Declared] | None = None
 
     @property
     def is_action(self) -> bool:
@@ -99,7 +104,8 @@ def read_run_link(href: str, current: Scenario | None) -> RunLink | None:
     quiet = _choice(fields, "quiet", ("show", "hide"))
     clocks = _choice(fields, "clocks", ("lamport", "vector"))
     sees = _choice(fields, "sees", list(lifelines(scenario)))
-    return RunLink(scenario, changed, position, versus, goal, faults, view, quiet, clocks, sees)
+    look = (view, quiet, clocks, sees, _note(fragment))
+    return RunLink(scenario, changed, position, versus, goal, faults, *look)
 
 
 def settings_of(scenario: Scenario) -> dict[str, str]:
@@ -123,11 +129,27 @@ def _choice(fields: Mapping[str, str], key: str, known: Sequence[str]) -> str:
     return fields.get(key, "")
 
 
+def _note(fragment: str) -> tuple[str, Declared] | None:
+    """Reads `note=KEY` and the fields such as `note.start=3` after it."""
+    parts = [part for part in fragment.split("&") if re.match("note[=.]", part)]
+    if not parts:
+        return None
+    first, *fields = parts
+    if not re.fullmatch(r"note=\w+", first) or any(one.startswith("note=") for one in fields):
+        hint = "Write note=TICK without a text, and then fields such as note.start=3."
+        raise Malformed("A step's link declares one picture.", hint)
+    # The reader of links leaves out some notes without a text, and signs at a link's end.
+    notes = read_notes("&".join([f"#{first}:text", *fields, "e=0"]))
+    if notes.problems:
+        raise Malformed(notes.problems[0], "Compare it with a link from “Turn into a tour”.")
+    return next(iter(notes.declared.items()))
+
+
 def _fragment_pairs(fragment: str) -> list[tuple[str, str]]:
     pairs: list[tuple[str, str]] = []
     for part in filter(None, fragment.split("&")):
         key, _, value = unquote(part).partition("=")
-        is_known = key in (*KEYS, *IGNORED_KEYS)
+        is_known = key in (*KEYS, *IGNORED_KEYS) or key.startswith("note.")
         if "vs" in dict(pairs) and (key == "do" or not is_known):
             raise Malformed(f"“{part[:60]}” follows vs=.", "Write each & of that query as %26.")
         if not is_known:

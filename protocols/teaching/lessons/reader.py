@@ -14,6 +14,7 @@ from protocols.teaching.lessons.file_text import clean_text
 from protocols.teaching.lessons.limits import LINKS_MAX_CHARS, STEPS_MAX, WARNINGS_MAX
 from protocols.teaching.lessons.links import EXAMPLE_ORIGIN, names_run, split_origin
 from protocols.teaching.lessons.notes import split_notes
+from protocols.teaching.lessons.pictures import Linked, add_pictures
 from protocols.teaching.lessons.runs import Runs
 from protocols.teaching.lessons.shapes import Lesson, LessonError, LessonFile, LessonStep
 from protocols.teaching.lessons.slips import corrected
@@ -90,7 +91,7 @@ def _read(markdown: str, anchors: Sequence[str], warnings: list[LessonError]) ->
         lesson["steps"] = _steps(sections, context)
     if errors:
         raise BadLesson(errors)
-    warnings += [*suspicions.in_lines(markdown), *suspicions.in_links(blocks)]
+    warnings += [*suspicions.in_lines(markdown), *suspicions.in_links(markdown, blocks)]
     for step, (_, body) in zip(lesson["steps"], sections, strict=True):
         warnings += suspicions.in_step(step, body)
     return lesson
@@ -141,7 +142,7 @@ def _steps(sections: Sequence[Section], context: Context) -> list[LessonStep]:
     if phrase is None:
         said = "No step links to a run. Copy the full link of a run into this step."
         raise mistake(sections[0][0].line, said)
-    steps: list[LessonStep] = []
+    steps: list[Linked] = []
     errors: list[LessonError] = []
     for (heading, body), own in zip(sections, openings, strict=True):
         phrase = own or phrase
@@ -149,10 +150,11 @@ def _steps(sections: Sequence[Section], context: Context) -> list[LessonStep]:
             [(_, link)] = run_links([phrase], context)
             shown = (link.scenario, link.versus) if link.versus else (link.scenario,)
             in_step = context._replace(shown=shown, used=(phrase,))
-            steps.append(read_step(heading, body, link, in_step))
+            steps.append((read_step(heading, body, link, in_step), link))
     if errors:
         raise BadLesson(errors)
-    return steps
+    add_pictures(steps, context.runs)
+    return [step for step, _ in steps]
 
 
 def _notes_by_step(notes: Sequence[tuple[int, str]], steps: Sequence[LessonStep]) -> list[str]:

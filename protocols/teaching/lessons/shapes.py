@@ -1,6 +1,6 @@
 """A lesson as JSON. A paragraph is a list of spans; no text is HTML."""
 
-from typing import Literal, NotRequired, TypedDict
+from typing import Any, Literal, NotRequired, TypedDict
 
 
 class LessonMoment(TypedDict):
@@ -97,6 +97,7 @@ class LessonStep(TypedDict):
 
     `view` is the name of a state view or “none”. `quiet` is “show” or “hide”, for quiet messages.
     Where they are empty, the page chooses. `clocks` is “lamport”, “vector” or empty.
+    `picture` is a CaptionStep without text: the close-up to show at the step's moment.
     """
 
     title: str
@@ -111,6 +112,7 @@ class LessonStep(TypedDict):
     exercise: LessonExercise | None
     hints: list[list[LessonSpan]]
     explanation: list[list[LessonSpan]]
+    picture: NotRequired[dict[str, Any]]
 
 
 class Lesson(TypedDict):

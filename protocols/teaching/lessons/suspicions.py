@@ -41,6 +41,8 @@ LEFT_MARKS: Final = {
 ITEM_OR_QUOTE: Final = re.compile(r" *(?:[-*+] \[[ xX]\] |>)")
 PLAIN_LINE: Final = re.compile(r"(?![-*+_]{3}|[-*+] |\d+[.)] )[^\s>#\0]")
 ADDRESS_IN_TEXT: Final = re.compile(r"/\?\w+=|#(?:goal|do|set|e)=|\]\(|\] ?\(?[#/]\w")
+SIGN_AS_ENTITY: Final = re.compile(r"&#(?:35|47|93);")
+"""#, / or ] as “Turn into a tour” writes them where they are meant as text"""
 TASK_ADDRESS: Final = re.compile(r"[#&](?:goal|do|set)=|/exercises/\w")
 
 
@@ -78,13 +80,16 @@ def _indented_quotes(prose: Sequence[str]) -> Iterator[LessonError]:
             yield _warning(number, f"{said} and do not indent a hint.")
 
 
-def in_links(blocks: Sequence[Block]) -> Iterator[LessonError]:
+def in_links(markdown: str, blocks: Sequence[Block]) -> Iterator[LessonError]:
     """Addresses that lead nowhere, and addresses of runs that are no links."""
+    lines = markdown.split("\n")
     for phrase, following in pairwise([*_all_phrases(blocks), Phrase(0, [])]):
         href = phrase.href
         text = "".join(span["text"] for span in phrase.spans if "code" not in span)
-        has_brackets = following.href and re.search(r"\] ?\(?$", text)
-        if not href and (has_brackets or ADDRESS_IN_TEXT.search(text)):
+        is_before_link = following.href and following.line == phrase.line
+        has_brackets = is_before_link and re.search(r"\] ?\(?$", text)
+        looks_like_link = not href and (has_brackets or ADDRESS_IN_TEXT.search(text))
+        if looks_like_link and not SIGN_AS_ENTITY.search(lines[phrase.line - 1]):
             yield _warning(phrase.line, BROKEN_LINK)
         elif href and not (re.match(r"(?i)https?://|[/#]|exercises/", href) or names_run(href)):
             said = "A page cannot open this address, so the link is shown as text."

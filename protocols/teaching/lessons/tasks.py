@@ -18,7 +18,12 @@ from protocols.kernel.common.errors import Malformed, Refused
 from protocols.kernel.common.wording import capitalised
 from protocols.kernel.scenario.intervention import Intervention, Request, Traitor, Twin
 from protocols.search.analysis.goals import reaches, with_goal
-from protocols.search.analysis.solve_challenge import asked, counted_faults, shrink_within
+from protocols.search.analysis.solve_challenge import (
+    asked,
+    counted_faults,
+    report_for_goals,
+    shrink_within,
+)
 from protocols.search.counterexample.twins import TWIN, requests_and_twins
 from protocols.story.words.events import intervention_sentence
 from protocols.teaching.lessons.limits import SEARCH_SECONDS
@@ -74,6 +79,11 @@ def allowed_faults(text: str, scenario: Scenario) -> Counter[str]:
             raise Malformed(f"“{part[:40]}” is not a fault of this protocol.", hint)
         allowed[found[1]] = int(found[2] or 1)
     return allowed
+
+
+def is_solution(task: LessonTask, run: Run) -> bool:
+    """Whether the run solves the task."""
+    return solves(task, run.scenario, report_for_goals(run))
 
 
 def solves(task: LessonTask, scenario: Scenario, report: Mapping[str, Any]) -> bool:

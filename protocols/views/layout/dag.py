@@ -8,10 +8,10 @@ from itertools import accumulate
 from math import ceil
 from typing import Any, Final, NamedTuple, TypeVar
 
-from protocols.graphics.shapes import Symbol
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.values import text
 from protocols.views.dag_blocks import Keys, Links
+from protocols.views.graphics.shapes import Symbol
 from protocols.views.layout import parts
 from protocols.views.layout.dag_edges import Point, Spacing, edges
 from protocols.views.layout.parts import (

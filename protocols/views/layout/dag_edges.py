@@ -6,7 +6,7 @@ from collections.abc import Collection
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from protocols.graphics.shapes import Symbol
+from protocols.views.graphics.shapes import Symbol
 
 Point = tuple[int, int]
 ABOVE_PX: Final = 3  # between a block and an edge that passes it

@@ -12,9 +12,9 @@ from itertools import accumulate
 from math import ceil
 from typing import Any, Final, NamedTuple
 
-from protocols.graphics.shapes import Box, Line, Text
 from protocols.kernel.authoring.state_view import MISSING, Grid, StateView
 from protocols.kernel.common.values import text
+from protocols.views.graphics.shapes import Box, Line, Text
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
     FOLD,
@@ -163,7 +163,7 @@ def _frame(
     taken = HEADINGS_PX + RULE_PX * (grid.result in by_key)
     pitch = parts.row_pitch(count, whole, room - taken)
     for tall in (pitch > 2 * LINE_PX, False):  # headings and notes may leave the rows one line
-        left = max(parts.titles_width(state, by_key, pitch), round(widest(two_lines(corner))) + 6)
+        left = max(parts.titles_width(state, by_key, pitch), _corner_width(state) + 5)
         keys = order if fixed or not room else _with_next_numbers(rows, order, RIGHT_PX - left)
         columns = _columns(state, grid, rows, keys, (left, tall), whole)
         left = int(columns[0].x) if columns else left
@@ -299,7 +299,14 @@ def _columns(
     if not _is_fixed(state, grid, order):
         pinned = {column for _, column in state.marks}
         shown = parts.folded(order, pinned, room - FOLD_PX * min(3, 1 + len(pinned)), measure)
-        return _placed(shown, headings, widths, left, NARROW.gap)
+        if sum(key is not FOLD for key in shown) >= min(grid.unfolded, len(order)):
+            return _placed(shown, headings, widths, left, NARROW.gap)
+        # The notes under the titles give way first, then the usual width.
+        left = max(round(widest([one.title for one in rows], bold=True)), _corner_width(state)) + 5
+        shown = parts.folded(order, pinned, grid.unfolded)
+        kept = [key for key in shown if key is not FOLD]
+        even = max(measure(key, TIGHT) for key in kept) - TIGHT.gap
+        return _placed(shown, headings, widths | dict.fromkeys(kept, even), left, 1)
     many = len(order) > parts.ROWS_MAX
     if many:
         rows = []  # all get the same width, so their cells need not be measured
@@ -309,6 +316,10 @@ def _columns(
     shares = {key: 1 / len(order) if many else (widths[key] + TIGHT.gap) / total for key in order}
     widths = {key: max(1, int((room + 1) * share) - 1) for key, share in shares.items()}
     return _placed(order, headings, widths, left, 1)
+
+
+def _corner_width(state: ViewState) -> int:
+    return round(widest(two_lines(state.declared.columns))) + 1
 
 
 @lru_cache(1024)

@@ -8,9 +8,9 @@ from itertools import islice, pairwise
 from math import ceil, inf
 from typing import Any, Final, NamedTuple
 
-from protocols.graphics.shapes import Line
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.limits import ticks_max
+from protocols.views.graphics.shapes import Line
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
     FOLD,

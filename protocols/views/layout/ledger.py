@@ -6,9 +6,9 @@ from functools import lru_cache
 from math import ceil
 from typing import Final
 
-from protocols.graphics.shapes import Line, Text
 from protocols.kernel.authoring.state_view import Ledger, StateView
 from protocols.kernel.common.values import text
+from protocols.views.graphics.shapes import Line, Text
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
     FOLD,

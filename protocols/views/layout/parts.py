@@ -12,10 +12,10 @@ from itertools import product
 from math import ceil
 from typing import Any, Final, NamedTuple
 
-from protocols.graphics import text_width
-from protocols.graphics.shapes import Box, Line, Symbol, Text
 from protocols.kernel.authoring.state_view import FINAL, GONE, MISSING, CellState, StateView
 from protocols.kernel.common.values import text
+from protocols.views.graphics import text_width
+from protocols.views.graphics.shapes import Box, Line, Symbol, Text
 from protocols.views.view_state import CellKey, ShownCell, ShownRow, ViewState
 
 WIDTH_PX: Final = 290

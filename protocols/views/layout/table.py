@@ -220,7 +220,7 @@ def _tree(state: ViewState, tree: Tree, body: Body, rows: list[ShownRow]) -> tup
             cells[row.key]["level"] = _plain(str(tree.headings[depth]))
     headers = {HEADER: "name and status", "parent": "parent"}
     if tree.headings:
-        headers["level"] = "level"
+        headers["level"] = state.declared.columns or "level"
     if any(len(row.cells) > 1 for row in rows):
         after_levels = tree.headings[max(body.places.values()) + 1 :]
         headers["inputs"] = str(after_levels[0]) if after_levels else "inputs"

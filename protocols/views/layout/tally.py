@@ -6,10 +6,10 @@ from functools import lru_cache
 from math import ceil
 from typing import Final, NamedTuple
 
-from protocols.graphics.shapes import Text
 from protocols.kernel.authoring.state_view import MISSING, StateView
 from protocols.kernel.common.limits import nodes_max
 from protocols.kernel.common.values import text
+from protocols.views.graphics.shapes import Text
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
     FOLD,

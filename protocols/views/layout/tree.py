@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from itertools import accumulate
 from math import ceil
 from typing import Any, Final
 
-from protocols.graphics.shapes import Line, Symbol
 from protocols.kernel.authoring.state_view import FINAL, StateView, Tree
 from protocols.kernel.common.values import text
+from protocols.views.graphics.shapes import Line, Symbol
 from protocols.views.layout import parts
 from protocols.views.layout.parts import (
     FOLD,
@@ -34,19 +34,21 @@ EDGE_PX: Final = 12
 NOTE_PX: Final = 66
 NOTE_LINES_MAX: Final = 4
 CHAIN_SLOTS: Final = 5
+EMPTY_LEVELS_MAX: Final = 1000
 
 
 def lay_out(state: ViewState, tree: Tree, whole: bool, room: int) -> Body:
     """The body of the view, with the largest cells that fit the height `room`.
 
-    Raises ValueError if a cell is its own ancestor.
+    Raises ValueError if a cell is its own ancestor, or too many levels are empty.
     """
-    depths = _depths(state)
+    depths = _depths(state, tree.levels)
     with_inputs = sum(_has_leaves(row) for row in state.rows.values())
     for height in LARGE_CELLS_PX:
         if max(1, with_inputs) * height < room:
             body = _body(state, tree, whole, depths, height)
-            has_gap = any(f"fold {at}" in body.groups for at in range(1, CHAIN_SLOTS))
+            places = range(0 if tree.levels else 1, CHAIN_SLOTS)
+            has_gap = any(f"fold {at}" in body.groups for at in places)
             if body.height <= room and not (has_gap and height > LARGE_CELLS_PX[-1]):
                 return body
     return _body(state, tree, whole, depths, CELL_PX)
@@ -54,15 +56,20 @@ def lay_out(state: ViewState, tree: Tree, whole: bool, room: int) -> Body:
 
 def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], height: int) -> Body:
     rows = state.rows
-    levels: dict[int, list[ShownRow]] = defaultdict(list)
+    levels: list[list[ShownRow]] = [[] for _ in range(max(depths.values(), default=-1) + 1)]
     for key, depth in depths.items():
         levels[depth].append(rows[key])
+
+    def heading_of(level: int, is_first: bool) -> str:
+        own = tree.headings[level : level + 1]
+        return " ".join([state.declared.columns] * is_first + list(own)).strip() if own else ""
 
     def width_of(level: Any) -> int:
         if level is FOLD:
             return FOLD_PX - 4
-        heading = ceil(widest(tree.headings[level : level + 1])) - EDGE_PX + 4
-        return max(heading, *(_width(row, height) for row in levels[level])) + EDGE_PX
+        heading = ceil(widest([heading_of(level, level == 0)])) - EDGE_PX + 4
+        cells = (_width(row, height) for row in levels[level])
+        return max(heading, _least_width(height), *cells) + EDGE_PX
 
     shown: list[Any] = list(range(len(levels)))
     if not whole:
@@ -78,8 +85,9 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
     ys = list(accumulate(heights, initial=22 if tree.headings else 8))
 
     places = {**xs, len(levels): end}
+    first = next((level for level in shown if level is not FOLD), 0)
     headings = [
-        small(places[at] + (width_of(at) - EDGE_PX) / 2, 7, one)
+        small(places[at] + (width_of(at) - EDGE_PX) / 2, 7, heading_of(at, at == first))
         if at in xs
         else small(end, 7, one, "start")
         for at, one in enumerate(tree.headings)
@@ -95,12 +103,13 @@ def _body(state: ViewState, tree: Tree, whole: bool, depths: dict[Any, int], hei
     for key, line in lines.items():
         depth, parent = depths[key], parents.get(key)
         box = (xs[depth], ys[line], widths[depth], height)
-        under = f"child of {rows[rows[key].detail].cells[MAIN].text}" if depth else ""
+        above = rows.get(rows[key].detail)
+        under = f"child of {above.cells[MAIN].text}" if above else ""
         groups |= _node(state.declared, rows[key], under, box, pitch)
-        if depth:
+        if above:
             x = xs[depths[parent]] + widths[depths[parent]] if key in parents else 4
             rise = ys[lines.get(parent, line)] - ys[line]
-            edge = _edge(x - xs[depth], rise, rows[key].cells[MAIN].hue, depth - 1 in xs)
+            edge = _edge(x - xs[depth], rise, rows[key].cells[MAIN].hue, above.key in lines)
             groups[f"edge {text(key)}"] = Group(xs[depth], ys[line] + height // 2, edge)
     if height > CELL_PX and len(heights) == 1 and not with_inputs and not tree.headings:
         groups["slots"] = Group(0, ys[0], _slots(end, height, CHAIN_SLOTS - len(levels)))
@@ -155,18 +164,20 @@ def _slots(left: int, side: int, count: int) -> tuple[parts.Shape, ...]:
     return tuple(parts.slot(x, 0, side, side) for x in lefts)
 
 
-def _depths(state: ViewState) -> dict[Any, int]:
-    """The depth of each key, in pre-order. A cell whose parent is unknown is a root."""
+def _depths(state: ViewState, levels: Mapping[Any, int]) -> dict[Any, int]:
+    """The level of each key, in pre-order. A cell whose parent is unknown is a root."""
     children = defaultdict(list)
     for key, row in reversed(list(state.rows.items())):
         children[row.detail if row.detail in state.rows else FOLD].append(key)
     depths, stack = {}, [(key, 0) for key in children[FOLD]]
     while stack:
-        key, depth = stack.pop()
-        depths[key] = depth
+        key, least = stack.pop()
+        depth = depths[key] = max(least, levels.get(key, 0))
         stack += [(child, depth + 1) for child in children[key]]
     if len(depths) < len(state.rows):
         raise ValueError("a cell of the tree is its own ancestor")
+    if max(depths.values(), default=0) + 1 > len(set(depths.values())) + EMPTY_LEVELS_MAX:
+        raise ValueError(f"a tree has at most {EMPTY_LEVELS_MAX} levels without a cell")
     return depths
 
 

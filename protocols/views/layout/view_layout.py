@@ -9,7 +9,6 @@ from itertools import islice
 from math import ceil
 from typing import Final, NamedTuple
 
-from protocols.graphics.shapes import Box, Text
 from protocols.kernel.authoring.state_view import (
     FINAL,
     HELD,
@@ -23,6 +22,7 @@ from protocols.kernel.authoring.state_view import (
     Tally,
     Tree,
 )
+from protocols.views.graphics.shapes import Box, Text
 from protocols.views.layout import dag, grid, intervals, ledger, parts, tally, tree
 from protocols.views.layout.parts import (
     LINE_PX,

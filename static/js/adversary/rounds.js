@@ -1,6 +1,7 @@
 // Finds the shown run and the playhead in the adversary's report. See protocols/search/undecided/report.py.
 import { parseIntervention } from "../text/intervention-text.js";
 import { hasEnd } from "../text/live-text.js";
+import { readOccurrence } from "../text/message-names.js";
 import { interventionsOf } from "../text/run-names.js";
 
 /** @typedef {{count: number, text: string, intervenes: boolean, continuations: Record<string, number[]>}} Round */
@@ -13,7 +14,8 @@ export function mayBeOfAdversary(scenario) {
   const all = interventionsOf(scenario).map(parseIntervention);
   const changes = all.filter(({ kind, tick }) => kind !== "request" || tick !== 0);
   const onlyReorders = changes.every(
-    ({ kind, occurrence }) => kind === "deliver" || (kind === "fire" && occurrence.split(".")[2] === "running"),
+    ({ kind, occurrence }) =>
+      kind === "deliver" || (kind === "fire" && readOccurrence(occurrence).setting === "running"),
   );
   return changes.length > 0 && onlyReorders && hasEnd(scenario);
 }

@@ -14,7 +14,7 @@ import { SEARCHED } from "../text/fault-counts.js";
 import { hasEnd, joinUntil, sameRun } from "../text/live-text.js";
 import { comparableStart } from "../text/run-names.js";
 import { copyText } from "../ui/clipboard.js";
-import { byId, set } from "../ui/dom.js";
+import { byId, recallInTab, rememberInTab, set } from "../ui/dom.js";
 import { publicLink } from "../ui/public-link.js";
 
 /** @typedef {import("./link.js").Challenge} Challenge */
@@ -34,6 +34,8 @@ import { publicLink } from "../ui/public-link.js";
  */
 
 const SECONDS = 10;
+/** After a reload, this run is still the user's own solution. */
+const OWN_SOLUTION_KEY = "parley.own-solution";
 
 /**
  * @param {object} stage
@@ -132,7 +134,9 @@ export function createChallenge({ store, session, connect, open, openTab, diagra
     const isStart = sameRun(header.text, start);
     panel.changed(!isStart, isShown);
     if (!isShown) held.shown = ""; // what is done from here on is one's own
-    const rather = whyUnsolved(now, { shown: isShown, fresh, isStart });
+    const isOwn = sameRun(header.text, recallInTab(OWN_SOLUTION_KEY, ""));
+    const rather = whyUnsolved(now, { shown: isShown, fresh: fresh && !isOwn, isStart });
+    if (rather === null) rememberInTab(OWN_SOLUTION_KEY, header.text);
     const isSolution = now.reached && now.wrong.length === 0 && !isShown;
     if (now.wrong.length > 0) openTab("tab-why");
     if (isNewRun && (isShown || rather === null)) showGoal(isShown ? session.seek : session.playTo);

@@ -3,11 +3,11 @@
 import { createReconnectingSocket } from "./reconnecting-socket.js";
 
 /**
- * @typedef {{text: string, seq: number}} Moment a sentence and the event it tells; -1: none
+ * @typedef {{text: string, seq: number}} ToldLine a sentence and the event it tells; -1: none
  * @typedef {object} Attack a run that breaks a property
  * @property {string} scenario
  * @property {string} property
- * @property {Moment[]} told
+ * @property {ToldLine[]} told
  * @property {number} faults
  * @property {number} steps
  * @property {string} changed a sentence: the requests and parameters that a widened search changed
@@ -26,7 +26,7 @@ import { createReconnectingSocket } from "./reconnecting-socket.js";
  * @property {Attack | null} found
  * @property {Offer | null} offer if the search found nothing for a deliberate bug
  * @typedef {{scenario: string, title: string}} Offer the preset that was written for that bug
- * @typedef {{before: number, after: number, left_out: string[], scenario: string, told: Moment[]}} Shrunk
+ * @typedef {{before: number, after: number, left_out: string[], scenario: string, told: ToldLine[]}} Shrunk
  */
 /**
  * @typedef {object} Ears

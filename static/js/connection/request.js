@@ -1,12 +1,12 @@
 // Single HTTP requests to Parley's server.
 import { addressOfPath } from "../ui/site.js";
 
-export const OFFLINE = "The server did not answer. Check your connection, then try again.";
+export const OFFLINE = "The server did not answer. Check your connection.";
 /** Until the answer begins, and between its pieces. The server may have to draw an animation first. */
 const ANSWER_MS = 90_000;
 
 /** @param {number} status */
-export const errorSentence = (status) => `The server answered with error ${status}. Try again.`;
+export const errorSentence = (status) => `The server answered with error ${status}. It may work again in a moment.`;
 
 /** The response, whatever its status, once all of it has come. A `signal` can end the wait earlier.
  * @param {string} path @param {RequestInit} [options] */

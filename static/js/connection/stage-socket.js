@@ -36,26 +36,24 @@ const PONG_MS = 1_000;
 const stageWire = (origin) => openConnection(origin, "");
 
 /** @param {Opening} opening */
-const openCommand = ({ near, tick, ...open }, takesTick = false) => ({ open: takesTick && tick ? { ...open, tick } : open, near });
+const openCommand = ({ near, ...open }) => ({ open, near });
 
 /** @param {SocketOptions} options */
 export function createStageSocket(options) {
-  let takesTick = true; // Python in the browser sends no hello
+  // No action has an effect that must be drawn first, so the answer need not stop at the playhead.
+  const reopening = () => openCommand({ ...options.opening(), tick: undefined });
   const line = createReconnectingSocket({
     connect: () => (options.connect ?? stageWire)(options.origin),
-    onFrame: (frame) => {
-      if (frame.hello) takesTick = Boolean(frame.hello.takes_tick);
-      hearStage(options, line, frame);
-    },
+    onFrame: (frame) => hearStage(options, line, frame),
     onLink: options.onLink,
     onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
     random: options.random, idle: options.idle, pongMs: PONG_MS,
     greet: (pending, number) => (pending[0] && "open" in pending[0] ? pending
-      : [number(line.client, openCommand(options.opening())), ...pending]),
+      : [number(line.client, reopening()), ...pending]),
   });
   return {
-    open: (/** @type {Opening} */ open) => line.command(openCommand(open, takesTick)),
-    reopen: () => line.command(openCommand(options.opening())),
+    open: (/** @type {Opening} */ open) => line.command(openCommand(open)),
+    reopen: () => line.command(reopening()),
     /** @param {string} add @param {number} [near] */
     add: (add, near) => line.command({ add, near }),
     /** @param {string} remove @param {number} [near] */
@@ -63,6 +61,8 @@ export function createStageSocket(options) {
     extend: (/** @type {number} */ extend) => line.command({ extend }),
     move: (/** @type {number} */ move) => line.command({ move }),
     views: (/** @type {number} */ views) => line.command({ views }),
+    short: (/** @type {number} */ short) => line.command({ short }),
+    steps: (/** @type {{asked: number, notes: object[]}} */ steps) => line.command({ steps }),
     retry: line.retry,
     rest: line.rest,
     pending: () => line.client.pending.length,

@@ -49,15 +49,17 @@ import { drawFaultNumbers, listenToFaultNumbers } from "./draw/fault-numbers.js"
 import { drawPaper, paperHeight, sizePaper } from "./draw/paper.js";
 import { drawPhases } from "./draw/phases.js";
 import { createPlayheadAnimation } from "./draw/playhead-animation.js";
+import { createStepMotion } from "./draw/step-motion.js";
 import { drawShortNotice } from "./draw/short-notice.js";
 import { listenToPointer, messageAt } from "./input/click-and-scrub.js";
 import { fitOf, UNFITTED } from "./layout/fit.js";
 import { bandOver } from "./layout/folds.js";
 import { lanesOf, layout, nowAt } from "./layout/layout.js";
-import { AROUND_STORY_PX, closeUpSettings, shortSettings, storyFits, topOfStory } from "./layout/short-fit.js";
+import { AROUND_STORY_PX, shortSettings, storyFits, topOfStory } from "./layout/short-fit.js";
 import { ROUND_PX } from "./layout/time-scale.js";
 import { blankView } from "./layout/view.js";
 import { anchorOf, elementOf, nearest } from "./lookup.js";
+import { createCloseUpZoom } from "./close-up-zoom.js";
 import { createFoldOpening } from "./fold-opening.js";
 import { isPrinted } from "./before-and-after-print.js";
 import { createViewport } from "./scrolling.js";
@@ -84,7 +86,11 @@ export function createDiagram(root, callbacks = {}) {
   const measure = textMeasure(LABEL_STYLE); // first, while no new element needs its style
   const frame = createLayers(root);
   const motion = createPlayheadAnimation();
+  const stepMotion = createStepMotion(frame);
+  /** Of the step that plays. @type {import("./layout/view.js").StepMoment | null} */
+  let moment = null;
   const eye = createViewport(frame, () => draw(), resize, slideNames, callbacks.led);
+  const zoom = createCloseUpZoom(frame, makeRoomInHeads, eye.measure);
   const view = blankView();
   let marks = layout(view.trace, view.story, { ...view, width: 0, measure });
   /** The layout of all events. It is the one that is drawn, `marks`, unless the short version or a close-up replaces it. */
@@ -135,17 +141,20 @@ export function createDiagram(root, callbacks = {}) {
 
   /** @param {number} [first] the first event that is laid out */
   function measureUp(first = firstNeeded(), printed = isPrinted(root)) {
-    const width = printed ? frame.scroller.clientWidth || marks.settings.width : eye.width();
+    if (printed) zoom.leave();
+    // The zoom of a close-up changes the window, but not the whole run, which is not in sight.
+    const isZoomed = root.hasAttribute("data-close-up");
+    const width = printed ? frame.scroller.clientWidth || marks.settings.width : isZoomed ? whole.settings.width : eye.width();
     const settings = {
       ...view, width, printed, measure, narrowest: callbacks.narrowest, first: printed ? 0 : first, hideQuiet: hidesQuiet(),
       behind: isBehind(), opening: opening.take(),
     };
     if (marks.nodes.length === 0) prepareHeads(settings);
     // While a changed run arrives, its length is not known.
-    if (view.trace.done || printed) fit = settings.behind ? UNFITTED : fitOf(view.trace, settings, eye.height());
+    if ((view.trace.done && !isZoomed) || printed) fit = settings.behind ? UNFITTED : fitOf(view.trace, settings, eye.height());
     whole = layout(view.trace, view.story, { ...settings, spread: fit.spread }, whole);
     keepPace(whole.scale.times, view.trace.done ? fit.paces : null);
-    makeRoomInHeads(whole);
+    if (!isZoomed) makeRoomInHeads(whole);
     chooseVersion(settings);
   }
 
@@ -162,7 +171,8 @@ export function createDiagram(root, callbacks = {}) {
     const { trace, story, closeUp } = view;
     const short = view.wantsShort ? neededShortVersion() : null;
     const isClose = closeUp && !settings.printed && closeUp.versions[0].count <= trace.events.length;
-    if (isClose) marks = layout(trace, story, closeUpSettings(view, closeUp, settings, eye.height()));
+    if (isClose) marks = zoom.fit(view, closeUp, settings);
+    else if (zoom.leave()) measureAgain();
     else marks = short ? layout(trace, story, shortSettings(view, short, settings, eye.height())) : whole;
   }
 
@@ -243,6 +253,17 @@ export function createDiagram(root, callbacks = {}) {
     drawShortNotice(frame.short, marks, view, neededShortVersion() !== null);
     move(at);
     messageControls.draw();
+    stepMotion.redrawn();
+    if (moment) stepMotion.show(marks, moment);
+  }
+
+  /** @param {typeof moment} next null: the step is finished */
+  function showMoment(next) {
+    const before = moment;
+    moment = next;
+    if (next?.count !== before?.count) drawHeads();
+    if (next) stepMotion.show(marks, next);
+    else if (before) stepMotion.finish();
   }
 
   function slideNames() {
@@ -251,16 +272,16 @@ export function createDiagram(root, callbacks = {}) {
   }
 
   function drawHeads() {
-    const state = stateAt(view.trace, view.count);
+    const state = stateAt(view.trace, moment?.count ?? view.count);
     drawPaper(frame, marks, view, state);
     nodeControls.draw(state, (overlay, id) => placeOnHead(overlay, id, marks.lanes));
   }
 
   /** The controls can make the heads taller, so this comes before any scrolling.
-   * @param {Pick<Marks, "lanes">} [heads] */
-  function makeRoomInHeads(heads = marks) {
+   * @param {Pick<Marks, "lanes">} [heads] @param {boolean} [areLow] */
+  function makeRoomInHeads(heads = marks, areLow = heads === marks && marks.settings.lowHeads) {
     const controls = callbacks.onChange ? nodeControlCount(view) : 0;
-    sizeHeads(root, heads, { low: lowWindow.matches, always: callbacks.alwaysShowControls, controls });
+    sizeHeads(root, heads, { low: lowWindow.matches || Boolean(areLow), always: callbacks.alwaysShowControls, controls });
   }
 
   /** Paper shows the finished run, unless the future is hidden. @param {number} at */
@@ -428,7 +449,7 @@ export function createDiagram(root, callbacks = {}) {
   }, ended.signal);
 
   return {
-    update, addTools, copyParts,
+    update, addTools, copyParts, showMoment,
     move: advance,
     times: () => whole.scale.times,
     focus, anchor,

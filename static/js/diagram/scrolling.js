@@ -152,6 +152,10 @@ export function createViewport({ root, scroller, heads, paper }, redraw, remeasu
     wanted,
     range: () => (drawn = wanted()),
     reveal,
+    /** Measures the window again at once, after the diagram itself has changed its size. */
+    measure() {
+      [width, tall, scrolled] = [scroller.clientWidth, 0, null];
+    },
     isJumping: () => jumping !== undefined,
     width: () => (width ||= scroller.clientWidth),
     height: high,

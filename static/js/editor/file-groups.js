@@ -19,11 +19,11 @@ const CHALLENGES_FILE = "challenges.py";
  * Each path once. `rules` are the files with handlers, messages or fields, and `other` the rest of the protocol's files.
  * `shared` and `services` are the other files that they import.
  * @param {string[]} own the protocol's files
- * @param {string[]} ruleServices the services that have handlers of the library's protocol
+ * @param {string[]} ruleFiles the services and shared files that have handlers of the library's protocol
  * @param {(path: string) => string} textOf
  * @returns {{rules: string[], other: string[], shared: string[], services: string[]}}
  */
-export function fileGroups(own, ruleServices, textOf) {
+export function fileGroups(own, ruleFiles, textOf) {
   const rank = (/** @type {string} */ path) => Number(fileName(path) === CHALLENGES_FILE);
   const sorted = [...own].sort().sort((one, other) => rank(one) - rank(other));
   const shared = importedSharedFiles(sorted, textOf);
@@ -31,8 +31,8 @@ export function fileGroups(own, ruleServices, textOf) {
   const rules = [
     ...new Set([
       ...sorted.filter((path) => own.length === 1 || fileName(path) === RULES_FILE),
-      ...[...sorted, ...shared].filter((path) => HANDLER.test(textOf(path))),
-      ...ruleServices.filter((path) => imported.includes(path)),
+      ...sorted.filter((path) => HANDLER.test(textOf(path))),
+      ...ruleFiles.filter((path) => [...shared, ...imported].includes(path)),
       ...sorted.filter((path) => MESSAGE_OR_ROLE.test(textOf(path))),
     ]),
   ];

@@ -1,6 +1,6 @@
 // Makes the editor's link for a run whose protocol came as a source, as in a saved web page.
+import { isShared, SHARED_FOLDER } from "./import-lines.js";
 import { protocolFiles } from "./package-files.js";
-import { SHARED_FOLDER } from "./shared-files.js";
 import { encodeSource } from "./source-link.js";
 
 /** @typedef {import("./package-files.js").Source} Source */
@@ -28,8 +28,8 @@ function withEditorPaths({ main, files }) {
   const [first, inPackage] = main.split("/");
   const name = moduleName(first);
   const moved = (/** @type {string} */ path) => {
-    const [, shared] = /(?:^|\/)_shared\/([^/]+)$/.exec(path) ?? [];
-    if (inPackage && shared) return SHARED_FOLDER + shared;
+    const [, shared] = /(?:^|\/)_shared\/(.+)$/.exec(path) ?? [];
+    if (inPackage ? shared : isShared(path)) return SHARED_FOLDER + shared;
     if (inPackage) return path.startsWith(`${first}/`) ? `library/${name}${path.slice(first.length)}` : path;
     if (path !== main) throw new Error(ONE_PYTHON_FILE);
     return `library/${name}.py`;

@@ -1,14 +1,15 @@
 // Which files make up a protocol, and which of them a link carries. A protocol is either the one
 // file `main`, such as library/lock.py, or the package of that name, library/lock/.
-import { importedSharedFiles, isShared } from "./shared-files.js";
+import { isShared } from "./import-lines.js";
+import { reachableFiles } from "./imported-services.js";
+import { importedSharedFiles } from "./shared-files.js";
 
 /** Texts by their paths below protocols/. @typedef {Record<string, string>} Texts */
-/** `files` has the edited services. If a file of the protocol or a shared file is edited or new, it also has all
- * files of the protocol and the shared files that they import.
+/** `files` is empty for the library's own code. See `editedSource`.
  * @typedef {{main: string, files: Texts}} Source */
 
 /** In one link or one .zip. */
-export const FILES_MAX = 30;
+export const FILES_MAX = 60;
 
 /** With a closing slash. @param {string} main */
 export const folderOf = (main) => main.replace(/\.py$/, "/");
@@ -18,7 +19,7 @@ export const fileName = (path) => path.slice(path.lastIndexOf("/") + 1);
 
 /** A shared file keeps its folder, because the package or a service may have a file of its name.
  * @param {string} path */
-export const shownName = (path) => (isShared(path) ? path.replace("library/", "") : fileName(path));
+export const shownName = (path) => (isShared(path) ? path.split("/").slice(-2).join("/") : fileName(path));
 
 /** @param {Texts} texts @param {(path: string) => boolean} isKept @returns {Texts} */
 const only = (texts, isKept) => Object.fromEntries(Object.entries(texts).filter(([path]) => isKept(path)));
@@ -57,13 +58,22 @@ export async function withSharedFiles({ main, files }, fetchOriginal) {
   return texts;
 }
 
-/** What a link carries of these texts. A package is carried whole, with the shared files that it imports, or not at
- * all, so that a later release can rename and move everything inside them.
+/** What a link carries of these texts: nothing if none is edited. Otherwise it has the whole protocol, the shared files
+ * that it imports, the edited services and the services that import those. So no file of a later release needs a name
+ * from the link, and the link needs only public names.
  * @param {string} main @param {Texts} texts @param {Texts} originals @returns {Source} */
 export function editedSource(main, texts, originals) {
   const own = protocolFiles(main, texts);
   const whole = [...Object.keys(own), ...sharedPaths(main, texts)];
   const differs = (/** @type {string} */ path) => texts[path] !== originals[path];
-  const isEdited = Object.keys({ ...own, ...protocolFiles(main, originals), ...only(texts, isShared) }).some(differs);
-  return { main, files: only(texts, (path) => (whole.includes(path) ? isEdited : differs(path))) };
+  const textOf = (/** @type {string} */ path) => texts[path];
+  const isEdited = (/** @type {string} */ path) => path in texts && differs(path);
+  const services = reachableFiles(whole, textOf)
+    .slice(whole.length)
+    .filter((path) => reachableFiles([path], textOf).some(isEdited));
+  // An edit of a file that the protocol does not import goes alone, and Python then says that it has no effect.
+  const runsEdited =
+    services.length > 0 || whole.some(isEdited) || Object.keys(protocolFiles(main, originals)).some(differs);
+  const carried = runsEdited ? [...whole, ...services] : [];
+  return { main, files: only(texts, (path) => carried.includes(path) || differs(path)) };
 }

@@ -7,11 +7,12 @@ import { changesOf, comparedWith } from "./changes.js";
 import { relatedCode } from "./completion-and-help.js";
 import { fileGroups } from "./file-groups.js";
 import { essayFolding, openFile } from "./open-file.js";
+import { isShared } from "./import-lines.js";
 import { reachableFiles } from "./imported-services.js";
 import { setMistake } from "./mistake-line.js";
-import { editedSource, protocolFiles, withProtocolFiles } from "./package-files.js";
+import { editedSource, FILES_MAX, protocolFiles, withProtocolFiles } from "./package-files.js";
 import { createPythonView, goToLine, pythonState } from "./python-view.js";
-import { importedSharedFiles, isShared } from "./shared-files.js";
+import { importedSharedFiles } from "./shared-files.js";
 import { createSourceBar } from "./source-bar.js";
 
 /** @typedef {import("./package-files.js").Source} Source */
@@ -21,19 +22,17 @@ import { createSourceBar } from "./source-bar.js";
 
 /** The pause in typing after which newly imported files are downloaded. */
 const DOWNLOAD_DELAY_MS = 400;
-/** A link can name any number of imports; each would be a request in the reader's name. */
-const DOWNLOADS_AT_ONCE_MAX = 30;
 
 /**
  * Appends the editor to `root`. `originals` must have the library's files of the protocol, the
- * `ruleServices` (those with its handlers) and every service and shared file of `source`, unless it is new; the
+ * `ruleFiles` (those with its handlers) and every service and shared file of `source`, unless it is new; the
  * editor downloads the other imported files. `onChange` is called after every keystroke that changes a file, and
- * when a shared file arrives that an edit has imported. `onFailure` is called when a file's download first fails.
+ * when a file arrives after an edit, because the link may have to carry it. `onFailure` is called when a file's download first fails.
  * @param {HTMLElement} root
- * @param {{source: Source, originals: Record<string, string>, ruleServices: string[],
+ * @param {{source: Source, originals: Record<string, string>, ruleFiles: string[],
  *   onChange: (source: Source) => void, onFailure: (path: string, error: Error) => void}} options
  */
-export function createSourceEditor(root, { source, originals, ruleServices, onChange, onFailure }) {
+export function createSourceEditor(root, { source, originals, ruleFiles, onChange, onFailure }) {
   const { main } = source;
   const opened = withProtocolFiles(source, originals);
   const own = Object.keys(protocolFiles(main, opened));
@@ -56,7 +55,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   const editedPaths = () => [...files.keys()].filter((path) => textOf(path) !== known[path]);
   const currentSource = () => editedSource(main, Object.fromEntries([...files.keys()].map((path) => [path, textOf(path)])), known);
   const withShared = () => [...own, ...importedSharedFiles(own, textOf)];
-  const groups = () => fileGroups(own, ruleServices, textOf);
+  const groups = () => fileGroups(own, ruleFiles, textOf);
   const changes = () => [...files].flatMap(([path, { state }]) =>
     (state ? changesOf(state, known[path] ?? "").map((change) => ({ ...change, path })) : []));
 
@@ -86,7 +85,8 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   }
 
   function downloadImports() {
-    const missing = reachableFiles(withShared(), textOf).slice(0, DOWNLOADS_AT_ONCE_MAX)
+    // A link can name any number of imports; each would be a request in the reader's name.
+    const missing = reachableFiles(withShared(), textOf).slice(0, FILES_MAX)
       .filter((path) => !files.has(path) && !requested.has(path));
     for (const path of missing) {
       requested.add(path);
@@ -95,7 +95,7 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
         known[path] = original;
         addFile(path, original);
         drawBar();
-        if (wasEdited && isShared(path)) onChange(currentSource());
+        if (wasEdited) onChange(currentSource());
         downloadImports();
       }, (error) => {
         requested.delete(path);
@@ -157,6 +157,12 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
     view.dispatch({ changes: change.restore, annotations: isolateHistory.of("full") });
   }
 
+  /** A hidden editor cannot scroll, so a page that starts without the code calls this when it first shows it. */
+  function scrollToOpening() {
+    if (firstChange) view.dispatch({ effects: EditorView.scrollIntoView(firstChange.restore.from, { y: "center" }) });
+    else openFile(view, opensAtRules(selected));
+  }
+
   const imports = Object.entries(originals).filter(([path]) => path.startsWith("services/") || isShared(path));
   for (const [path, text] of Object.entries({ ...Object.fromEntries(imports), ...opened })) addFile(path, text);
   const [firstChange] = changes();
@@ -165,10 +171,13 @@ export function createSourceEditor(root, { source, originals, ruleServices, onCh
   const host = el("div", { class: "code-field", role: "tabpanel", "aria-label": "Source" });
   root.append(el("div", { class: "source-editor" }, bar.element, host));
   const view = createPythonView(host, stateOf(selected));
-  if (firstChange) view.dispatch({ effects: EditorView.scrollIntoView(firstChange.restore.from, { y: "center" }) });
-  else openFile(view, opensAtRules(selected));
+  scrollToOpening();
   drawBar();
   downloadImports();
 
-  return { bar: bar.element, source: currentSource, editedPaths, changes, showMistake, goTo, focus: () => view.focus() };
+  return {
+    bar: bar.element, source: currentSource, editedPaths, changes, showMistake, goTo, scrollToOpening,
+    isInLibrary: (/** @type {string} */ path) => path === main || path in known,
+    focus: () => view.focus(),
+  };
 }

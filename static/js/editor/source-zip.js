@@ -2,13 +2,13 @@
 // package's files, and inside it the edited services in services/ and the shared files in _shared/.
 // protocols/own_file/packages.py reads the same.
 import { strToU8, unzipSync, zipSync } from "../../vendor/fflate/fflate.js";
+import { isShared } from "./import-lines.js";
 import { FILES_MAX, fileName, folderOf } from "./package-files.js";
-import { isShared } from "./shared-files.js";
 import { SOURCE_BYTES_MAX } from "./source-link.js";
 
 const INIT = "__init__.py";
 /** A path below the package's folder that Python can import. */
-const MODULE = /^(?:(?:services|_shared)\/(?!__init__))?[A-Za-z_]\w{0,99}\.py$/;
+const MODULE = /^(?:(?:services|_shared(?:\/\w{1,100})?)\/(?!__init__))?[A-Za-z_]\w{0,99}\.py$/;
 /** What Finder, editors and Python add to a folder. */
 const ADDED = /(?:^|\/)(?:\.|__MACOSX\/|__pycache__\/)/;
 const NAMES_SHOWN_MAX = 3;

@@ -12,27 +12,8 @@ export const rememberSolved = (name) => remember(keyOf(name, "solved"), "1");
 /** The answer that was changed last; empty if there is none. @param {string} name */
 export const savedAnswer = (name) => recall(keyOf(name, "answer"), "");
 
-/** The answer that was changed last, then the different ones of other tabs. None is blank.
- * @param {string} name */
-export function savedAnswers(name) {
-  const all = new Set([savedAnswer(name), ...otherAnswers(name)]);
-  return [...all].filter((answer) => answer.trim() !== "");
-}
-
-/** @param {string} name @returns {string[]} */
-function otherAnswers(name) {
-  try {
-    return JSON.parse(recall(keyOf(name, "other-answers"), "[]")).map(String);
-  } catch {
-    return []; // damaged
-  }
-}
-
-/** @param {string} name @param {string[]} answers the one that was changed last comes first */
-export function saveAnswers(name, [newest = "", ...others]) {
-  remember(keyOf(name, "other-answers"), JSON.stringify(others));
-  remember(keyOf(name, "answer"), newest);
-}
+/** @param {string} name @returns {import("../ui/drafts.js").DraftKeys} */
+export const answerKeys = (name) => ({ newest: keyOf(name, "answer"), others: keyOf(name, "other-answers") });
 
 /** What the student has typed in this tab; empty if nothing. @param {string} name */
 export const answerOfTab = (name) => recallInTab(keyOf(name, "answer"), "");

@@ -1,4 +1,4 @@
-// Finds the terms of the glossary in a text. `mentions` in protocols/glossary.py does the same.
+// Finds the terms of the glossary in a text. `mentions` in protocols/story/glossary.py does the same.
 import { TERMS } from "../terms.js";
 
 /** @typedef {import("../terms.js").Term} Term */

@@ -1,6 +1,6 @@
 // An example of the guide: its code, its scenario, and the picture and verdict of its run.
 import { createCodeField } from "../editor/code-field.js";
-import { encodeSource } from "../editor/source-link.js";
+import { encodedSourceIn, encodeSource } from "../editor/source-link.js";
 import { button, el, fill, recallInTab, rememberInTab, set, show } from "../ui/dom.js";
 
 /** @type {Record<string, string>} */
@@ -75,6 +75,8 @@ export function createExample(name, originals, run) {
   }
 
   last.root.append(form, result, output);
+  // So that the editor does not call the example somebody else's link.
+  editorLink.addEventListener("click", () => rememberInTab("parley.draft:/new/", encodedSourceIn(editorLink.hash)));
   scenario.addEventListener("input", edited);
   form.addEventListener("submit", (event) => {
     event.preventDefault();

@@ -22,6 +22,16 @@ export function createSession(first, check, { changed, refused }) {
   /** @type {State} */
   let state = { text: first, history, drawable: false, answer: null, waiting: true, selected: null };
   let settled = state;
+  /** The edits that the server has not yet accepted. Each builds on the one before.
+   * @type {(import("./edits.js").Edit & {text: string, group?: string})[]} */
+  let unanswered = [];
+
+  /** A later action must find the edit as a step of Undo. */
+  function recordEdit() {
+    const last = unanswered.at(-1);
+    if (last) undo.record(last.text, last.group);
+    unanswered = [];
+  }
 
   /** @param {Partial<State>} change */
   function update(change) {
@@ -44,32 +54,46 @@ export function createSession(first, check, { changed, refused }) {
 
   /** @param {string} text @param {{group?: string, delayMs?: number}} [options] */
   function write(text, { group = "", delayMs = 0 } = {}) {
+    recordEdit();
     undo.record(text, group);
     return read(text, delayMs);
   }
 
   /** Shows the edit at once, and takes it back if the server refuses it.
    * @param {import("./edits.js").Edit} edited @param {string} [group] */
-  async function edit({ history, selected }, group) {
+  function edit({ history, selected }, group) {
     const text = textOf(history);
     if (text === textOf(state.history)) return update({ selected });
+    unanswered.push({ text, history, selected, group });
+    return checkLastEdit(refused);
+  }
+
+  /** After a refusal, the edit before it gets its own answer. @param {(sentence: string) => void} onRefusal */
+  async function checkLastEdit(onRefusal) {
+    const { text, history, selected } = unanswered[unanswered.length - 1];
     update({ text, history, selected, waiting: true });
     const answer = await check(text);
     if (!answer) return;
     if ("mistake" in answer) {
-      update(settled);
-      return refused(answer.mistake.sentence);
+      const { sentence } = answer.mistake;
+      unanswered.pop();
+      onRefusal(sentence);
+      if (unanswered.length) await checkLastEdit((next) => next === sentence || onRefusal(next));
+      else update(settled);
+      return;
     }
-    undo.record(text, group);
+    recordEdit();
     update({ answer, waiting: false, ...("history" in answer && { history: answer.history }) });
   }
 
   /** @param {number} by -1 undoes, 1 redoes */
   function move(by) {
+    recordEdit();
     const text = undo.move(by);
     if (text !== null) read(text);
   }
 
   const select = (/** @type {number | null} */ selected) => update({ selected });
-  return { state: () => state, write, edit, select, move, canMove: undo.canMove };
+  const canMove = (/** @type {number} */ by) => (unanswered.length ? by < 0 : undo.canMove(by));
+  return { state: () => state, write, edit, select, move, canMove };
 }

@@ -42,7 +42,7 @@ export function situationOf(answer, choice, hasInventedTimes) {
   }
   const titled = (/** @type {import("./types.js").Verdict} */ one) =>
     hasInventedTimes && one.model === "linearizable"
-      ? { ...one, title: `${one.title} with these invented times` }
+      ? { ...one, title: `${one.title}${one.condition && ","} with these invented times` }
       : one;
   const canAddTimes = answer.history.operations.every(({ start }) => start === null);
   return {

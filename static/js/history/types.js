@@ -1,4 +1,4 @@
-// What protocols/tools/history/answer.py sends. An operation is known by its index in the history.
+// What protocols/exams/history/answer.py sends. An operation is known by its index in the history.
 
 /**
  * @typedef {"read" | "write" | "cas"} Kind
@@ -8,10 +8,13 @@
  *   `brackets` says which of the two times belong to the interval: "[]", "[)" or "(]"
  * @typedef {{clients: string[], operations: Operation[], otherLines: string[]}} History
  * @typedef {{model: string, outcome: "yes" | "no" | "undecided" | "no times", title: string, sentence: string,
- *   steps: string[], edges: [number, number][], conflict: number[], notes: string[],
- *   orders: {client: string, order: number[]}[]}} Verdict each edge belongs to the step with its index
+ *   steps: string[], edges: [number, number][], conflict: number[], notes: string[], condition: string,
+ *   orders: {client: string, order: number[]}[]}} Verdict each edge belongs to the step with its index;
+ *   `condition` names the unstated initial values on which the outcome depends, and ends the title
  * @typedef {{history: History, initial: Record<string, string>, verdicts: Verdict[], doubts: Mistake[],
- *   columnTimes: [number, number][]}} Checked `doubts` are lines that may mean something else than was read;
+ *   columnTimes: [number, number][], assumedLine: string}} Checked
+ *   `doubts` are lines that may mean something else than was read;
+ *   `assumedLine` states the initial values, if a verdict has a condition;
  *   `columnTimes` has a start and an end for each operation, or is empty if the text only lists the operations
  * @typedef {{line: number, sentence: string}} Mistake
  * @typedef {Checked | {mistake: Mistake} | {failure: string}} Answer a failure is the connection's or the server's

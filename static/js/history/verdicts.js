@@ -8,7 +8,7 @@ import { labelOf } from "./text.js";
  * @typedef {{model: string, client: string}} Choice the question, and the client whose order is shown
  */
 
-const OUTCOMES = { yes: "Yes.", no: "No.", undecided: "Undecided.", "no times": "Cannot be judged." };
+const OUTCOMES = { yes: "Yes", no: "No", undecided: "Undecided", "no times": "Cannot be judged" };
 
 /** The chosen one; otherwise the weakest model that is violated, or the strongest that has a verdict.
  * @param {Verdict[]} verdicts @param {Choice} choice */
@@ -80,7 +80,8 @@ export function createVerdicts(panel, choose) {
         fill(answer, el("p", { class: "muted" }, answer.getAttribute("data-definition")));
         continue;
       }
-      const outcome = el("strong", { "data-outcome": verdict.outcome }, OUTCOMES[verdict.outcome]);
+      const said = `${OUTCOMES[verdict.outcome]}${verdict.condition && `, ${verdict.condition}`}.`;
+      const outcome = el("strong", { "data-outcome": verdict.outcome }, said);
       const details = verdict === shown ? evidence(checked, verdict, choice, choose) : [];
       fill(answer, el("p", {}, outcome, " ", verdict.sentence), ...details);
     }

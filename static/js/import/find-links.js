@@ -9,8 +9,8 @@ const HOST = /(?:https?:\/\/([^\s\/<>"]+)|([\w.-]{1,253}[.:]\w{1,63}(?=\/)))?/.s
 const PAGE = /(?:\/embed)?\/?(compare\/[\w-]+\/[\w-]+\/|s\/[\w-]+|[a-z][\w-]{0,63}(?:\/(?:edit\/)?|(?:\/edit)?(?=\?\w+=|#src=)))(?:run\.\w+|preview\.png)?/.source;
 /** Chinese, Japanese and Thai put no spaces around a link. The server reads the wide ～ as a tilde. */
 const UNSPACED = "\\u0e00-\\u0e7f\\u3000-\\u9fff\\uac00-\\ud7af\\uff00-\\uff5d";
-const START = `(?:^|[\\s<>(\\[{"'“„«‘*_\\x60:=,;|${UNSPACED}]|(?=https?://))`;
-const IN_LINK = `[^\\s<>"'|)\\]${UNSPACED}]`;
+const START = `(?:^|[\\s<>(\\[{"'“„«‘*_\\x60:=,;|\\ufffd${UNSPACED}]|(?=https?://))`;
+const IN_LINK = `[^\\s<>"'|)\\]\\ufffd${UNSPACED}]`;
 const LINK = new RegExp(`${START}${HOST}${PAGE}((?:[?#]|%3F)${IN_LINK}*|(?![\\w/-]))`, "gi");
 const ANY_PAGE = new RegExp(`${START}${HOST}(?:/embed)?(/[a-z]${IN_LINK}*)`, "gi");
 /** What follows the path of a published folder. Without a query it could be any site's page. */
@@ -34,11 +34,8 @@ export function textOfFile(bytes) {
     for (let at = keyword - 1; bytes[at]; at += bytes[at] + 1) comment += raw.slice(at + 1, at + 1 + bytes[at]);
     return comment.slice(LINK_KEYWORD.length);
   }
-  // Windows PowerShell writes redirected output as UTF-16. Without a byte order mark, a zero byte shows it.
-  const encoding = raw.startsWith("ÿþ") || bytes[1] === 0 ? "utf-16le" : raw.startsWith("þÿ") || bytes[0] === 0 ? "utf-16be" : "utf-8";
-  const text = new TextDecoder(encoding).decode(bytes);
-  // Older Windows editors write Windows-1252, whose letters beyond ASCII are all invalid as UTF-8.
-  return text.includes("\ufffd") && !/[\x80-\ufffc]/.test(text) ? raw : text;
+  // Windows PowerShell writes redirected output as UTF-16, and TextDecoder leaves the byte order mark to its caller.
+  return new TextDecoder({ ÿþ: "utf-16le", þÿ: "utf-16be" }[raw.slice(0, 2)]).decode(bytes);
 }
 
 /** Everything that has the form of a link to a run, those with a query first. The server repairs

@@ -31,7 +31,7 @@ export async function openImported(files, texts, location) {
   if (files.length > 1) return refuseSeveral(files);
   const file = files.at(0);
   try {
-    if (file && isPython(file) && await openSavedAnswer(textOfFile(await read(file)), location)) return;
+    if (file && isPython(file) && await openSavedAnswer(pythonText(await read(file), file.name), location)) return;
     if (file && isPython(file)) return await openAddress(await pathOfPython(file), location);
     if (file && /\.zip$/i.test(file.name)) return await openAddress(await pathOfZip(file), location);
     const contents = [...(file ? [textOfFile(await read(file))] : []), ...texts];
@@ -120,13 +120,19 @@ async function read(file) {
   }));
 }
 
-/** @param {Uint8Array} bytes */
-const pythonText = (bytes) => textOfFile(bytes).replace(/\r\n?/g, "\n");
+/** @param {Uint8Array} bytes @param {string} name of the file */
+function pythonText(bytes, name) {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/\r\n?/g, "\n");
+  } catch (cause) {
+    throw new Error(`“${name}” has another encoding. Save it as UTF-8.`, { cause });
+  }
+}
 
 /** @param {File} file */
 async function pathOfPython(file) {
   const name = moduleName(file.name);
-  const text = pythonText(await read(file));
+  const text = pythonText(await read(file), file.name);
   if (/^from \./m.test(text)) throw new Error(`This file imports other files of its folder. ${WHOLE_PACKAGE}`);
   const main = `library/${name}.py`;
   const files = { [main]: text };
@@ -142,7 +148,7 @@ async function pathOfZip(file) {
   const ownPath = (/** @type {string} */ path) => `library/${path.startsWith("_shared/") ? "" : `${name}/`}${path}`;
   const main = `library/${name}.py`;
   const texts = await withSharedFiles({ main, files: Object.fromEntries(
-    Object.entries(files).map(([path, bytes]) => [isService(path) ? path : ownPath(path), pythonText(bytes)])) }, fetchOriginal);
+    Object.entries(files).map(([path, bytes]) => [isService(path) ? path : ownPath(path), pythonText(bytes, path)])) }, fetchOriginal);
   const { [ownPath("__init__.py")]: init, ...others } = texts;
   return editorPath(name, Object.keys(others).every(isService) ? { [main]: init, ...others } : texts);
 }

@@ -98,7 +98,7 @@ function expand(root, action, { choose, settle }) {
 export function keyInActions(root, event) {
   const target = /** @type {HTMLElement} */ (event.target);
   if (target.closest(".menu-form") || event.ctrlKey || event.metaKey) return false;
-  const items = /** @type {HTMLElement[]} */ ([...root.querySelectorAll(".menu-item")]);
+  const items = /** @type {HTMLElement[]} */ ([...root.querySelectorAll("[data-prompted], .menu-item")]);
   const sideways = /Left|Right/.test(event.key); // elsewhere these keys step through the run
   const by = sideways && !items.includes(target) ? undefined : ARROWS.get(event.key);
   const own = items.find((one) => one.dataset.shortcut === keyName(event).toUpperCase());

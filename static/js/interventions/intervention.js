@@ -49,6 +49,8 @@ import { parseIntervention } from "../text/intervention-text.js";
  * @property {Field[]} [fields] what must be chosen first
  * @property {boolean} [quick] one click acts with the values that the fields have at first
  * @property {(values: Values) => string | undefined} [problem] what is wrong with the chosen values
+ * @property {string} [answers] the prompt of a situation that asks for this action
+ * @property {boolean} [isPrompted] the situation at the playhead has that prompt
  * @property {string} [target] a node; selecting it right after the action's own node performs the action
  * @property {"desk"} [opens] it changes nothing by itself but opens this for the node
  * @property {(values: Values) => Change} change

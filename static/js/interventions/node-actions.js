@@ -8,9 +8,11 @@ import { sideActions } from "./partition-actions.js";
 import { hasLies } from "./traitor/named-lies.js";
 import { isSwitchedOn, stopLying, turnsOf, turnTo, undoLies } from "./traitor/switch.js";
 import { twinActions, whenField } from "./traitor/twin-actions.js";
+import { situationAt } from "../run/latest-annotation.js";
 import { identity } from "../run/twins.js";
 import { formatValue, nodeTitle } from "../text/format.js";
 import { REAL_SPEED } from "../text/intervention-text.js";
+import { readOccurrence } from "../text/message-names.js";
 import { timerTitle } from "../text/titles.js";
 
 /** @typedef {import("./intervention.js").Action} Action */
@@ -37,7 +39,14 @@ export function nodeActions(id, view) {
   ];
   // These come last, so that “Undo restart” never stands where “Restart” stood a moment ago.
   const isUndo = (/** @type {Action} */ action) => /^undo-(crash|recover|powerloss|wipe|clock|pause|heal)$/.test(action.id);
-  return [...actions.filter((one) => !isUndo(one)), ...actions.filter(isUndo)];
+  return promptedFirst([...actions.filter((one) => !isUndo(one)), ...actions.filter(isUndo)], view);
+}
+
+/** @param {Action[]} actions @param {View} view @returns {Action[]} */
+function promptedFirst(actions, { trace, count }) {
+  const prompt = situationAt(trace.events, count)?.prompt;
+  const prompted = actions.filter(({ answers }) => prompt && answers === prompt);
+  return [...prompted.map((one) => ({ ...one, isPrompted: true })), ...actions.filter((one) => !prompted.includes(one))];
 }
 
 /** @param {string} id @param {View} view */
@@ -177,7 +186,7 @@ function oneForEachPeer(action, role, trace) {
   return choices.map(({ value, label }) => ({
     id: `${action.id}-${value}`,
     label: `${action.label.replace(/ ?…$/, "")} ${label}`,
-    target: value,
+    target: value, answers: action.answers,
     change: () => action.change({ [field.name]: value }),
   }));
 }
@@ -203,7 +212,7 @@ function settled(request, own) {
 function ask(id, { name, label, args }, ignored, view) {
   const fields = args.map((arg) => argumentField(arg, ignored?.instead[arg.name], view.trace));
   return {
-    id: `request-${name}`, label,
+    id: `request-${name}`, label, answers: `request:${name}`,
     reason: since(id, view, "down") ?? since(id, view, "paused") ?? (ignored?.why_not.replace(/\.$/, "") || undefined),
     fields: fields.length ? fields : undefined,
     change: (values) => {
@@ -231,7 +240,7 @@ function timers(id, { trace, description, now, next }) {
   if (whyNoSuchFault(description, "timer")) return [];
   return (now.nodes[id]?.timers ?? []).slice(-SHOWN_TIMERS).map(({ name, due }) => ({
     id: `fire-${name}`, label: `Trigger the ${timerTitle(description, trace.header?.nodes ?? [], name)} now`,
-    help: `(otherwise at tick ${due})`,
+    help: `(otherwise at tick ${due})`, answers: `fire:${readOccurrence(name).name}`,
     change: () => ({ add: `fire:${name}@${next}`, remove: inForce(trace, { kind: "fire", occurrence: name }) }),
   }));
 }
@@ -262,4 +271,4 @@ function turn({ at, coin = "", outcome, options = [] }, trace) {
 }
 
 /** `3.coin.2` is a “coin”. @param {string} coin */
-const word = (coin) => coin.split(".")[1]?.replaceAll("_", " ");
+const word = (coin) => readOccurrence(coin).name.replaceAll("_", " ");

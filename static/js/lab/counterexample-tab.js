@@ -25,10 +25,10 @@ const mayWiden = (state) => permissions(state).repairs;
 /**
  * @param {import("../challenges/create-dialog.js").Stage & {open: (text: string) => void,
  *   connect: import("../connection/lab-socket.js").Connect,
- *   seek: (count: number) => void}} stage open: shows another run
+ *   seek: (count: number) => void, session: {expect: (count: number) => void}}} stage open: shows another run
  */
 export function createAttack(stage) {
-  const { store, connect, open, seek } = stage;
+  const { store, connect, open, seek, session } = stage;
   let searched = store.get().description;
   let mutated = Boolean(store.get().trace.header?.mutation);
   let parts = createForm();
@@ -64,6 +64,12 @@ export function createAttack(stage) {
     }
   }
 
+  /** The run may violate another property before the one that was searched for. @param {Attack} found */
+  function openAtViolation({ scenario, told }) {
+    open(scenario);
+    session.expect(Math.max(...told.map(({ seq }) => seq)) + 1);
+  }
+
   /** Without a new card the status is the answer, and it may be outside the visible part of the panel. */
   function showAnswer() {
     setText(parts.status, ended);
@@ -75,7 +81,7 @@ export function createAttack(stage) {
     if (found) cards = [{ found, minimal }, ...cards.filter((one) => one.found.scenario !== found.scenario)];
     draw((best = null));
     if (!found) return;
-    open(found.scenario);
+    openAtViolation(found);
     parts.results.firstElementChild?.scrollIntoView({ block: "start" });
   }
 
@@ -134,14 +140,14 @@ export function createAttack(stage) {
     const [first, ...rest] = found.told;
     const here = store.get().scenario === found.scenario;
     const rows = (here && store.get().trace.accounts.at(-1)?.lines.filter(isFault)) || [];
-    const line = (/** @type {import("../connection/lab-socket.js").Moment} */ { text, seq }) => el("li", {},
+    const line = (/** @type {import("../connection/lab-socket.js").ToldLine} */ { text, seq }) => el("li", {},
       here && seq >= 0 ? button({ class: "attack-moment" }, () => seek(seq + 1), text) : text);
     return el("article", { class: "attack" },
       el("h3", {}, icon("broken"), first.text),
       found.changed !== "" && el("p", { class: "small attack-changed" }, found.changed),
       minimal && found.faults > 0 && el("p", { class: "small muted" }, MINIMAL),
       el("div", { class: "measure-hands" }, !here && button(
-        { class: "button button-small button-main" }, () => open(found.scenario), "Open this run"),
+        { class: "button button-small button-main" }, () => openAtViolation(found), "Open this run"),
       here && button({ class: "button button-small create-challenge" }, dare, "Create a challenge"), ...hands),
       // The situation names its causes by these numbers, and this tab covers the account.
       rows.length > 0 && el("ul", { class: "attack-faults", "aria-label": "Faults" }, ...rows.map(({ number, text }) =>

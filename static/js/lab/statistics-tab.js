@@ -1,6 +1,7 @@
 // The tab for statistics: many runs of this scenario while one parameter changes, beside what
 // theory says. The server simulates them in another process, so the stage keeps working.
 import { createLabSocket } from "../connection/lab-socket.js";
+import { plural } from "../text/format.js";
 import { joinUntil } from "../text/live-text.js";
 import { forSpreadsheet } from "../text/spreadsheet.js";
 import { COLUMNS, csvOf, keysOf, rowsOf, subjects, walks } from "./statistics-choices-and-rows.js";
@@ -19,12 +20,13 @@ export function createMeasure({ store, connect }) {
   let sweep = null;
   /** @type {{[name: string]: string}} */
   let charts = {};
+  let measuredParameter = "";
   let wanted = "";
 
   const lab = createLabSocket(connect, "m", {
     line: take,
     said: (sentence) => setText(parts.status, sentence),
-    over: (sentence, bad) => end(sentence || `${sweep?.seeds ?? 0} runs per value.`, bad),
+    over: (sentence, bad) => end(sentence || `${plural(sweep?.seeds ?? 0, "run")} per value.`, bad),
   });
 
   /** @param {import("./statistics-choices-and-rows.js").Line} came */
@@ -43,6 +45,7 @@ export function createMeasure({ store, connect }) {
     points = [];
     sweep = null;
     charts = {};
+    measuredParameter = parts.walk.value;
     set(parts.values, { "aria-invalid": null });
     set(parts.progress, { value: 0, max: 1 });
     busy(true);
@@ -87,7 +90,7 @@ export function createMeasure({ store, connect }) {
     const key = parts.key.value;
     show(parts.result, points.length > 0);
     fill(parts.chart, key in charts && chartOf(charts[key]));
-    fill(parts.table, tableOf(parts.walk.value, rowsOf(points, key)));
+    fill(parts.table, tableOf(measuredParameter, rowsOf(points, key)));
     const said = sweep?.formulas.find(({ name, unit }) => `${name} (${unit})` === key);
     setText(parts.formula, said ? `In theory: ${said.text}${said.source ? `. ${said.source}` : ""}` : "");
     show(parts.csv, sweep !== null);

@@ -4,7 +4,8 @@ import { problemsOf, readLesson, solveTask } from "../lesson/load.js";
 import { fileName } from "../lesson/markdown.js";
 import { plural } from "../text/format.js";
 import { copyText } from "../ui/clipboard.js";
-import { button, el, fill } from "../ui/dom.js";
+import { button, el, fill, show } from "../ui/dom.js";
+import { createDraftList } from "../ui/draft-list.js";
 import { linkCopied, reachWarning } from "../ui/link-reach.js";
 import { publicLink } from "../ui/public-link.js";
 import { saveAs } from "../ui/save-file.js";
@@ -12,8 +13,6 @@ import { addressOfPath, siteOrigin } from "../ui/site.js";
 
 /** @typedef {import("../wire.js").LessonError} LessonError */
 /** @typedef {(text: string, file: import("../wire.js").LessonFile) => Promise<void>} Act */
-/** Where the text is kept. `saved` is needed if other tabs change it too.
- * @typedef {{save: (markdown: string) => unknown, saved?: () => string, note: string}} Keeping */
 
 const EXAMPLE = [
   "# Title of the tour",
@@ -27,19 +26,30 @@ const EXAMPLE = [
   "> A line with > below a task is a hint.",
 ].join("\n\n");
 
-/** @param {string} markdown @param {Keeping} keeping @param {Document} page */
-export function createLessonEditor(markdown, { save, saved, note }, page) {
+/** @param {import("./draft.js").Keeping} keeping @param {Document} page */
+export function createLessonEditor({ drafts, note: whileSaved, changed, open }, page) {
   const field = el("textarea",
-    { class: "field", "aria-label": "The tour in Markdown", spellcheck: "false", placeholder: EXAMPLE }, markdown);
+    { class: "field", "aria-label": "The tour in Markdown", spellcheck: "false", placeholder: EXAMPLE }, drafts.shown());
+  const note = el("span", {}, whileSaved);
   const status = el("div", { role: "status" }, note);
   field.addEventListener("input", () => {
-    save(field.value);
+    drafts.save(field.value);
+    changed?.(field.value);
     if (!status.querySelector("li")) fill(status, note); // mistakes stay while they are corrected
     status.querySelector(":scope > button")?.remove(); // the changed text may have other warnings
   });
-  page.defaultView?.addEventListener("storage", () => {
-    if (saved?.()) field.value = saved();
+  drafts.watch(() => {
+    show(note, drafts.isSaved());
+    if (field.value !== drafts.shown().replace(/\r\n?/g, "\n")) field.value = drafts.shown();
   });
+
+  /** @param {string} draft */
+  function switchTo(draft) {
+    if (!drafts.switchTo(draft)) return;
+    changed?.(draft);
+    fill(status, note);
+    field.focus(); // the draft's row goes away
+  }
 
   /** @param {number} line from 1 */
   function goToLine(line) {
@@ -95,7 +105,7 @@ export function createLessonEditor(markdown, { save, saved, note }, page) {
     status.querySelector("input")?.select();
   }));
   const download = button({ class: "button" }, () => saveAs(fileName(field.value), field.value, "text/markdown"), "Download");
-  const root = el("div", { class: "lesson-editor" }, field,
+  const root = el("div", { class: "lesson-editor" }, field, createDraftList(drafts, { open: open ?? switchTo, isExpanded: true }),
     el("div", { class: "lesson-actions" }, tryOut, check, download, copy), status,
     el("details", {}, el("summary", {}, "How to write questions and tasks"), el("pre", {}, EXAMPLE)));
   return { root, goToLine, showProblems };

@@ -11,18 +11,19 @@ import { byId, el } from "../ui/dom.js";
 import { closeButton, openModal } from "../ui/modal.js";
 import { addressOfPath } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
-import { DRAFT, saveDraft, savedDraft } from "./draft.js";
+import { keptAsDraft, savedDraft } from "./draft.js";
 import { createLessonEditor } from "./editor.js";
 import { tourSteps } from "./tour-steps.js";
 
-/** The editor keeps this lesson in its address, so the draft stays as it is.
+/** The editor opens this lesson from its address, so the drafts stay as they are.
  * @param {import("../store.js").State} state @param {string} origin @param {Location} page */
 export async function openAsTour(state, origin, page) {
   const { trace, description } = state;
   const told = toldCount(state);
   const steps = tourSteps(state, told);
   const now = { text: description.title, tick: state.tick, count: state.count, detail: "", note: "" };
-  const title = state.title || accountAt(trace, told).title || description.title;
+  const scenario = description.presets.find(({ query }) => query === state.scenario);
+  const title = state.title || scenario?.title || accountAt(trace, told).title || description.title;
   const markdown = tourOf(title, origin + addressOf(joinUntil(state), null, ""), steps.length > 0 ? steps : [now]);
   page.assign(addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`));
 }
@@ -36,9 +37,12 @@ export async function addMoment(state, origin) {
     sentence: count > 0 ? plainText(sentencesAt(state)[0]) : "The run starts.",
     link: origin + addressOf(joinUntil(state), count, "", whatif.other, aim, { title: "", notes: new Map(), sees }),
   });
-  saveDraft(markdown);
+  const page = byId("stage").ownerDocument;
+  const editing = new AbortController();
+  const keeping = keptAsDraft(savedDraft(), /** @type {Window} */ (page.defaultView), editing.signal);
+  keeping.drafts.save(markdown);
   await loadSheet(byId("share").dataset.lessonSheet ?? "");
-  const editor = createLessonEditor(markdown, DRAFT, byId("stage").ownerDocument);
+  const editor = createLessonEditor(keeping, page);
   const dialog = openModal(
     { class: "dialog dialog-wide", "aria-label": "My tour" },
     el("div", { class: "dialog-head" }, el("h2", {}, "Added to your tour"), closeButton()),
@@ -49,8 +53,9 @@ export async function addMoment(state, origin) {
     ),
     editor.root,
   );
-  dialog.addEventListener("close", () =>
-    (byId("stage").ownerDocument.getElementById("share-open") ?? byId("share")).focus(),
-  );
+  dialog.addEventListener("close", () => {
+    editing.abort();
+    (page.getElementById("share-open") ?? byId("share")).focus();
+  });
   editor.goToLine(Infinity);
 }

@@ -5,16 +5,21 @@ const EMPTY_LESSON = "# My tour";
 const STEPS_MAX = 50;
 const HEADING_MAX_CHARS = 120;
 
-/** @typedef {{text: string, tick: number, count: number, detail: string, note: string, keys?: string[]}} Step
+/** @typedef {{text: string, tick: number, count: number | null, detail: string, note: string, keys?: string[]}} Step
  *   With `keys`, such as `view=logs`, the step names the run and opens at its playhead. Any other step stays
- *   where the one before is, and its link plays on. */
+ *   where the one before is, and its link plays on. Without a `count`, its `keys` say where it opens. */
 
-/** One line that Markdown reads as text, also at the start of a paragraph. The server takes an option
- * or a comment for one even after a backslash, so their signs become entities. @param {string} text */
-const escaped = (text) => withBackslashes(text).replace(/\\(\[(?=[ xX]?\\])|<(?=!))/g, (_, sign) => `&#${sign.charCodeAt(0)};`);
+/** The server reads these as parts of an option, a step, a quote, a link or a teacher's note even after a backslash,
+ * because exporters add backslashes. So they become entities. An index such as [1] stays legible. */
+const MARKS = /\[(?!\d+\](?! ?[([:]))|\](?= ?[([:])|&(?=[gl]t;)|[<>#|＜＞＃☐☑☒⬜🔲]|%(?=%|23)|\/(?=[?*])|^[-+:!–—]/u;
+const SIGNS = new RegExp(`(${MARKS.source})|${/[\\[\]*_\x60&~$]|:(?=\/\/)|^=/.source}`, "gu");
 
-/** @param {string} text */
-const withBackslashes = (text) => text.replace(/[\\[\]*_<>\x60#&|~$]|:(?=\/\/)|^[-+=]/g, "\\$&").replace(/^(\d+)([.)])/, "$1\\$2");
+/** One line that Markdown reads as text, also at the start of a paragraph. @param {string} text */
+const escaped = (text) =>
+  text
+    .replace(SIGNS, (sign, mark) => (mark ? `&#${sign.codePointAt(0)};` : `\\${sign}`))
+    .replace(/^(\d+)([.)])/, "$1\\$2")
+    .replace(/(notes?|teacher):/i, "$1&#58;");
 
 /** An address becomes code, because the server would show its run in place of the step's. @param {string} note */
 const quoted = (note) =>
@@ -37,8 +42,8 @@ export function tourOf(title, link, moments) {
     .filter((moment) => kept.has(moment))
     .flatMap(({ text, tick, count, detail, note, keys }, index) => [
       `## ${heading(text) || `Tick ${tick}`}`,
-      `[Tick ${tick}.](${index === 0 || keys ? link : ""}#${[`e=${count}`, ...(keys ?? [])].join("&")}) ${escaped(detail)}`.trim(),
-      quoted(note),
+      `[Tick ${tick}.](${index === 0 || keys ? link : ""}#${[...(count === null ? [] : [`e=${count}`]), ...(keys ?? [])].join("&")}) ${escaped(detail)}`.trim(),
+      ...note.split("\n").map(quoted),
     ]);
   return `${[`# ${heading(title) || "My tour"}`, ...steps].filter(Boolean).join("\n\n")}\n`;
 }

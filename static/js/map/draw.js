@@ -10,6 +10,7 @@ import { headsOf } from "../diagram/draw/lifeline-heads.js";
 import { lengthOf, makeDot, makeLine, makeNode, put, shapeLine, shapeNode } from "./elements.js";
 import { placePlates, spotsOn } from "./labels.js";
 import { channelsOf } from "./messages.js";
+import { ringOf } from "./node-positions.js";
 import { partitionLine } from "./partitions.js";
 import { chipFields, chipOf } from "../node-state/chips.js";
 import { isPartial, partitionsAt, partitionText } from "../run/cut-links.js";
@@ -34,11 +35,12 @@ export function createMapLayers(root) {
   const sheet = (/** @type {string} */ name) =>
     svg("svg", { class: `mp-sheet mp-${name}`, "aria-hidden": "true" });
   const channels = svg("path", { class: "mp-channels" });
+  const ring = svg("polygon", { class: "mp-ring" });
   const walls = svg("g");
   const ground = sheet("ground");
   const gutters = svg("path", { class: "mp-gutters" });
   const twins = svg("path", { class: "mp-twins" });
-  ground.append(gutters, twins, channels, walls);
+  ground.append(ring, gutters, twins, channels, walls);
   const lines = sheet("lines");
   const nodes = html("div", { role: "group", "aria-label": "Nodes" });
   const dots = html("div", { role: "group", "aria-label": "Messages in flight" });
@@ -50,7 +52,7 @@ export function createMapLayers(root) {
   root.replaceChildren(ground, lines, nodes, dots, plates, more, sides, part);
   const widthOf = textMeasure(`700 ${MEASURED_PX}px`);
   const measure = (/** @type {string} */ text) => widthOf(text) / MEASURED_PX;
-  return { root, ground, twins, channels, gutters, walls, lines, nodes, dots, plates, more, sides, part, measure };
+  return { root, ground, ring, twins, channels, gutters, walls, lines, nodes, dots, plates, more, sides, part, measure };
 }
 
 /** @typedef {import("./labels.js").Label & {attributes: import("../ui/svg.js").Attributes}} Label */
@@ -66,9 +68,9 @@ function placedIn(places) {
   return known;
 }
 
-/** Who has spoken to whom, unless everybody does, and the partitions.
+/** A declared ring, who has spoken to whom unless everybody does, and the partitions.
  * @param {Frame} frame @param {View} view @param {Places} places @returns {Label[]} of the partitions */
-export function drawGround({ root, twins, channels, gutters, walls }, { trace, story, count }, places) {
+export function drawGround({ root, ring, twins, channels, gutters, walls }, { trace, description, story, count }, places) {
   const known = placedIn(places).walls;
   const ids = [...places.at.keys()];
   const cuts = partitionsAt(story, count).map((one) => {
@@ -80,6 +82,8 @@ export function drawGround({ root, twins, channels, gutters, walls }, { trace, s
     const text = look === "solid" ? "partition" : kind === "hold" ? "partition: messages wait" : partitionText(one, ids, (id) => nodeTitle(trace, id));
     return { key, text, look, ...wall, attributes: { "data-kind": kind } };
   });
+  const corners = ringOf(description?.layout, trace.header?.nodes ?? []).flatMap((id) => places.at.get(id) ?? []);
+  setAttributes(ring, { points: corners.map(({ x, y }) => `${Math.round(x)},${Math.round(y)}`).join(" ") });
   setAttributes(channels, { d: places.shape === "clique" ? "" : channelsOf(story, places, count) });
   const pairs = ids.filter(isSecondCopy).map((id) => bothCopies(id).map((copy) => places.at.get(copy)));
   setAttributes(twins, { d: pairs.map(([a, b]) => `M${a?.x} ${a?.y}L${b?.x} ${b?.y}`).join(""), "stroke-width": TWINS_RADII * places.r });
@@ -132,10 +136,10 @@ const hueOf = (flight) => (isQuiet(flight) ? null : flight.message.look?.hue ?? 
 
 /** @param {View} view @param {Places} places @param {Flight[]} flights @param {string|null} chosen
  * @returns {Label[]} */
-export function flightLabels({ description }, places, flights, chosen) {
+export function flightLabels({ description, stepMessages }, places, flights, chosen) {
   const textOf = (/** @type {Flight} */ { message }) => labelOf(message, description);
   const keyOf = (/** @type {Flight} */ flight) => `${flight.key} ${textOf(flight)}`;
-  const loud = flights.filter((one) => !isQuiet(one));
+  const loud = flights.filter((one) => stepMessages || !isQuiet(one));
   // A shared label stays on its line. A new one takes the longest line, which has the most room.
   const rank = (/** @type {Flight} */ one) => (one.stage === "lost" ? 0 : placedIn(places).plates.has(keyOf(one)) ? Number.MAX_VALUE : lengthOf(one));
   const bestLast = loud.sort((one, other) => rank(one) - rank(other));

@@ -105,7 +105,7 @@ export function createMap(root, first, callbacks) {
     // The second copy of a twin gets its place only once it exists.
     if (nodesAt(view.trace.header, state).length !== arrangedNodes) return settle();
     const chosen = view.selection?.type === "message" ? view.selection.name : view.hovered;
-    const scene = { story: view.story, places, count: view.count, inFlight: state.inFlight };
+    const scene = { story: view.story, places, count: view.count, inFlight: state.inFlight, only: view.stepMessages };
     const all = flightsAt(scene, view.times, chosen);
     flights = all.slice(0, FLIGHTS);
     const partitions = drawGround(frame, view, places);
@@ -156,6 +156,8 @@ export function createMap(root, first, callbacks) {
   offerPartitions(frame, () => places, callbacks, closed.signal);
   return {
     update, move: advance, focus,
+    /** A step that plays has an axis of its own. @param {View["times"]} times */
+    retime: (times) => times === view.times || update({ times }),
     anchor: (/** @type {Selection} */ selection) =>
       elementOf(selection)?.getBoundingClientRect() ?? null,
     close() {

@@ -11,7 +11,7 @@
  * @typedef {"future"|"flying"|"arrived"|"lost"|"done"} Stage
  * @typedef {{key: string, message: StoryMessage, path: Path, to: Point, stage: Stage}} Flight
  *   to: where its line ends, whether or not it gets there
- * @typedef {{story: Story, places: Places, count: number, inFlight: Iterable<string>}} Scene
+ * @typedef {{story: Story, places: Places, count: number, inFlight: Iterable<string>, only?: ReadonlySet<string> | null}} Scene
  */
 
 import { cutOf, SHARE } from "../diagram/layout/arrows.js";
@@ -45,6 +45,7 @@ function stageOf(message, count, time) {
 export function flightsAt(scene, times, chosen) {
   const { story, count } = scene;
   const time = (/** @type {number} */ seq) => times[seq] ?? (times[times.length - 1] ?? 0) + 400;
+  if (scene.only) return flightsOfStep(scene.only, scene, time);
   const names = new Set([...scene.inFlight, ...lately(story, count, time), chosen ?? ""]);
   const flights = [...names].flatMap((name) => {
     const message = story.byName.get(name);
@@ -53,6 +54,19 @@ export function flightsAt(scene, times, chosen) {
     return [flightOf(message, stage, scene, time)];
   });
   return flights.filter(({ path }) => Number.isFinite(path.x0 + path.x1));
+}
+
+/** The messages of a step stay where they have ended, until another one takes the same way.
+ * @param {ReadonlySet<string>} names @param {Scene} scene @param {(seq: number) => number} time */
+function flightsOfStep(names, scene, time) {
+  const { story, count } = scene;
+  const sent = story.messages.filter(({ name, sent }) => sent < count && names.has(name));
+  const latest = new Map(sent.map((one) => [`${one.from} ${one.to}`, one]));
+  return sent.flatMap((message) => {
+    const isFlying = stageOf(message, count, time) === "flying";
+    if (!isFlying && latest.get(`${message.from} ${message.to}`) !== message) return [];
+    return flightOf(message, isFlying ? "flying" : message.fate === "delivered" ? "arrived" : "lost", scene, time);
+  }).filter(({ path }) => Number.isFinite(path.x0 + path.x1));
 }
 
 /** Messages that have just come to their end.

@@ -123,6 +123,11 @@ function inRows(nodes, rows, room) {
 const lines = (row, most) => Array.from({ length: Math.ceil(row.length / most) },
   (_, line) => row.slice(line * most, (line + 1) * most));
 
+/** The nodes of a declared ring, in its order, without those in its middle. Empty for any other layout.
+ * @param {Layout|undefined} declared @param {HeaderNode[]} nodes */
+export const ringOf = (declared, nodes) => (declared?.shape === "ring"
+  ? realNodes({ nodes }).filter(({ role }) => !declared.rows.flat().includes(role)).map(({ id }) => id) : []);
+
 /** The least distance between two of them. @param {Point[]} points */
 export function nearest(points) {
   let least = Infinity;

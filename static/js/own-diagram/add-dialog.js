@@ -1,7 +1,10 @@
 // “Add an event…”: all that a drag or a click on the diagram adds, as a form.
+import { plainLine } from "../text/link-notes.js";
 import { button, el, fill, show } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
-import { addLocalEvent, addMessage, after, idOf, lastRow } from "./sketch.js";
+import { lengthProblem } from "./name-dialog.js";
+import { LABEL_MAX_CHARS } from "./names.js";
+import { addCrash, addLocalEvent, addMessage, addRestart, after, idOf, lastRow } from "./sketch.js";
 
 /** @typedef {import("../wire.js").Figure} Figure */
 /** @typedef {import("./sketch.js").Target} Target */
@@ -34,13 +37,19 @@ const multicasts = ({ events }, process) =>
 
 /** @param {Figure} figure @param {import("./editor.js").Editor} editor */
 export function openAddDialog(figure, editor) {
-  const kind = field("Event", ["Message", "Local event"]);
+  const kind = field("Event", ["Message", "Local event", "Crash", "Restart"]);
   const [sender, start, receiver, end] = [
     field("Process", figure.processes),
     field("When"),
     field("To"),
     field("Received"),
   ];
+  const label = el("input", {
+    class: "field",
+    dir: "auto",
+    autocomplete: "off",
+    placeholder: `optional, up to ${LABEL_MAX_CHARS} characters`,
+  });
   const problem = el("p", { class: "error", role: "alert" });
   const isMessage = () => kind.select.selectedIndex === 0;
   const from = () => sender.select.selectedIndex;
@@ -50,7 +59,7 @@ export function openAddDialog(figure, editor) {
   ];
   /** @returns {Position[]} */
   const ends = () => [...positions(figure, to(), lastRow(figure) + 1), ["never", null]];
-  const to = () => figure.processes.indexOf(receiver.select.value);
+  const to = () => receiver.select.selectedIndex + Number(receiver.select.selectedIndex >= from());
   const offerEnds = () => end.offer(ends().map(([label]) => label));
 
   function offerAll() {
@@ -65,13 +74,16 @@ export function openAddDialog(figure, editor) {
     event.preventDefault();
     const place = /** @type {Target} */ (starts()[start.select.selectedIndex][1]);
     const arrival = ends()[end.select.selectedIndex][1];
-    const isAdded = editor.edit((sketch) =>
-      isMessage()
-        ? addMessage(sketch, place, arrival ?? { process: to(), row: 0 }, arrival !== null)
-        : addLocalEvent(sketch, place),
-    );
-    if (isAdded) dialog.close();
-    else fill(problem, "The message would be received before it is sent. Choose a later receipt.");
+    const text = plainLine(label.value);
+    const refusal =
+      lengthProblem(text, LABEL_MAX_CHARS) ||
+      editor.attempt((sketch) =>
+        isMessage()
+          ? addMessage(sketch, place, arrival ?? { process: to(), row: 0 }, arrival !== null, text)
+          : [addLocalEvent, addCrash, addRestart][kind.select.selectedIndex - 1](sketch, place, text),
+      );
+    if (refusal) fill(problem, refusal);
+    else dialog.close();
   }
 
   offerAll();
@@ -85,7 +97,14 @@ export function openAddDialog(figure, editor) {
     button({ class: "button" }, () => dialog.close(), "Cancel"),
   );
   const rows = [kind, sender, start, receiver, end].map(({ row }) => row);
-  const form = el("form", { class: "od-form" }, ...rows, problem, buttons);
+  const form = el(
+    "form",
+    { class: "od-form" },
+    ...rows,
+    editor.canName && el("label", {}, el("span", {}, "Label"), label),
+    problem,
+    buttons,
+  );
   form.addEventListener("submit", submit);
   const dialog = openModal({ "aria-label": "Add an event" }, el("h2", {}, "Add an event"), form);
 }

@@ -2,16 +2,24 @@
 import { createSituationLine } from "../panels/situation.js";
 import { button, el, fill, focused, icon, set, setText, show } from "../ui/dom.js";
 import { openAddDialog } from "./add-dialog.js";
-import { watchFigure } from "./editor.js";
-import { deleteSelected, dropSelected, emptied, moveSelected, showCut, withCutCounts } from "./sketch.js";
+import { figureIn, watchFigure } from "./editor.js";
+import { openLabelDialog } from "./name-dialog.js";
+import {
+  addRestart,
+  crashSelected,
+  deleteSelected,
+  deliverSelected,
+  dropSelected,
+  emptied,
+  moveSelected,
+  showCut,
+  withCutCounts,
+} from "./sketch.js";
 
 /** @typedef {import("../store.js").Store} Store */
 /** @typedef {import("./editor.js").Editor} Editor */
 
 const FIRST_HINT = "Click or tap a lifeline to add a local event.";
-
-/** @param {Store} store */
-const figureIn = (store) => /** @type {import("../wire.js").Figure} */ (store.get().trace.header?.figure);
 
 /** @param {Store} store @param {Editor} editor @param {HTMLElement} diagram gets the focus of a button that disappears */
 export function createHeadline(store, { edit }, diagram) {
@@ -27,7 +35,8 @@ export function createHeadline(store, { edit }, diagram) {
     const { headline, events, size } = figure;
     const selected = events.find(({ order }) => order === "selected");
     const isUselessHint = headline.is_hint && !isEditable;
-    drawSentence(isUselessHint ? { word: "", text: size } : headline);
+    const { title } = store.get();
+    drawSentence(headline.is_hint && (title || !isEditable) ? { word: "", text: title || size } : headline);
     usual = selected
       ? `${selected.letter}: ${selected.sentence}.`
       : isUselessHint
@@ -88,22 +97,35 @@ export function createEditButtons(store, editor) {
 }
 
 /** The buttons for the selected event. @param {Store} store @param {Editor} editor @param {HTMLElement} diagram */
-export function createEventButtons(store, { edit }, diagram) {
+export function createEventButtons(store, editor, diagram) {
+  const { edit } = editor;
   const element = el("div", { class: "od-event-buttons", role: "group", "aria-label": "Selected event" });
-  /** @param {string} text @param {string} title @param {Parameters<typeof edit>[0]} change */
-  const action = (text, title, change) =>
-    button({ class: "button button-small", title, "data-key": title }, () => edit(change), text);
-  watchFigure(store, ({ events }, isEditable) => {
+  /** @param {string} text @param {string} title @param {Parameters<typeof edit>[0]} change @param {string} [name] */
+  const action = (text, title, change, name) =>
+    button({ class: "button button-small", title, "data-key": title, "aria-label": name }, () => edit(change), text);
+  watchFigure(store, (figure, isEditable) => {
+    const { events, messages } = figure;
     const event = isEditable && events.find(({ order }) => order === "selected");
     if (!event && element.contains(focused())) diagram.focus();
     set(element, { "data-shown": Boolean(event) });
     if (!event) return fill(element);
+    const isLast = !events.some(({ process, row }) => process === event.process && row > event.row);
+    const restartPlace = { process: event.process, row: event.row + 2 };
+    const label = { class: "button button-small", title: "Label the event or its message (F2)", "data-key": "label" };
     return fill(
       element,
-      action("Up", "Move the event up (Shift+↑)", (sketch) => moveSelected(sketch, -1)),
-      action("Down", "Move the event down (Shift+↓)", (sketch) => moveSelected(sketch, 1)),
-      action(`Delete ${event.letter}`, "Delete the event and its messages (Delete)", deleteSelected),
-      event.kind === "receipt" && action("Drop", "Drop the message, so that it is never received", dropSelected),
+      editor.canName && button(label, () => openLabelDialog(figure, editor), "Label…"),
+      action("↑", "Move the event up (Shift+↑)", (sketch) => moveSelected(sketch, -1), "Up"),
+      action("↓", "Move the event down (Shift+↓)", (sketch) => moveSelected(sketch, 1), "Down"),
+      action("Delete", "Delete the event and its messages (Delete)", deleteSelected, `Delete ${event.letter}`),
+      messages.some(({ send, receipt }) => receipt !== null && [events[send], events[receipt]].includes(event)) &&
+        action("Drop", "Drop the message, so that it is never received", dropSelected),
+      messages.some(({ send, receipt }) => events[send] === event && receipt === null) &&
+        action("Deliver", "Deliver the lost message", deliverSelected),
+      event.kind === "local" && action("Crash", "Turn the event into a crash", crashSelected),
+      event.kind === "crash" &&
+        isLast &&
+        action("Restart", "Restart the process", (sketch) => addRestart(sketch, restartPlace)),
     );
   });
   return element;

@@ -3,7 +3,7 @@
 import { svg } from "../ui/svg.js";
 import { RADIUS_PX, ROW_PX } from "./grid.js";
 import { drawArrow, drawCut } from "./lines.js";
-import { addLocalEvent, addMessage, idOf, moveCut, moveEvent } from "./sketch.js";
+import { addLocalEvent, addMessage, addRestart, idOf, isDown, moveCut, moveEvent } from "./sketch.js";
 
 /** @typedef {import("./grid.js").Shown} Shown */
 /** @typedef {import("./sketch.js").Sketch} Sketch */
@@ -72,9 +72,12 @@ export function listenToDrags({ paper, scroller, layers }, shownNow, editor, exp
     const { start, isDrag } = ended;
     const change = isDrag ? outcomeOf(start, targetAt(event, shown), shown).change : undefined;
     if (change) editor.edit(change);
-    else if (!isDrag && !start.id && !start.isHandle) editor.edit((sketch) => addLocalEvent(sketch, start));
+    else if (!isDrag && !start.id && !start.isHandle)
+      editor.edit((sketch) => (isDown(sketch, start) ? addRestart : addLocalEvent)(sketch, start));
   });
   paper.addEventListener("pointercancel", end);
+  // Despite `touch-action: none`, Chromium takes a quick drag for a fling, and spends the next tap on stopping it.
+  paper.addEventListener("touchmove", (event) => press?.isDrag && event.preventDefault(), { passive: false });
   /** @param {KeyboardEvent} event */
   function cancel(event) {
     if (event.key !== "Escape" || !press) return;

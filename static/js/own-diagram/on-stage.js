@@ -5,7 +5,9 @@ import { button, byId, el, fill, set, setText, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 import { createAnswers } from "./answers.js";
 import { createEditButtons, createEventButtons, createHeadline, createSwitches } from "./controls.js";
-import { createEditor, watchFigure } from "./editor.js";
+import { createEditor, figureIn, watchFigure } from "./editor.js";
+import { openLabelDialog } from "./name-dialog.js";
+import { createNaming } from "./naming.js";
 import { createSheet } from "./sheet.js";
 import { addProcess, deleteSelected, moveSelected } from "./sketch.js";
 
@@ -16,7 +18,7 @@ const KEYS_OF_STAGE = ["f", "Ctrl+z", "Ctrl+Shift+z", "?", "Escape"];
 const HELP =
   "Drag between two lifelines for a message, and click a lifeline for a local event. Drag an event along its lifeline " +
   "to move it, or from a send to another lifeline for a multicast. With the keyboard, use “Add an event…”, select " +
-  "an event with Tab and Enter, and move a handle of the cut with ↑ and ↓.";
+  "an event with Tab and Enter, and move a handle of the cut with ↑ and ↓. Click a head to rename its process, and an arrow to label it. A selected local event can become a crash.";
 
 /** @param {import("../stage/create-stage.js").StageOptions} [options] */
 export function createDrawingStage(options = {}) {
@@ -25,14 +27,28 @@ export function createDrawingStage(options = {}) {
   // A saved page has the same markup for every protocol, but a drawn diagram has no faults.
   page.querySelector("#newest-fault > #sheet-open")?.setAttribute("class", "button sheet-open");
   page.getElementById("newest-fault")?.replaceWith(byId("sheet-open"));
-  const stage = createStage({ ...options, withoutKeys: [], changeKeys: (usual) => bindings(usual, () => editor) });
+  const stage = createStage({
+    ...options,
+    withoutKeys: [],
+    changeKeys: (usual) => bindings(usual, () => editor, label),
+  });
   const { store, session, history, toast } = stage;
   const requested = session.withSent;
-  const editor = createEditor({ store, toast, requested, open: stage.open, replaceUndoStep: history.settle });
+  const naming = stage.inRoom.code ? undefined : createNaming(stage, options.fragment ?? stage.inRoom.fragment);
+  stage.onReturn((fragment) => {
+    naming?.visit(fragment);
+    session.noted();
+  });
+  const editor = createEditor({ store, toast, requested, naming, open: stage.open, replaceUndoStep: history.settle });
 
   const headline = createHeadline(store, editor, diagram);
   const switches = createSwitches(store, editor, stage.inRoom.mode !== "viewer");
-  const buttons = [createEditButtons(store, editor), switches, createEventButtons(store, editor, diagram)];
+  headline.element.append(byId("watch"));
+  const editButtons = createEditButtons(store, editor);
+  // stage/connect-watch.js shows this button, and listens to it.
+  const addStep = { class: "button", type: "button", title: "Explain the rows down to the selected event" };
+  editButtons.firstElementChild?.after(el("button", { ...addStep, "data-add-step": true, hidden: true }, "Add a step"));
+  const buttons = [editButtons, switches, createEventButtons(store, editor, diagram)];
   byId("transport").prepend(headline.element, ...buttons);
   set(byId("transport"), { "aria-label": "Controls" });
   createSheet(diagram, store, editor, headline.explainDrag);
@@ -43,14 +59,24 @@ export function createDrawingStage(options = {}) {
   fill(/** @type {Element} */ (byId("help-keys").previousElementSibling), HELP);
 
   // The figure always shows the whole run, so a class's questions must be asked at its end.
-  store.watch(["trace", "offersActions"], ({ trace, offersActions }) => {
-    if (trace.done && offersActions) queueMicrotask(() => session.seek(Infinity));
-  });
+  store.watch(["trace", "offersActions", "step"], () => queueMicrotask(placePlayhead));
   return stage;
+
+  function placePlayhead() {
+    const { trace, offersActions, step, awaitedStep } = store.get();
+    if (!trace.done || !trace.header?.figure || !offersActions || step || awaitedStep) return;
+    session.seek(stage.inRoom.code ? Infinity : playheadFor(trace.header.figure, trace.events));
+  }
+
+  function label() {
+    if (naming && store.get().offersActions && !store.get().step && store.get().trace.header)
+      openLabelDialog(figureIn(store), editor);
+  }
 }
 
-/** @param {Binding[]} usual @param {() => Editor} editor a function, because the editor needs the stage */
-function bindings(usual, editor) {
+/** @param {Binding[]} usual @param {() => Editor} editor a function, because the editor needs the stage
+ * @param {() => void} label */
+function bindings(usual, editor, label) {
   const deselecting = (/** @type {Binding} */ binding) => ({
     ...binding,
     run: (/** @type {{key: string}} */ event) => {
@@ -61,6 +87,7 @@ function bindings(usual, editor) {
   const editing = [
     bind("Shift+ArrowUp", "Shift+↑", "move the selected event up", () => editor().edit((one) => moveSelected(one, -1))),
     bind("Shift+ArrowDown", "Shift+↓", "move it down", () => editor().edit((one) => moveSelected(one, 1))),
+    bind("F2", "F2", "label it or its message", label),
     bind("Delete Backspace", "Delete", "delete it and its messages", () => editor().edit(deleteSelected)),
   ];
   const kept = usual.filter(({ keys }) => KEYS_OF_STAGE.includes(keys[0]));
@@ -68,6 +95,15 @@ function bindings(usual, editor) {
     ...(lacks("python") ? [] : editing),
     ...kept.map((one) => (one.keys[0] === "Escape" ? deselecting(one) : one)),
   ];
+}
+
+/** A new step ends at the playhead. So that stands after the selected event, or where the messages of a selected
+ * send are received or lost. @param {import("../wire.js").Figure} figure @param {import("../types.js").WireEvent[]} run */
+function playheadFor({ events, messages }, run) {
+  const index = events.findIndex(({ order }) => order === "selected");
+  if (index < 0) return Infinity;
+  const sent = messages.filter(({ send }) => send === index).map(({ seq }) => run[seq].message);
+  return Math.max(events[index].seq, ...sent.map((name) => run.findLastIndex(({ message }) => message === name))) + 1;
 }
 
 /** @param {import("../store.js").Store} store @param {Editor} editor */

@@ -4,8 +4,10 @@ import { setAttributes, svg } from "../ui/svg.js";
 import { listenToDrags } from "./drags.js";
 import { watchFigure } from "./editor.js";
 import { gridOf, presentedZoom } from "./grid.js";
-import { drawCut, drawLines } from "./lines.js";
+import { drawCut, drawLines, drawTicks } from "./lines.js";
+import { openMessageDialog, openNameDialog } from "./name-dialog.js";
 import { idOf, removeProcess, stepCut } from "./sketch.js";
+import { markStep, scrollToStep } from "./step-view.js";
 
 /** @typedef {import("../wire.js").Figure} Figure */
 /** @typedef {import("./editor.js").Editor} Editor */
@@ -26,40 +28,76 @@ export function createSheet(root, store, editor, explainDrag) {
   const fewest = Number(store.get().description.parameters.find(({ name }) => name === "n")?.lo);
   /** @type {Shown | null} */
   let shown = null;
+  /** @type {Figure | null} */
+  let latest = null;
 
-  /** @param {Figure} figure @param {boolean} isEditable */
-  function draw(figure, isEditable) {
+  /** @param {Figure} whole */
+  function draw(whole) {
+    const { step, offersActions, pickForStep } = store.get();
+    const isEditable = offersActions && !step;
+    const figure = step ? withoutQuestions(whole) : whole;
     const isPresented = root.closest("[data-presenting]") !== null;
     const room = { width: scroller.clientWidth, height: scroller.clientHeight - 1 };
     const zoom = isPresented ? presentedZoom(figure, room) : 1;
     const grid = gridOf(figure, { width: room.width / zoom, height: room.height / zoom }, isEditable && !isPresented);
     shown = { figure, grid, zoom, isEditable };
-    for (const [name, value] of Object.entries({
-      zoom,
-      width: grid.width,
-      height: grid.height,
-      "lane-width": grid.lane,
-    })) {
+    latest = whole;
+    for (const [name, value] of Object.entries({ zoom, width: grid.width, height: grid.height })) {
       scroller.style.setProperty(`--${name}`, String(value));
     }
-    set(scroller, { "data-compact": grid.isCompact, "data-editable": isEditable });
+    set(scroller, {
+      "data-compact": grid.isCompact,
+      "data-editable": isEditable,
+      "data-picking": Boolean(pickForStep),
+    });
     setAttributes(picture, { viewBox: `0 0 ${grid.width} ${grid.height}` });
     layers.cut.replaceChildren(...drawCut(figure.cut_rows, grid));
-    layers.lines.replaceChildren(...drawLines(figure, grid));
+    layers.lines.replaceChildren(...(step ? drawTicks(figure, grid) : []), ...drawLines(figure, grid));
     const hadFocus = scroller.contains(focused());
     fill(legend, ...legendOf(shown));
     fill(heads, ...headsOf(shown, editor, isEditable && figure.processes.length > fewest));
-    fill(marks, ...marksOf(shown, editor));
+    fill(marks, ...marksOf(shown, editor, step && pickForStep ? pickAt : null));
+    markStep(paper, figure, store.get());
+    if (step) scrollToStep(scroller, heads.offsetHeight, step.whole);
     if (!hadFocus || scroller.contains(focused())) return;
     /** @type {HTMLElement} */ (marks.querySelector('[data-order="selected"]') ?? scroller).focus();
   }
 
+  /** Adds a message to the step that is being written, or takes it out. @param {Figure["messages"][number]} message */
+  function pick({ seq }) {
+    const { trace, pickForStep, step } = store.get();
+    if (step && seq < step.count) pickForStep?.({ type: "message", name: trace.events[seq].message ?? "" });
+  }
+
+  /** The keyboard reaches a message by its events. @param {number} index */
+  function pickAt(index) {
+    for (const one of latest?.messages ?? []) if (one.send === index || one.receipt === index) pick(one);
+  }
+
   watchFigure(store, draw);
+  store.watch(["step", "pickForStep"], () => latest && draw(latest));
+  store.watch(["movingCount"], (state) => shown && markStep(paper, shown.figure, state));
+  // The sequence diagram is hidden in the same element, and would take a click for one on its own parts.
+  scroller.addEventListener("click", (event) => event.stopPropagation());
   // Drawing in the observer itself could change the scrollbars, and with them the observed size.
-  const redraw = () => setTimeout(() => shown && draw(shown.figure, shown.isEditable));
+  const redraw = () => setTimeout(() => latest && draw(latest));
   new ResizeObserver(redraw).observe(scroller);
   listenToDrags({ paper, scroller, layers }, () => shown, editor, explainDrag);
+  picture.addEventListener("click", ({ target }) => {
+    const key = /** @type {Element} */ (target).closest(".od-message")?.getAttribute("data-of");
+    const message = shown?.figure.messages.find((one) => one.key === key);
+    if (message && shown?.isEditable && editor.canName) openMessageDialog(shown.figure, message, editor);
+    else if (message) pick(message);
+  });
 }
+
+/** A step shows neither the cut nor the selected event. @param {Figure} figure @returns {Figure} */
+const withoutQuestions = (figure) => ({
+  ...figure,
+  events: figure.events.map((one) => ({ ...one, order: "" })),
+  messages: figure.messages.map((one) => ({ ...one, crossing: "", label: "" })),
+  cut_rows: [],
+});
 
 /** @param {HTMLElement} element @param {import("./grid.js").Point} point */
 function placed(element, { x, y }) {
@@ -69,30 +107,45 @@ function placed(element, { x, y }) {
 }
 
 /** @param {Shown} shown @param {Editor} editor @param {boolean} areRemovable */
-function headsOf({ figure, grid }, { edit }, areRemovable) {
+function headsOf({ figure, grid, isEditable }, editor, areRemovable) {
   return figure.processes.map((title, process) => {
     const label = `Remove process ${title}`;
-    const remove = () => edit((sketch) => removeProcess(sketch, process));
+    const remove = () => editor.edit((sketch) => removeProcess(sketch, process));
     const control =
       areRemovable && button({ class: "od-remove", "aria-label": label, title: label }, remove, icon("close"));
-    return placed(el("div", { class: "od-head" }, title, control), grid.point({ process, row: 0 }));
+    const rename = {
+      class: "od-name",
+      "aria-label": `Rename ${title}`,
+      title: "Rename",
+      "data-key": `name ${process}`,
+    };
+    const name =
+      isEditable && editor.canName
+        ? button(rename, () => openNameDialog(figure, process, editor), el("bdi", {}, title))
+        : el("bdi", { class: "od-name" }, title);
+    const head = el("div", { class: "od-head" }, name, control);
+    head.style.setProperty("--head-width", String(grid.headWidth(title)));
+    return placed(head, grid.point({ process, row: 0 }));
   });
 }
 
-/** @param {Shown} shown @param {Editor} editor */
-function marksOf({ figure, grid, isEditable }, editor) {
+/** @param {Shown} shown @param {Editor} editor @param {((index: number) => void) | null} pick while a step is written */
+function marksOf({ figure, grid, isEditable }, editor, pick) {
   const strips = figure.processes.map((_, process) =>
     placed(el("div", { class: "od-strip", "data-process": process }), grid.point({ process, row: 0 })),
   );
   const handles = figure.cut_rows.map((row, process) =>
     placed(handleOf(figure, process, editor), grid.point({ process, row })),
   );
-  const events = figure.events.map((event) => placed(eventOf(event, editor, isEditable), grid.point(event)));
+  const events = figure.events.map((event, index) => {
+    const press = isEditable ? () => editor.select(idOf(event)) : pick && (() => pick(index));
+    return placed(eventOf(event, press), grid.point(event));
+  });
   return isEditable ? [...strips, ...handles, ...events] : events;
 }
 
-/** @param {import("../wire.js").FigureEvent} event @param {Editor} editor @param {boolean} isEditable */
-function eventOf(event, editor, isEditable) {
+/** @param {import("../wire.js").FigureEvent} event @param {(() => void) | null} press */
+function eventOf(event, press) {
   const { letter, sentence, lamport, vector, order } = event;
   const isSelected = order === "selected";
   const facts = [sentence, lamport && `Lamport clock ${lamport}`, vector && `vector clock ${vector}`];
@@ -101,11 +154,13 @@ function eventOf(event, editor, isEditable) {
     "data-event": idOf(event),
     "data-key": isSelected ? order : idOf(event), // the selected event keeps the focus while it moves
     "data-order": order,
+    "data-of": event.key,
+    "data-kind": event.kind,
     "aria-pressed": String(isSelected),
     "aria-label": `${letter}: ${facts.filter(Boolean).join(", ")}`,
-    "aria-disabled": !isEditable && "true",
+    "aria-disabled": !press && "true",
   };
-  return button(attributes, () => editor.select(idOf(event)), el("span", {}, letter));
+  return button(attributes, () => press?.(), el("span", {}, letter));
 }
 
 /** @param {Figure} figure @param {number} process @param {Editor} editor */

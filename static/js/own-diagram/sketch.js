@@ -1,12 +1,14 @@
 // A diagram while it is edited: where its events stand, and which of them are joined by messages.
 // Every function returns a new sketch. Clocks and verdicts come from Python, with the next figure.
+import { nodeOf } from "./names.js";
 
 /** @typedef {{process: number, row: number}} Place a row may be fractional until the sketch is arranged */
-/** @typedef {Place & {id: string}} SketchEvent */
-/** @typedef {{send: string, receiver: number, receipt: string | null}} SketchMessage */
+/** @typedef {Place & {id: string, text?: string, fault?: "crash" | "restart"}} SketchEvent */
+/** @typedef {{send: string, receiver: number, receipt: string | null, text?: string}} SketchMessage */
 /**
  * @typedef {object} Sketch
  * @property {number} processes
+ * @property {string[]} [names] of the processes; empty for one that has only its letter
  * @property {SketchEvent[]} events
  * @property {SketchMessage[]} messages
  * @property {number[] | null} cut the row at which it crosses each lifeline
@@ -21,13 +23,22 @@ export const idOf = ({ process, row }) => `${process}:${row}`;
 /** A parameter's value as a link writes it. @param {unknown} value */
 export const written = (value) => String(typeof value === "boolean" ? Number(value) : value);
 
-/** @param {import("../wire.js").Figure} figure @param {Record<string, unknown>} parameters @returns {Sketch} */
-export function sketchOf({ processes, events, messages, cut, cut_rows }, parameters) {
+/** @param {import("../wire.js").Figure} figure @param {Record<string, unknown>} parameters
+ * @param {import("./names.js").Names} names @returns {Sketch} */
+export function sketchOf({ processes, events, messages, cut, cut_rows }, parameters, names) {
   const selected = events.find(({ order }) => order === "selected");
   return {
     processes: processes.length,
-    events: events.map(({ process, row }) => ({ id: idOf({ process, row }), process, row })),
-    messages: messages.map(({ send, receiver, receipt }) => ({
+    names: processes.map((_, process) => names.get(nodeOf(process)) ?? ""),
+    events: events.map(({ process, row, key, kind }) => ({
+      id: idOf({ process, row }),
+      process,
+      row,
+      text: names.get(key),
+      ...((kind === "crash" || kind === "restart") && { fault: kind }),
+    })),
+    messages: messages.map(({ send, receiver, receipt, key }) => ({
+      text: names.get(key),
       send: idOf(events[send]),
       receiver,
       receipt: receipt === null ? null : idOf(events[receipt]),
@@ -45,26 +56,81 @@ export const eventsAt = ({ events }, process) =>
 /** @param {{events: Place[]}} sketch */
 export const lastRow = ({ events }) => Math.max(0, ...events.map(({ row }) => row));
 
-/** @param {Sketch} sketch @param {Place} place @returns {[Sketch, string]} with the new event's id */
-function withEvent(sketch, { process, row }) {
+/** @param {Sketch} sketch @param {Place} place @param {Pick<SketchEvent, "text" | "fault">} [more]
+ * @returns {[Sketch, string]} with the new event's id */
+function withEvent(sketch, { process, row }, more = {}) {
   const id = `new ${sketch.events.length}`;
-  return [{ ...sketch, events: [...sketch.events, { id, process, row }] }, id];
+  return [{ ...sketch, events: [...sketch.events, { id, process, row, ...more }] }, id];
 }
 
 /** @param {Sketch} sketch @param {Place} place */
-export const addLocalEvent = (sketch, place) => withEvent(sketch, place)[0];
+export const addLocalEvent = (sketch, place, text = "") => withEvent(sketch, place, { text })[0];
+
+/** Whether the process has crashed above this place, and not restarted. @param {Sketch} sketch @param {Place} place */
+export const isDown = (sketch, { process, row }) =>
+  eventsAt(sketch, process)
+    .filter((one) => one.fault && one.row < row)
+    .at(-1)?.fault === "crash";
+
+/** A process that has later events restarts before them. @param {Sketch} sketch @param {Place} place */
+export function addCrash(sketch, place, text = "") {
+  const [crashed] = withEvent(sketch, place, { text, fault: "crash" });
+  const next = eventsAt(sketch, place.process).find(({ row }) => row > place.row);
+  return next ? addRestart(crashed, { ...place, row: Math.max(next.row - 1, (place.row + next.row) / 2) }) : crashed;
+}
+
+/** It replaces a later restart after the same crash. @param {Sketch} sketch @param {Place} place */
+export function addRestart(sketch, place, text = "") {
+  const next = eventsAt(sketch, place.process).find(({ row }) => row > place.row);
+  if (next?.fault !== "restart") return withEvent(sketch, place, { text, fault: "restart" })[0];
+  return labelEvent(moveEvent(sketch, next.id, place.row), next.id, text || (next.text ?? ""));
+}
+
+/** The selected local event becomes a crash. @param {Sketch} sketch @returns {Sketch} */
+export function crashSelected(sketch) {
+  const event = sketch.events.find(({ id }) => id === sketch.selected);
+  if (!event) return sketch;
+  const crashed = addCrash({ ...sketch, events: sketch.events.filter((one) => one !== event) }, event, event.text);
+  return { ...crashed, selected: `new ${sketch.events.length - 1}` };
+}
+
+/** The first event that its process cannot have, because it is down or is not. @param {Sketch} sketch */
+export const misplacedEvent = (sketch) =>
+  sketch.events.find((one) => isDown(sketch, one) !== (one.fault === "restart"));
+
+/** @param {Sketch} sketch @param {number} process @param {string} name @returns {Sketch} */
+export const renameProcess = (sketch, process, name) => ({
+  ...sketch,
+  names: Array.from({ length: sketch.processes }, (_, other) =>
+    other === process ? name : (sketch.names?.[other] ?? ""),
+  ),
+});
+
+/** @param {Sketch} sketch @param {string} id @param {string} text @returns {Sketch} */
+export const labelEvent = (sketch, id, text) => ({
+  ...sketch,
+  events: sketch.events.map((one) => (one.id === id ? { ...one, text } : one)),
+});
+
+/** @param {Sketch} sketch @param {string} send @param {number} receiver @param {string} text @returns {Sketch} */
+export const labelMessage = (sketch, send, receiver, text) => ({
+  ...sketch,
+  messages: sketch.messages.map((one) => (one.send === send && one.receiver === receiver ? { ...one, text } : one)),
+});
 
 /** A send that it starts from becomes a multicast, and a local event at either end becomes that end.
+ * A message to a process that is down is lost.
  * @param {Sketch} sketch @param {Target} from @param {Target} to @returns {Sketch} */
-export function addMessage(sketch, from, to, isReceived = true) {
-  const exists = (/** @type {Target} */ { id }) => sketch.events.some((one) => one.id === id);
+export function addMessage(sketch, from, to, arrives = true, text = "") {
+  const isReceived = arrives && !isDown(sketch, to);
+  const exists = (/** @type {Target} */ { id }) => sketch.events.some((one) => one.id === id && !one.fault);
   const receives = (/** @type {Target} */ { id }) => sketch.messages.some((one) => one.receipt === id);
   const sent = (/** @type {Target} */ { id }) => sketch.messages.filter((one) => one.send === id);
   const isSendReused = exists(from) && !receives(from) && !sent(from).some((one) => one.receiver === to.process);
   const [withSend, send] = isSendReused ? [sketch, String(from.id)] : withEvent(sketch, after(from));
   const isReceiptReused = exists(to) && !receives(to) && sent(to).length === 0;
   const [withBoth, receipt] = isReceiptReused ? [withSend, String(to.id)] : withEvent(withSend, to);
-  const message = { send, receiver: to.process, receipt: isReceived ? receipt : null };
+  const message = { send, receiver: to.process, receipt: isReceived ? receipt : null, text };
   return { ...(isReceived ? withBoth : withSend), messages: [...sketch.messages, message] };
 }
 
@@ -96,20 +162,39 @@ function withoutMessages(sketch, isRemoved) {
   return { ...sketch, messages, events: sketch.events.filter(({ id }) => kept.has(id) || !before.has(id)) };
 }
 
-/** With its messages. @param {Sketch} sketch */
+/** With its messages; a crash with its restart. @param {Sketch} sketch */
 export function deleteSelected(sketch) {
   const { selected } = sketch;
   if (selected === null) return sketch;
   const rest = withoutMessages(sketch, ({ send, receipt }) => send === selected || receipt === selected);
-  return { ...rest, events: rest.events.filter(({ id }) => id !== selected) };
+  const crash = sketch.events.find(({ id, fault }) => id === selected && fault === "crash");
+  const restart = crash && eventsAt(sketch, crash.process).find(({ row }) => row > crash.row);
+  return { ...rest, events: rest.events.filter(({ id }) => id !== selected && id !== restart?.id) };
 }
 
-/** The message of the selected receipt is never received. @param {Sketch} sketch @returns {Sketch} */
-export const dropSelected = (sketch) => ({
-  ...sketch,
-  events: sketch.events.filter(({ id }) => id !== sketch.selected),
-  messages: sketch.messages.map((one) => (one.receipt === sketch.selected ? { ...one, receipt: null } : one)),
-});
+/** The messages of the selected send or receipt are never received. @param {Sketch} sketch @returns {Sketch} */
+export function dropSelected(sketch) {
+  const dropped = sketch.messages.filter(({ send, receipt }) => [send, receipt].includes(sketch.selected));
+  return {
+    ...sketch,
+    events: sketch.events.filter(({ id }) => !dropped.some(({ receipt }) => receipt === id)),
+    messages: sketch.messages.map((one) => (dropped.includes(one) ? { ...one, receipt: null } : one)),
+  };
+}
+
+/** The lost messages of the selected send are received in the next row, or after their receiver's restart.
+ * @param {Sketch} sketch @returns {Sketch} */
+export function deliverSelected(sketch) {
+  const send = sketch.events.find(({ id }) => id === sketch.selected);
+  let result = sketch;
+  for (const lost of sketch.messages.filter((one) => one.send === send?.id && one.receipt === null)) {
+    const place = { process: lost.receiver, row: (send?.row ?? 0) + 1 + BETWEEN_ROWS };
+    const restart = isDown(sketch, place) && eventsAt(sketch, place.process).find(({ row }) => row > place.row);
+    const [withReceipt, receipt] = withEvent(result, restart ? after(restart) : place);
+    result = { ...withReceipt, messages: result.messages.map((one) => (one === lost ? { ...one, receipt } : one)) };
+  }
+  return result;
+}
 
 /** @param {Sketch} sketch @returns {Sketch} */
 export const addProcess = (sketch) => ({
@@ -126,6 +211,7 @@ export function removeProcess(sketch, process) {
   return {
     ...sketch,
     processes: sketch.processes - 1,
+    names: sketch.names?.filter((_, other) => other !== process),
     events: events.filter(({ id }) => !own.has(id)).map((one) => ({ ...one, process: shifted(one.process) })),
     messages: messages.map((one) => ({ ...one, receiver: shifted(one.receiver) })),
     cut: sketch.cut?.filter((_, other) => other !== process) ?? null,
@@ -179,7 +265,7 @@ export function arranged(sketch) {
     const { process } = event;
     const row = Math.max(Math.round(event.row), lastRows[process] + 1, (placed.get(sends.get(event.id))?.row ?? 0) + 1);
     lastRows[process] = row;
-    placed.set(event.id, { id: idOf({ process, row }), process, row });
+    placed.set(event.id, { ...event, id: idOf({ process, row }), process, row });
   }
   const newId = (/** @type {string | null} */ id) => placed.get(id)?.id ?? null;
   const messages = sketch.messages.map((one) => ({ ...one, send: newId(one.send) ?? "", receipt: newId(one.receipt) }));

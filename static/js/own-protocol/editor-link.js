@@ -2,7 +2,7 @@
 import { FILES_MAX, protocolFiles } from "../editor/package-files.js";
 import { decodeSource } from "../editor/source-link.js";
 
-const PATH = /^(?:library(?:\/[\w-]{1,100})?|services)\/[\w-]{1,100}\.py$/;
+const PATH = /^(?:library(?:\/_shared)?(?:\/[\w-]{1,100})?|services)\/[\w-]{1,100}\.py$/;
 
 /** The query and fragment of `address` at the page `path`, with this source.
  * @param {string} path @param {string} address @param {string} encoded empty for the original code */

@@ -1,8 +1,8 @@
 // The parameter form of a protocol whose code can change. Its fields follow the description, and
 // whatever runs the protocol checks the values.
-import { drawForm, showOffer, takeOffers } from "../panels/parameter-form.js";
+import { createParameterForm } from "../stage/parameter-form.js";
 import { withChanges } from "../player/undo-history.js";
-import { byId, el, fill, set } from "../ui/dom.js";
+import { byId, el, fill } from "../ui/dom.js";
 
 /** The valid scenario that is nearest to a text, and a sentence for each part that was left out.
  * `offer` is the value that the text's bug needs.
@@ -10,69 +10,46 @@ import { byId, el, fill, set } from "../ui/dom.js";
  * @typedef {(text: string) => Promise<{scenario: string, problems: string[], offer?: Offer}>} Nearest */
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {Nearest} nearest */
-export function createDescribedForm({ store, openWithParameters }, nearest) {
-  const form = /** @type {HTMLFormElement} */ (byId("parameters"));
-  const fields = /** @type {Element} */ (form.querySelector("fieldset"));
-  const notice = el("p", { class: "error", role: "alert" });
-  const refusal = el("div", { class: "row-refusal" });
-  form.prepend(notice);
-  takeOffers();
-  set(byId("drawer-parameters"), { disabled: false });
+export function createDescribedForm(stage, nearest) {
+  const { store } = stage;
+  const fields = /** @type {Element} */ (byId("parameters").querySelector("fieldset"));
+  const form = createParameterForm(stage, { judge, open: stage.openWithParameters });
+  store.watch(["description"], ({ description }) =>
+    form.replaceFields(() => fill(fields, fields.firstElementChild, ...description.parameters.map(row))));
 
   /** Wrong values change nothing. Interventions that do not fit the new values are left out.
-   * @param {EventTarget | null} changed @returns {Promise<string>} what was wrong */
-  async function apply(changed) {
-    const data = new FormData(form);
-    // A switch sends a hidden 0 first; the map keeps the last value of each name.
+   * @type {import("../stage/parameter-form.js").Judge} */
+  async function judge(given, interventions, changed) {
     const { slug, parameters } = store.get().description;
-    const typed = (/** @type {string} */ name) => String(data.get(name) ?? "").trim();
-    const texts = parameters.filter(({ name, example, choices }) => example && typed(name) && !choices?.includes(typed(name)));
-    const left = ["do", ...texts.map(({ nodes }) => nodes)]; // the number of nodes follows from a given state
-    const values = [...new Map(data)].filter(([name, value]) => !left.includes(name) && value !== "");
-    const query = values.map(([name, value]) => `${name}=${encodeURIComponent(withoutSpaces(String(value)))}`);
+    const typed = (/** @type {string} */ name) => given.get(name)?.trim() ?? "";
+    const texts = parameters.filter(({ name, example, choices, named }) =>
+      example && typed(name) && (named?.includes(typed(name)) || !choices?.includes(typed(name))));
+    const left = texts.map(({ nodes }) => nodes); // the number of nodes follows from a given state
+    const values = [...given].filter(([name, value]) => !left.includes(name) && value !== "");
+    const query = values.map(([name, value]) => `${name}=${encodeURIComponent(withoutSpaces(value))}`);
     const plain = await nearest(`${slug}/?${query.join("&")}`);
-    refusal.remove();
-    const wrong = texts.find(({ name }) => plain.problems[0]?.startsWith(`${name}=`));
-    if (wrong) {
-      fill(refusal, el("p", { class: "error", role: "alert" }, plain.problems.join(" ")));
-      byId(`p-${wrong.name}`).parentElement?.append(refusal);
-      return "";
-    }
-    if (plain.offer) {
-      const { name, value, label } = plain.offer;
-      const reason = plain.problems.join(" ") || "This bug has no effect with these parameters.";
-      fill(refusal, el("p", { class: "error", role: "alert" }, reason),
-        el("button", { type: "button", class: "button button-small row-offer", "data-name": name, "data-value": value }, label));
-      byId("p-mutation").parentElement?.append(refusal);
-      showOffer();
-    }
-    if (plain.problems.length > 0) return plain.offer ? "" : plain.problems.join(" ");
-    for (const { label, nodes } of texts) {
-      const count = nodes && form.querySelector(`#p-${nodes}`);
-      if (!count || count !== changed) continue;
-      fill(refusal, el("p", { class: "small", role: "status" }, `This number follows from “${label}”. Clear that field to choose another.`));
-      form.dataset.scenario = "";
-      drawForm(store.get());
-      count.parentElement?.append(refusal);
-    }
-    const { scenario, problems } = await nearest(withChanges(plain.scenario, [], data.getAll("do").map(String)));
-    if (scenario !== store.get().scenario) openWithParameters(scenario);
-    return problems.length > 0 ? `Some faults or requests were left out. ${problems.join(" ")}` : "";
+    const reason = plain.problems.join(" ");
+    const wrong = !plain.offer && parameters.find(({ name }) => plain.problems[0]?.startsWith(`${name}=`));
+    if (wrong) return { scenario: "", messages: [{ field: wrong.name, element: error(reason) }] };
+    const offers = plain.offer ? [{ field: "mutation", element: offerOf(plain.offer, reason) }] : [];
+    if (reason) return { scenario: "", messages: plain.offer ? offers : [{ element: error(reason) }] };
+    const notes = texts.filter(({ nodes }) => nodes && changed.includes(nodes)).map(({ label, nodes }) => ({
+      field: nodes,
+      element: el("p", { class: "row-refusal small", role: "status" }, `This number follows from “${label}”. Clear that field to choose another.`),
+    }));
+    const { scenario, problems } = await nearest(withChanges(plain.scenario, [], interventions));
+    const leftOut = problems.length > 0 ? [{ element: error(`Some faults or requests were left out. ${problems.join(" ")}`) }] : [];
+    return { scenario, messages: [...offers, ...notes, ...leftOut] };
   }
-
-  for (const type of ["change", "submit"]) {
-    form.addEventListener(type, async (event) => {
-      event.preventDefault();
-      fill(notice, await apply(event.target).catch((error) => error.message));
-    });
-  }
-  store.watch(["description"], ({ description }) => {
-    fill(fields, fields.firstElementChild, ...description.parameters.map(row));
-    fill(notice);
-    form.dataset.scenario = ""; // the next run fills in its values
-  });
-  store.watch(["trace"], drawForm);
 }
+
+/** @param {string} sentence */
+const error = (sentence) => el("p", { class: "error", role: "alert" }, sentence);
+
+/** @param {Offer} offer @param {string} reason */
+const offerOf = ({ name, value, label }, reason) => el("div", { class: "row-refusal" },
+  error(reason || "This bug has no effect with these parameters."),
+  el("button", { type: "button", class: "button button-small row-offer", "data-name": name, "data-value": value }, label));
 
 /** A space that is the only separator becomes a hyphen, so that two parts are not joined. @param {string} text */
 const withoutSpaces = (text) => text.trim().replace(/\s*([-,])\s*/g, "$1").replace(/\s+/g, /[-,]/.test(text) ? " " : "-");

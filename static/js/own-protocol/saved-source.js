@@ -1,7 +1,8 @@
-// Keeps the edited source in the address, and the last edits of each page in this browser.
+// Keeps the edited source in the address, and the drafts of each page in this browser.
 import { encodedSourceIn, encodeSource } from "../editor/source-link.js";
 import { fragmentOf } from "../text/link-text.js";
-import { recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
+import { recallInTab, rememberInTab } from "../ui/dom.js";
+import { createDrafts, storedDrafts } from "../ui/drafts.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
 import { editorAddress } from "./editor-link.js";
 
@@ -17,7 +18,9 @@ export function createSavedSource() {
   const pathname = currentPath();
   const key = `parley.draft:${pathname}`;
   const opened = encodedSourceIn(fragmentOf(location));
-  const draft = recall(key, "");
+  const keys = { newest: key, others: `parley.other-drafts:${pathname}` };
+  const drafts = createDrafts(keys, opened, window);
+  const isDraft = storedDrafts(keys).includes(opened);
   let encoded = opened;
   let [edits, savedEdits, timer] = [0, 0, 0];
 
@@ -30,7 +33,7 @@ export function createSavedSource() {
     const text = await encode(source);
     if (edit !== edits) return;
     encoded = text;
-    remember(key, text);
+    drafts.save(text);
     rememberInTab(key, text);
     clearTimeout(timer);
     timer = setTimeout(() => {
@@ -48,15 +51,16 @@ export function createSavedSource() {
   window.addEventListener("beforeunload", (event) => edits === savedEdits || event.preventDefault());
 
   return {
-    opened, save,
-    isForeign: ![draft, recallInTab(key, ""), ""].includes(opened),
-    /** Where the earlier edits open, if they are not what this page opened with. */
-    draftAddress: draft && draft !== opened ? editorAddress(pathname, location.search, draft) : null,
+    opened, save, drafts, isDraft,
+    isForeign: !isDraft && ![recallInTab(key, ""), ""].includes(opened),
+    /** @param {string} draft */
+    draftAddress: (draft) => editorAddress(pathname, location.search, draft),
     /** @param {string} address of a run */
     address: (address) => editorAddress(pathname, address, encoded),
     /** The source of a page that was opened without one. @param {Source} source */
     startWith: async (source) => {
       encoded = await encode(source);
+      drafts.follow(encoded);
       rememberInTab(key, encoded);
     },
   };

@@ -1,5 +1,5 @@
 // The row below the source: the error, or what the edit did to the run; and above it the
-// warnings and what the code prints.
+// warnings and what the code prints. While the code is hidden, a notice over the diagram has the error.
 import { shownName } from "../editor/package-files.js";
 import { plural } from "../text/format.js";
 import { button, byId, el, fill, icon, set, show } from "../ui/dom.js";
@@ -9,25 +9,26 @@ const OUTPUT_SHOWN_MAX_CHARS = 20_000;
 
 /** @param {(file: string, line: number) => void} goTo @param {() => void} tryAgain to start Python */
 export function createStatusRow(goTo, tryAgain) {
-  const row = byId("source-status");
+  const [row, notice] = [byId("source-status"), byId("code-mistake")];
   let output = "";
 
   /** @param {"waiting" | "holds" | "broken"} state @param {import("../ui/dom.js").Child[]} content */
   function draw(state, ...content) {
     set(row, { "data-state": state });
     fill(row, icon(state), el("p", {}, ...content));
+    show(notice, state === "broken");
   }
 
   /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
   const place = ({ file, line }) =>
     file && button({ class: "source-place" }, () => goTo(file, line), `${shownName(file)}${line ? `, line ${line}` : ""}:`);
 
-  /** The button goes away, so the row takes the focus. */
-  function retry() {
-    set(row, { tabindex: -1 });
-    row.focus();
+  /** The button goes away, so another element takes the focus. @param {HTMLElement} focused */
+  const retryButton = (focused) => button({ class: "button button-small" }, () => {
+    set(focused, { tabindex: -1 });
+    focused.focus();
     tryAgain();
-  }
+  }, "Try again");
 
   /** @param {string} text */
   function showOutput(text) {
@@ -41,7 +42,10 @@ export function createStatusRow(goTo, tryAgain) {
     /** @param {import("../sandbox/sandbox.js").Mistake} mistake */
     mistake: (mistake) => {
       draw("broken", place(mistake), " ", ...withCode(mistake.sentence));
-      if (mistake.mayStartLater) row.append(button({ class: "button button-small" }, retry, "Try again"));
+      if (mistake.mayStartLater) row.append(retryButton(row));
+      const heading = mistake.file && el("strong", {}, "The protocol’s code has an error. ");
+      fill(notice, el("p", { tabindex: 0 }, heading, place(mistake), " ", ...withCode(mistake.sentence)),
+        mistake.mayStartLater && retryButton(byId("diagram")));
     },
     /** @param {import("../sandbox/sandbox.js").Mistake[]} warnings */
     warnings: (warnings) => drawWarnings(byId("warnings"), warnings.map((one) => [place(one), " ", ...withCode(one.sentence)])),

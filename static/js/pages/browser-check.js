@@ -1,5 +1,6 @@
 // Tells a browser that it is too old, or gives an older one the styles that it needs. See scripts/oldest-browsers.js.
 // The bundler writes it in the syntax of 2015, and also puts it before theme.js, which saves a request.
+import "../ui/double-click.js";
 import "../ui/failed-imports.js";
 
 {

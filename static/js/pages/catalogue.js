@@ -7,6 +7,7 @@ import { linkToHostedRoom } from "../room/hosted-room.js";
 import { offeredTour, progressOf } from "../tour/progress.js";
 import { copyText } from "../ui/clipboard.js";
 import { byId, el, inputById, set, setText } from "../ui/dom.js";
+import { rememberOwnLink } from "../ui/own-link.js";
 import { publicLink } from "../ui/public-link.js";
 import { addressOfPath, lacks } from "../ui/site.js";
 
@@ -72,6 +73,7 @@ function showDemo(demo) {
     const copyAddress = () => set(byId("open-demo"), { href: link.href });
     new MutationObserver(copyAddress).observe(link, { attributeFilter: ["href"] });
     copyAddress();
+    byId("open-demo").addEventListener("click", () => rememberOwnLink(link.href));
     frame.contentDocument?.getElementById("demo-share")?.addEventListener("click", () => shareDemo(link.href));
   });
 }

@@ -24,7 +24,7 @@ import { listenToUndoButtons } from "../panels/undo-buttons.js";
 import { createHistory, entryOf } from "../player/undo-history.js";
 import { shareComparison } from "../share/comparison.js";
 import { fragmentOf } from "../text/link-text.js";
-import { byId, set, setText } from "../ui/dom.js";
+import { byId, el, set, setText } from "../ui/dom.js";
 import { letBackClose, NARROW } from "../ui/back-closes.js";
 import { createDropDowns } from "../ui/drop-down.js";
 import { siteOrigin } from "../ui/site.js";
@@ -46,7 +46,8 @@ const told = () => byId("pair").dataset;
 let taken = null;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let writing;
-let asked = 0;
+/** The element that sent the latest request, until its answer is on the page. @type {Element | null} */
+let asking = null;
 const linkHidesState = fragmentOf(location).includes(STATE_HIDDEN);
 const linkedTick = readTick(fragmentOf(location));
 
@@ -82,7 +83,7 @@ const joint = createSharedPlayhead({
 joint.want(linkedTick);
 
 const menu = createMenu(byId("menu"), view, {
-  act: (change) => taken && ask(withChange(told().pair ?? "", change, whereTo(taken))),
+  act: (action) => taken && change(withChange(browser.current(), action, whereTo(taken))),
   back: (held) => (held.type === "node" || held.type === "message")
     && paneOf().diagram.focus(held),
 });
@@ -177,7 +178,7 @@ function moved(count) {
 /** The address follows the playhead, until another one is asked for. */
 function write() {
   clearTimeout(writing);
-  if (asked === 0) browser.write(joint.auto ? null : joint.tick, "");
+  if (!asking) browser.write(joint.auto ? null : joint.tick, "");
 }
 
 /** What the actions are judged by, on the side that is in hand. */
@@ -198,27 +199,40 @@ function whereTo({ side, held }) {
   return { side, mishap, shared: held.type !== "message" };
 }
 
-/** Asks the server what a link comes to. @param {string} text @param {boolean} [fresh] whether it
- * is a step of its own in the history */
-async function ask(text, fresh = true) {
-  if (fresh) write();
-  asked += 1;
-  const mine = asked;
-  joint.hold();
-  const { htmx } = /** @type {any} */ (window);
-  if (htmx) await htmx.ajax("GET", descriptionAddress(text), { target: "#pair", swap: "outerMorph" });
-  else toast("A part of this page could not be loaded. Reload the page.", { bad: true });
-  if (mine !== asked) return;
-  asked = 0;
-  answered(fresh);
+/** The change is a step of the history at once, so the next action builds on it, and Undo takes it back,
+ * also before the server has answered. @param {string} text */
+function change(text) {
+  write();
+  browser.push(text, joint.auto ? null : joint.tick);
+  showUndo();
+  ask(text);
 }
 
-/** @param {boolean} fresh */
-function answered(fresh) {
+/** Asks the server what a link comes to. Only the answer to the latest request reaches the page.
+ * @param {string} text */
+async function ask(text) {
+  // htmx queues and drops the requests of one element, so each request gets its own.
+  const source = document.body.appendChild(el("div", { hidden: true }));
+  asking = source;
+  source.addEventListener("htmx:before:swap", (event) => asking === source || event.preventDefault());
+  onHtmxFailure(source, (sentence) => asking === source && toast(sentence, { bad: true }));
+  joint.hold();
+  const { htmx } = /** @type {any} */ (window);
+  if (htmx) await htmx.ajax("GET", descriptionAddress(text), { source, target: "#pair", swap: "outerMorph" });
+  else toast("A part of this page could not be loaded. Reload the page.", { bad: true });
+  source.remove();
+  if (asking !== source) return;
+  asking = null;
+  answered();
+}
+
+function answered() {
   const { pair = "", problem, hint } = told();
   if (problem) toast(problem, { hint, bad: true });
-  if (fresh) browser.push(pair, joint.auto ? null : joint.tick);
-  else browser.settle(pair);
+  if (pair !== browser.current()) {
+    browser.settle(pair);
+    browser.write(readTick(fragmentOf(location)), "");
+  }
   for (const pane of panes) pane.open(told()[pane.side] ?? "", joint.wantedTick);
   settle();
   drawDifferences(panes.map((pane) => pane.get()));
@@ -229,6 +243,10 @@ function settle() {
   const { accident, look = "" } = told();
   setText(byId("look"), look);
   if (accident) /** @type {HTMLSelectElement} */ (byId("accident")).value = accident;
+  showUndo();
+}
+
+function showUndo() {
   byId("undo").toggleAttribute("disabled", !browser.canUndo());
   byId("redo").toggleAttribute("disabled", !browser.canRedo());
 }
@@ -237,9 +255,10 @@ function settle() {
 function returnTo(state) {
   const text = browser.moved(state);
   const tick = readTick(fragmentOf(location));
-  if (text !== null && text !== told().pair) {
+  showUndo();
+  if (text !== null && (asking || text !== told().pair)) {
     joint.want(tick);
-    ask(text, false);
+    ask(text);
   } else if (tick !== null) {
     loadAhead(tick);
     joint.seekTick(tick);
@@ -247,7 +266,6 @@ function returnTo(state) {
   }
 }
 
-onHtmxFailure(document, (sentence) => toast(sentence, { bad: true }));
 window.addEventListener("popstate", ({ state }) => returnTo(state));
 byId("notices").addEventListener("click", ({ target }) => {
   const close = /** @type {Element} */ (target).closest("[data-dismiss]");
@@ -255,17 +273,17 @@ byId("notices").addEventListener("click", ({ target }) => {
 });
 byId("side-panel").addEventListener("change", ({ target }) => {
   const { id, value } = /** @type {HTMLSelectElement} */ (target);
-  if (id === "accident") ask(withFault(told().pair ?? "", value));
+  if (id === "accident") change(withFault(browser.current(), value));
 });
 byId("side-panel").addEventListener("click", (event) => {
   const hit = /** @type {Element} */ (event.target).closest("[data-remove]");
   if (!hit) return;
   byId("changes-title").focus();
-  ask(withoutPiece(told().pair ?? "", hit.getAttribute("data-remove") ?? ""));
+  change(withoutPiece(browser.current(), hit.getAttribute("data-remove") ?? ""));
 });
 /** The canonical link to both runs at this tick. */
 function link() {
-  const text = siteOrigin() + compareAddress(told().pair ?? "", joint.tick);
+  const text = siteOrigin() + compareAddress(browser.current(), joint.tick);
   setText(byId("print-link"), text);
   return text;
 }

@@ -1,23 +1,31 @@
 // The editor: a protocol's source beside the stage, which runs it in this browser after each edit.
+// Somebody else's link opens for reading, with the code hidden.
 import { loadRun } from "../branches/load-run.js";
 import { fetchOriginal } from "../connection/source-files.js";
+import { isShared } from "../editor/import-lines.js";
+import { migrated } from "../editor/migration.js";
 import { fileName, withProtocolFiles } from "../editor/package-files.js";
-import { isShared } from "../editor/shared-files.js";
 import { createSourceEditor } from "../editor/source-editor.js";
+import { openChosenFile } from "../import/file-chooser.js";
+import { createCodeOrigin } from "../own-protocol/code-origin.js";
+import { connectCodePane, hasCodePane, showCodePane } from "../own-protocol/code-pane.js";
 import { readSource } from "../own-protocol/editor-link.js";
+import { listOtherDrafts } from "../own-protocol/other-drafts.js";
 import { createSandboxStage } from "../own-protocol/sandbox-stage.js";
 import { createSavedSource } from "../own-protocol/saved-source.js";
 import { scenarioAfterEdit } from "../own-protocol/scenario-after-edit.js";
 import { createSearchRow } from "../own-protocol/search-row.js";
-import { addNote, noteForeignCode } from "../own-protocol/source-notes.js";
+import { addNote } from "../own-protocol/source-notes.js";
 import { createStatusRow } from "../own-protocol/status-row.js";
+import { readStep } from "../player/opening-position.js";
 import { addressOf } from "../player/undo-history.js";
 import { sandboxFiles } from "../share/sandbox-files.js";
 import { connectShareButton } from "../share/share-button.js";
 import { offerWatchOnStage } from "../stage/connect-watch.js";
 import { rerun } from "../stage/rerun.js";
+import { fragmentOf } from "../text/link-text.js";
 import { joinUntil } from "../text/live-text.js";
-import { byId, el, inputById, set, setText, show } from "../ui/dom.js";
+import { byId, el, inputById, setText, show } from "../ui/dom.js";
 import { fromBase64, gunzipped } from "../ui/packing.js";
 import { saveAs } from "../ui/save-file.js";
 import { lacks, siteOrigin } from "../ui/site.js";
@@ -31,7 +39,7 @@ const RUN_DELAY_MS = 500;
 /** At /new/ its slug is empty. @type {import("../store.js").Description} */
 const original = JSON.parse(byId("description").textContent ?? "");
 /** The library's protocol with its shared files and the services that have its handlers, or the template.
- * @type {Source & {rule_services: string[]}} */
+ * @type {Source & {rule_files: string[], migration: import("../editor/migration.js").MigrationTable}} */
 const firstSource = await jsonIn(byId("first-source"));
 const inLibrary = original.slug !== "";
 const saved = createSavedSource();
@@ -49,7 +57,11 @@ async function openedSource() {
   const originals = inLibrary ? { ...firstSource.files } : {};
   try {
     if (saved.opened) {
-      const source = await readSource(saved.opened, inLibrary ? firstSource.main : null);
+      const stored = await readSource(saved.opened, inLibrary ? firstSource.main : null);
+      const source = { main: stored.main, files: migrated(stored.files, firstSource.migration) };
+      if (JSON.stringify(source.files) !== JSON.stringify(stored.files)) {
+        addNote("This code is from an earlier Parley. Its paths and imports have been updated.");
+      }
       const imports = Object.keys(source.files).filter((path) => (path.startsWith("services/") || isShared(path)) && !(path in originals));
       await Promise.all(imports.map(async (path) => {
         const text = await fetchOriginal(path).catch(() => {
@@ -72,8 +84,10 @@ async function openedSource() {
 function startEditor({ source, originals, isForeign }) {
   let runTimer = 0;
   let works = false;
+  const fragment = fragmentOf(location);
+  showCodePane(!isForeign);
   const status = createStatusRow((file, line) => {
-    showCode(true);
+    openCode();
     editor.goTo(file, line);
   }, runNow);
   const { stage, sandbox, run, runOriginal } = createSandboxStage({
@@ -83,9 +97,12 @@ function startEditor({ source, originals, isForeign }) {
     onOutput: status.print, onProgress: status.waiting,
     onMistake: showMistake, onViewMistake: showMistake,
   });
-  offerWatchOnStage(stage, null);
+  if (isForeign) startReading(stage, fragment);
+  else offerWatchOnStage(stage, null);
   let loaded = runAndWarn(source);
-  const editor = createSourceEditor(byId("source"), { source, originals, ruleServices: firstSource.rule_services, onChange, onFailure });
+  const editor = createSourceEditor(byId("source"), { source, originals, ruleFiles: firstSource.rule_files, onChange, onFailure });
+  const origin = createCodeOrigin(original, editor, isForeign);
+  const openCode = connectCodePane(stage, editor);
 
   /** @param {string} path @param {Error} error */
   function onFailure(path, { message }) {
@@ -114,6 +131,7 @@ function startEditor({ source, originals, isForeign }) {
   function onChange(edited) {
     saved.save(edited).catch((error) => stage.toast(error.message, { hint: "Download the code to keep it.", bad: true }));
     markEdited(edited, originals);
+    origin.draw();
     clearTimeout(runTimer);
     runTimer = setTimeout(loadEdits, RUN_DELAY_MS);
   }
@@ -138,12 +156,10 @@ function startEditor({ source, originals, isForeign }) {
   }
 
   markEdited(editor.source(), originals);
-  editor.bar.append(byId("editor-close"));
-  if (isForeign) noteForeignCode(original, editor);
-  if (saved.draftAddress) addNote(el("a", { href: saved.draftAddress }, "Open your earlier edits"), ". A new edit here replaces them.");
+  byId("source-notes").after(listOtherDrafts(saved, firstSource));
   createSearchRow(stage, loadEdits);
   stage.store.watch(["whatif"], (state) => works && status.noErrors(state));
-  stage.store.watch(["scenario", "until"], (state) => set(byId("editor-close"), { href: inLibrary ? `/${joinUntil({ ...state, scenario: originalScenario(state) })}` : "/" }));
+  stage.store.watch(["scenario", "until"], (state) => origin.linkTo(`/${joinUntil({ ...state, scenario: originalScenario(state) })}`));
   connectShareButton(stage, {
     own: { source: async () => editor.source(), call: sandbox.call, loaded: loadedScenario },
     ownFiles: (link) => sandboxFiles(sandbox.call, link, loadedScenario),
@@ -155,8 +171,21 @@ function startEditor({ source, originals, isForeign }) {
   });
   byId("download").addEventListener("click", () => download(editor.source(), originals).catch(() =>
     stage.toast("The page could not make the .zip.", { hint: "Check the connection and reload. The address keeps your code.", bad: true })));
-  byId("code-or-run").addEventListener("click", () => showCode(byId("source-pane").dataset.shows !== "code"));
   listenForFiles();
+}
+
+/** The steps and a phone's first screen wait for a whole run. Until then the scenarios are unknown, and the code may fail.
+ * @param {Stage} stage @param {string} fragment of the opened link */
+function startReading(stage, fragment) {
+  const { store } = stage;
+  let hasRun = false;
+  store.set({ awaitedStep: readStep(fragment) }); // the address keeps it meanwhile
+  store.watch(["trace"], ({ trace }) => {
+    if (hasRun || !trace.done) return;
+    hasRun = true;
+    store.set({ awaitedStep: 0 });
+    offerWatchOnStage(stage, hasCodePane() ? null : fragment);
+  });
 }
 
 /** @param {Source} source @param {Source["files"]} originals */
@@ -206,24 +235,14 @@ async function download(source, originals) {
   return saveAs(fileName(main).replace(/py$/, "zip"), new Blob([zipOf({ main, files })]), "application/zip");
 }
 
-/** A narrow window has room for only one of the code and the run. @param {boolean} code */
-function showCode(code) {
-  byId("source-pane").dataset.shows = code ? "code" : "run";
-  setText(byId("code-or-run"), code ? "Show the run" : "Show the code");
-}
-
 function listenForFiles() {
-  const open = async (/** @type {File[]} */ files) =>
-    files.length > 0 && (await import("../import/open.js")).openImported(files, [], location);
-  const chooser = inputById("file-chooser");
-  byId("open-file").addEventListener("click", () => chooser.click());
-  chooser.addEventListener("change", () => open([...chooser.files ?? []]));
+  openChosenFile(byId("open-file"), inputById("file-chooser"), location);
   // CodeMirror would insert a dropped file at the pointer.
-  byId("source").addEventListener("drop", (event) => {
+  byId("source").addEventListener("drop", async (event) => {
     const files = [...event.dataTransfer?.files ?? []];
     if (files.length === 0) return;
     event.preventDefault();
     event.stopPropagation();
-    void open(files);
+    await (await import("../import/open.js")).openImported(files, [], location);
   }, { capture: true });
 }

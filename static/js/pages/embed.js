@@ -80,6 +80,7 @@ const socket = createStageSocket({
   },
   onFault: (fault) => {
     store.set({ arrived: null });
+    session.failed();
     status.broke(fault);
   },
   onLink: (link, loss) => {
@@ -98,7 +99,7 @@ const diagram = createDiagram(byId("diagram"), {
   onGap: (left, anchor) => openMenu({ type: "gap", side: nodesUpTo(store.get().trace, left) }, anchor),
   onScrub: (count) => session.seek(count),
   onFold: (from) => fold(from),
-  onWholeRun: (showsWholeRun) => store.set({ showsWholeRun }),
+  onWholeRun: (showsWholeRun) => store.set({ showsWholeRun, asksForShort: !showsWholeRun }),
 });
 diagram.update({ description, recorded: lacks("python") });
 if (isDemo) diagram.update({ faults: ["traitor", "drop", "partition"] }); // without Crash, the switch fits a phone
@@ -115,10 +116,10 @@ const playback = createPlayback({
   onState: (playing) => store.set({ playing }),
 });
 
+// A frame shares the browser's history with the page around it, so this history is in memory.
+const history = createHistory(memoryHistory(() => false, () => {}), original, () => {});
 const session = createSession({
-  store, socket, playback, diagram, toast, memory: createRunCache(),
-  // A frame shares the browser's history with the page around it, so this history is in memory.
-  history: createHistory(memoryHistory(() => false, () => {}), original, () => {}),
+  store, socket, playback, diagram, toast, history, memory: createRunCache(),
   isHidden: pageHidden,
   inParts: () => "any",
   changed: () => toast("The protocol has changed since this run was embedded.", { bad: true }),
@@ -139,34 +140,32 @@ createPlaybackControls(store, player);
 createNarration(store, allowsFaults ? shared.restore : undefined);
 createReplay(store, session, playback.crossFoldsUntil);
 // An embed has no Undo, so the author's faults stay.
-const { noteRepair } = createClearFaults(store, { replay, open: (text) => connected().open(text, false), say: toast }, () => original);
+const { noteRepair } = createClearFaults(store, { inTurn: session.inTurn, replay, open: (text) => connected().open(text, false), say: toast }, () => original);
 createWayOut(store, { act, replay, open, noteRepair });
 createAllowRequests(store, replay, toast);
 createAnnouncements(store);
 createRequestButton(store, act);
 if (!isCompact && !isDemo) createNewestFault(store, (row) => [row.repair && rowButton(store, act, row)]);
 if (description.drawn) {
-  void import("../own-diagram/in-embed.js").then(({ drawInEmbed }) => drawInEmbed({ store, toast, open, requested: session.withSent }));
+  void import("../own-diagram/in-embed.js").then(({ drawInEmbed }) => drawInEmbed({ store, toast, open, history, requested: session.withSent }, fragment));
 } else listenToKeys(document, playbackShortcuts(store, player), { single: () => true, busy: () => false });
 passSlideKeysToParent();
 
 const forerun = document.getElementById("forerun")?.textContent;
 if (forerun) session.hear(JSON.parse(forerun));
-if (!description.drawn) {
-  offerWatch({ store, session, playback, diagram, fixOf }, shared, fragment, { isPhone: !isCompact && matchMedia(PHONE_FRAME).matches });
-}
+offerWatch({ store, session, playback, diagram, fixOf }, shared, fragment, { isPhone: !isCompact && matchMedia(PHONE_FRAME).matches });
 
 // A worker accepts a limited number of sockets. Readers who only watch must not use them up.
 function connectIfNeeded() {
-  const { trace, playing, arrived, missingViews } = store.get();
+  const { trace, playing, arrived, missingViews, missingShort, awaitsNoteSteps } = store.get();
   // A new connection simulates from the start, so a reader who browses a long run keeps this one.
-  if (missingViews !== null && trace.done && inSight) connected();
-  if (hasActed) return;
+  if ((missingViews ?? missingShort) !== null && trace.done && inSight) connected();
+  if (hasActed || awaitsNoteSteps) return;
   const isIncomplete = !trace.done || trace.explaining || arrived !== null;
   if (isIncomplete ? inSight || !isLong(original) : playing && inSight && goesOn(trace)) socket.retry();
   else socket.rest();
 }
-store.watch(["trace", "playing", "arrived", "missingViews"], connectIfNeeded);
+store.watch(["trace", "playing", "arrived", "missingViews", "missingShort", "awaitsNoteSteps"], connectIfNeeded);
 const sight = new IntersectionObserver((entries) => {
   inSight = Boolean(entries.at(-1)?.isIntersecting);
   if (inSight && resumesInSight) playback.play();
@@ -186,9 +185,9 @@ store.watch(["trace"], ({ trace, watchEnd, step }) => store.set({ spoilers: !isL
 status.follow(store);
 createLoadingNotice(store, session.stopLoading);
 store.watch(["selection", "spoilers"], ({ selection, spoilers }) => diagram.update({ selection, spoilers }));
-store.watch(["scenario", "trace", "count", "title", "notes", "step"], ({ scenario, until, trace, count, watchEnd, title, notes, step }) => {
+store.watch(["scenario", "trace", "count", "title", "notes", "names", "step"], ({ scenario, until, trace, count, watchEnd, title, notes, names, step }) => {
   const digest = linkDigest(trace);
-  const href = addressOf(joinUntil({ scenario, until }), watchEnd ?? count, digest, null, aim, { title, notes, stepNumber: step?.number });
+  const href = addressOf(joinUntil({ scenario, until }), watchEnd ?? count, digest, null, aim, { title, notes, names, stepNumber: step?.number });
   if (trace.header) set(byId("open-stage"), { href });
 });
 store.watch(["title", "notes"], ({ title, notes }) => {

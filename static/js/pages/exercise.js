@@ -3,7 +3,7 @@ import { createCodeField } from "../editor/code-field.js";
 import { INDENT, fileWith, lineInField, linesInFile } from "../exercises/answer-file.js";
 import { firstAnswer, keepDraft } from "../exercises/draft.js";
 import { offerLinks, readLink, writeLink } from "../exercises/links.js";
-import { markSolved, rememberSolved } from "../exercises/progress.js";
+import { isSolved, markSolved, rememberSolved } from "../exercises/progress.js";
 import { showChecks, showVerdict, verdictOf } from "../exercises/results.js";
 import { answerFileText, receiveAnswers } from "../exercises/saved-answer.js";
 import { offerHints, showTask } from "../exercises/task.js";
@@ -78,14 +78,14 @@ function startExercise(sheet, key) {
   /** The answer that the sandbox has. */
   let submitted = "";
   const field = createCodeField(byId("answer"), {
-    before: sheet.given, text: firstAnswer(key) || INDENT, label: "Your handler", onSubmit: check,
+    before: sheet.given, text: firstAnswer(key) || INDENT, label: "Your handler", onSubmit: () => check(),
     onChange: (answer) => {
-      saveDraft(answer);
+      draft.save(answer);
       // A failure stays on the page, because the student reads it while correcting the handler.
       if (byId("verdict").dataset.tone !== "bad") reset("Your changes are not checked yet.");
     },
   });
-  const saveDraft = keepDraft(key, field, window);
+  const draft = keepDraft(key, field, window);
 
   /** Ends a check that is still running. @param {string} text */
   function reset(text) {
@@ -102,8 +102,8 @@ function startExercise(sheet, key) {
     return run({ main: sheet.main, files: { [sheet.main]: fileWith(sheet, submitted) } }, firstScenario);
   }
 
-  async function check() {
-    reset("Checking…");
+  async function check(meanwhile = "Checking…") {
+    reset(meanwhile);
     const { signal } = checking;
     /** @type {import("../exercises/results.js").Result[]} */
     const results = [];
@@ -149,17 +149,20 @@ function startExercise(sheet, key) {
   showTask(sheet);
   offerHints(link.hints ? sheet.hints : []);
   reset("Write your Python below the grey lines, then check it.");
-  offerAnswerFiles(sheet, key, field);
+  offerAnswerFiles(sheet, key, field, draft);
   show(byId("exercise-actions"), true);
-  byId("check").addEventListener("click", check);
+  byId("check").addEventListener("click", () => check());
   byId("whole-protocol").addEventListener("click", () => showWholeProtocol(sheet, field.text(), link.hints));
   byId("code-or-run").addEventListener("click", toggleCodeAndRun);
   if (matchMedia("(pointer: fine)").matches) field.focus(); // a phone's keyboard would cover the task
-  void runAnswer().then((loaded) => loaded && prepareChecks(sheet));
+  // The answer or the exercise may have changed since it passed, so no verdict is stored.
+  if (isSolved(key) && field.text().trim()) void check("You have solved this coding exercise. Checking your saved answer again…");
+  else void runAnswer().then((loaded) => loaded && prepareChecks(sheet));
 }
 
-/** @param {Worksheet} sheet @param {string} key @param {ReturnType<typeof createCodeField>} field */
-function offerAnswerFiles({ name, title, given }, key, field) {
+/** @param {Worksheet} sheet @param {string} key @param {ReturnType<typeof createCodeField>} field
+ * @param {ReturnType<typeof keepDraft>} draft */
+function offerAnswerFiles({ name, title, given }, key, field, draft) {
   const [save, open] = [byId("save-answer"), byId("open-answer")];
   save.addEventListener("click", () => saveAs(`${name.replaceAll("-", "_")}_answer.py`,
     answerFileText({ key, title, hints: link.hints, answer: field.text() }, given), "text/x-python"));
@@ -175,8 +178,10 @@ function offerAnswerFiles({ name, title, given }, key, field) {
   }, { capture: true });
   receiveAnswers(key, (answer) => {
     const replaces = !["", answer.trim()].includes(field.text().trim());
-    field.setText(answer);
-    stage.toast("Opened the saved answer.", { hint: replaces ? "Ctrl+Z in the code brings back the answer from before." : "" });
+    const keepsBoth = draft.switchTo(answer);
+    if (!keepsBoth) field.setText(answer);
+    const wayBack = keepsBoth ? "“Show that answer”" : "Ctrl+Z in the code";
+    stage.toast("Opened the saved answer.", { hint: replaces ? `${wayBack} brings back the answer from before.` : "" });
   });
 }
 

@@ -69,6 +69,8 @@ function draw() {
   const doubts = (checked?.doubts ?? []).map(({ line, sentence }) => el("p", {}, `Line ${line}: ${sentence}`));
   fill(byId("doubts"), ...doubts);
   setText(byId("initial-values"), initial.length ? `${initial.join(", ")}.` : "");
+  const assumedLine = checked?.assumedLine ?? "";
+  set(byId("state-initial"), { hidden: !assumedLine, title: `Adds the line “${assumedLine}”` });
   if (answer) drawSituation(situationOf(answer, choice, text === withInventedTimes));
   if (text !== textOfAddress()) writeAddress(text);
 }
@@ -163,6 +165,12 @@ byId("way-out").addEventListener("click", () => {
     edit(withTimes(answer));
     withInventedTimes = session.state().text;
   }
+});
+byId("state-initial").addEventListener("click", () => {
+  const { text, answer, waiting } = session.state();
+  if (waiting || !answer || !("history" in answer)) return;
+  session.write(`${answer.assumedLine}\n${text}`);
+  focusSelected(); // the button goes away
 });
 byId("share").addEventListener("click", async () => {
   const link = publicLink(siteOrigin() + currentPath() + fragmentOf(session.state().text));

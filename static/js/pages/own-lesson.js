@@ -6,16 +6,21 @@ import { linkedPath } from "../import/open.js";
 import { lessonFragment, OWN, readPath, stepAddress } from "../lesson/link.js";
 import { problemsOf, readLesson } from "../lesson/load.js";
 import { studentsFragment, wholeMarkdown } from "../lesson/teachers-copy.js";
-import { DRAFT, savedDraft } from "../lesson-editor/draft.js";
+import { draftOfTab, draftsBesideNewest, keptAsDraft } from "../lesson-editor/draft.js";
 import { createLessonEditor } from "../lesson-editor/editor.js";
 import { byId, el, fill, setText } from "../ui/dom.js";
 import { addressOfPath, currentPath } from "../ui/site.js";
 
-/** Somebody else's lesson must not replace the draft. */
-const IN_ADDRESS = {
-  save: async (/** @type {string} */ markdown) => history.replaceState(null, "", addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`)),
-  note: "Only this page’s address keeps your changes, including the teacher’s notes. Download the tour when you are done.",
-};
+const editorAddress = async (/** @type {string} */ markdown) => addressOfPath(`/learn/${OWN}/${await lessonFragment(markdown)}`);
+const writeAddress = async (/** @type {string} */ markdown) => history.replaceState(null, "", await editorAddress(markdown));
+
+/** @param {string} markdown @returns {import("../lesson-editor/draft.js").Keeping} */
+const keptInAddress = (markdown) => ({
+  drafts: draftsBesideNewest(markdown, window),
+  changed: writeAddress,
+  open: (draft) => editorAddress(draft).then((address) => location.assign(address)),
+  note: "This browser keeps your changes as a draft. This page’s address has them too, including the teacher’s notes.",
+});
 
 listenForImports(document);
 window.addEventListener("hashchange", () => location.reload());
@@ -23,9 +28,9 @@ open().catch(({ message }) => show("This tour cannot be opened", el("p", { role:
 
 async function open() {
   const { step } = readPath(currentPath());
-  if (!step && !location.hash) return show("My tour", createLessonEditor(savedDraft(), DRAFT, document).root);
+  if (!step && !location.hash) return show("My tour", createLessonEditor(keptAsDraft(draftOfTab(), window), document).root);
   const markdown = await wholeMarkdown(location.hash);
-  const editor = createLessonEditor(markdown, IN_ADDRESS, document);
+  const editor = createLessonEditor(keptInAddress(markdown), document);
   const imported = findingsOfImport(location.hash);
   if (!step && !imported) return show("Edit this tour", editor.root);
   if (!step && imported) {
@@ -38,7 +43,7 @@ async function open() {
     const tour = { name: OWN, lesson, fragment: await studentsFragment(markdown, withoutNotes) };
     return location.replace(addressOfPath(stepAddress(tour, Math.min(step, lesson.steps.length))));
   } catch (error) {
-    await IN_ADDRESS.save(markdown);
+    await writeAddress(markdown);
     show("This tour cannot be opened yet", editor.root);
     return editor.showProblems(problemsOf(error));
   }

@@ -12,6 +12,6 @@ if (callPython) {
   void import("../own-protocol/parameter-form.js").then(({ createDescribedForm }) =>
     createDescribedForm(stage, (scenario) => callPython("nearest", { scenario })),
   );
-} else connectParameterForm(stage.store, stage.openWithParameters);
+} else connectParameterForm(stage, stage.openWithParameters);
 addServerFeatures(stage);
 offerWatchOnStage(stage, fragmentOf(location));

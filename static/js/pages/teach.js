@@ -3,6 +3,7 @@ import { listenForImports } from "../import/drop-and-paste.js";
 import { openChosenFile } from "../import/file-chooser.js";
 import { tourMarkdown } from "../lesson/load.js";
 import { keepTraitorCount, linkToHostedRoom } from "../room/hosted-room.js";
+import { showKeptResults } from "../room/kept-results-list.js";
 import { startClass } from "../room/lesson/start-class.js";
 import { startClassAt } from "../room/start-class.js";
 import { copyText } from "../ui/clipboard.js";
@@ -57,4 +58,5 @@ for (const form of document.querySelectorAll("form")) {
 if (!lacks("server")) {
   openChosenFile(byId("open-own"), inputById("own-file"), location);
   void linkToHostedRoom(byId("open-class"));
+  void showKeptResults(location.hash);
 }

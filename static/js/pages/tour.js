@@ -41,5 +41,5 @@ function showMistake(error) {
 /** @param {import("../wire.js").Lesson} lesson @param {string} fragment */
 function start(lesson, fragment) {
   startTour({ lesson, fragment, solve: solveTask },
-    (stage) => connectParameterForm(stage.store, (text) => stage.openChanged(text, false)), window);
+    (stage) => connectParameterForm(stage, (text) => stage.openChanged(text, false)), window);
 }

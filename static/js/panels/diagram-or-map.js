@@ -27,6 +27,7 @@ export function createDiagramAndMap(callbacks) {
   /** @type {ReturnType<typeof import("../map/map.js").createMap> | null} */
   let map = null;
   let front = false;
+  let isTurnedForStep = false;
   /** @type {typeof move | undefined} */
   let follower;
   // A class stays on the diagram, where its questions are drawn.
@@ -39,12 +40,27 @@ export function createDiagramAndMap(callbacks) {
     minimap?.update();
     if (front) map?.update({ ...next, times: diagram.times() });
     const nodes = next.trace?.header && realNodes(next.trace.header);
-    if (nodes && automatic && front !== (nodes.length > MOST_LIFELINES)) turn();
+    if (nodes && automatic && !isTurnedForStep && front !== (nodes.length > MOST_LIFELINES)) turn();
   }
 
   function choose() {
-    automatic = false;
+    [automatic, isTurnedForStep] = [false, false];
     turn();
+  }
+
+  /** A step may bring the map to the front. A map that the user has chosen stays. @param {boolean} wantsMap */
+  function turnForStep(wantsMap) {
+    if (wantsMap === front || !(wantsMap || isTurnedForStep)) return;
+    isTurnedForStep = wantsMap;
+    turn();
+  }
+
+  /** @param {import("../diagram/layout/view.js").StepMoment | null} moment */
+  function showMoment(moment) {
+    const times = moment?.times ?? diagram.times();
+    diagram.showMoment(front ? null : moment);
+    map?.retime(times);
+    map?.move(moment?.count ?? known.count, moment?.fraction ?? known.fraction, 0);
   }
 
   /** @param {boolean} shown */
@@ -68,7 +84,7 @@ export function createDiagramAndMap(callbacks) {
   /** Changes what stands in front; the playhead and what is in hand stay. */
   function turn() {
     front = !front;
-    set(roots.diagram, { "data-behind": front });
+    for (const one of [roots.diagram, byId("raw-fields")]) set(one, { "data-behind": front });
     set(roots.map, { hidden: !front });
     set(buttons.diagram, { "aria-pressed": String(!front) });
     for (const one of [buttons.map, byId("map-item")]) set(one, { "aria-pressed": String(front) });
@@ -94,7 +110,7 @@ export function createDiagramAndMap(callbacks) {
   void showMinimap(recallInTab(MINIMAP_KEY, "hidden") === "shown");
   byId("view-minimap").addEventListener("click", () => showMinimap(!roots.diagram.hasAttribute("data-minimap")));
   return {
-    update, move, turn: choose, addTools: diagram.addTools,
+    update, move, showMoment, turnForStep, turn: choose, addTools: diagram.addTools,
     followMoves: (/** @type {typeof move} */ tell) => void (follower = tell),
     times: diagram.times, showEvent: diagram.showEvent, showLifeline: diagram.showLifeline,
     focus: (/** @type {Selection} */ selection) => (front && map ? map : diagram).focus(selection),

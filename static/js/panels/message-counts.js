@@ -1,5 +1,6 @@
 // The tables in the Log tab that count the messages up to the playhead, for each node and kind.
 import { nodeTitle } from "../text/format.js";
+import { readName } from "../text/message-names.js";
 import { byId, el, fill } from "../ui/dom.js";
 
 /** @typedef {Map<string, Map<string, number>>} Counts by kind of message, then by node */
@@ -12,7 +13,7 @@ export function countMessages(events, count, wanted) {
   const counts = new Map();
   for (const { kind, node, message } of events.slice(0, count)) {
     if (kind !== wanted || !node || !message) continue;
-    const name = message.split(/[.*]/)[1];
+    const name = readName(message).kind;
     const byNode = counts.get(name) ?? new Map();
     counts.set(name, byNode.set(node, (byNode.get(node) ?? 0) + 1));
   }

@@ -5,7 +5,7 @@ import { exactKind } from "../run/hardware-faults.js";
 import { isSuggestedRun } from "../run/original.js";
 import { isLive, limitOf } from "../player/live.js";
 import { isAtEnd } from "../player/session.js";
-import { withCommas } from "../text/format.js";
+import { plural, withCommas } from "../text/format.js";
 import { button, byId, fill, set, setText, show } from "../ui/dom.js";
 import { lacks } from "../ui/site.js";
 import { writtenText } from "../ui/written.js";
@@ -142,7 +142,18 @@ export function sentencesAt(state) {
   if (hidesSituation && isStart) return [plain("The nodes start."), plain("")];
   if (!situation) return [sentenceOf(playing && isLive(trace) ? events[latestNews(state)] : narratedEvent(events, told)), plain("")];
   if (stepping) return [situation, sentenceOf(narratedEvent(events, told))];
-  return [situation, plain(situation.causes ? "" : originalOutcome(state, situation.text))];
+  return [situation, furtherViolation(state) ?? plain(situation.causes ? "" : originalOutcome(state, situation.text))];
+}
+
+/** The situation stays with the first violation, but a counterexample may open at a later one.
+ * @param {State} state @returns {Sentence | null} */
+function furtherViolation({ trace, count, playing, scenario, description }) {
+  const { kind, property = "", reason } = trace.events[count - 1] ?? {};
+  if (kind !== "property-violated" || playing || isLive(trace)) return null;
+  const isFurther = (situationAt(trace.events, count)?.broken ?? []).indexOf(property) > 0;
+  if (!isFurther || description.presets.some(({ query }) => query === scenario)) return null;
+  const title = description.properties.find(({ name }) => name === property)?.title;
+  return { tone: "bad", word: `“${title}” is violated too`, text: reason ?? "" };
 }
 
 /** At the end of a changed run, how the original ended, if that differs.
@@ -158,18 +169,26 @@ function originalOutcome(state, outcome) {
 }
 
 const LIMITS = new Map([
-  ["events_max", "a run may not have more"],
+  ["events_max", "it reached the limit of events"],
   ["in_flight_max", "too many messages were on their way at once"],
 ]);
+
+/** @param {State["trace"]} trace @param {string} limit */
+function whenAndWhy({ report }, limit) {
+  const count = report?.unreached?.length ?? 0;
+  const unreached = count > 0 ? ` It ended before ${plural(count, "planned action")} could take effect.` : "";
+  return `at tick ${report?.end.at}: ${LIMITS.get(limit) ?? `the limit ${limit}`}.${unreached}`;
+}
 
 /** Why a live run has stopped by itself. @param {State} state @param {() => void} [startNewRun] */
 function drawLiveStop(state, startNewRun) {
   const notice = byId("cut");
-  const limit = isAtEnd(state) ? limitOf(state.trace) : undefined;
+  const met = limitOf(state.trace);
+  const limit = met !== "recording" || isAtEnd(state) ? met : undefined;
   show(notice, state.pausedIdle || state.full || limit !== undefined);
   const text = state.pausedIdle ? "The run is paused after five minutes without an action. Press Play to continue."
     : limit === "recording" ? "The recording ends here. You can play it again."
-    : limit ? `This run has stopped after ${withCommas(state.trace.events.length)} events: ${LIMITS.get(limit) ?? limit}. `
+    : limit ? `This run has stopped after ${withCommas(state.trace.events.length)} events, ${whenAndWhy(state.trace, limit)} `
     : "This run has reached the limit of what a link can hold. ";
   if (notice.hidden || writtenText(notice).startsWith(text)) return;
   fill(notice, text, startNewRun && !state.pausedIdle && !lacks("python") && button({ class: "button button-small" }, startNewRun, "Start a new run"));
@@ -182,6 +201,6 @@ function drawCut({ trace }) {
   show(byId("cut"), limit !== undefined);
   if (!limit) return;
   const length = withCommas(trace.events.length);
-  setText(byId("cut"), `The run was stopped after ${length} events: ${LIMITS.get(limit) ?? `the limit ${limit}`}. You see `
+  setText(byId("cut"), `The run was stopped after ${length} events, ${whenAndWhy(trace, limit)} You see `
     + `its beginning.${lacks("python") ? "" : " For a complete run, choose fewer nodes or a smaller “Stop at tick” under Parameters."}`);
 }

@@ -8,6 +8,7 @@ import { byId, focused } from "../ui/dom.js";
 /** @typedef {import("../store.js").Store} Store */
 /**
  * @typedef {object} Hands
+ * @property {(action: import("../player/action-queue.js").Action) => void} inTurn
  * @property {(text: string, tick: number) => void} replay plays another run from a tick
  * @property {(text: string) => void} open shows another run, paused at the same tick
  * @property {(sentence: string) => void} say
@@ -27,13 +28,18 @@ export function createReplay(store, player, crossFoldsUntil) {
 /** The playhead keeps its tick, so the user sees the same moment with and without the faults.
  * @param {Store} store @param {Hands} hands
  * @param {() => string} start the run whose interventions stay */
-export function createClearFaults(store, { replay, open, say }, start) {
+export function createClearFaults(store, { inTurn, replay, open, say }, start) {
   // A tour has no such button.
   const element = byId("play").ownerDocument.getElementById("clear-faults");
   /** @type {import("../player/without-faults.js").Repair | null} */
   let repair = null;
 
-  element?.addEventListener("click", () => {
+  // It waits for the user's earlier actions, because their faults are to go too.
+  element?.addEventListener("click", () =>
+    inTurn({ prepare: async () => {}, apply: clear, outcome: (text) => withoutFaults(text, start(), repair).text }),
+  );
+
+  function clear() {
     const { scenario, until, playing, tick } = store.get();
     const { text, said } = withoutFaults(scenario, start(), repair);
     const next = joinUntil({ scenario: text, until });
@@ -41,7 +47,8 @@ export function createClearFaults(store, { replay, open, say }, start) {
     if (playing && isFreePlay(viewOf(store))) replay(next, tick);
     else open(next);
     say(said);
-  });
+  }
+
   store.watch(["scenario"], ({ scenario }) => {
     const isClear = faultsOf(scenario, start()).length === 0;
     if (isClear && focused() === element) byId("play").focus({ preventScroll: true });

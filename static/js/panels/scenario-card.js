@@ -2,7 +2,7 @@
 // bar where the side panel is closed. It also explains a deliberate bug that the scenario's text does not.
 import { tickOf } from "../player/after-change.js";
 import { hasCaptions, watchLabel } from "../run/captions.js";
-import { isOriginal, isSuggestedRun, openedPreset, preparedChanges, suggestionOf } from "../run/original.js";
+import { bugOf, isOriginal, isSuggestedRun, openedPreset, preparedChanges, suggestionOf } from "../run/original.js";
 import { PERMISSION_KEYS } from "../run/permissions.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, el, fill, focused, set, setText, show } from "../ui/dom.js";
@@ -21,7 +21,7 @@ import { isWayOut } from "./way-out.js";
 /** The side panel is a sheet, and the bottom bar has room for more; see phone-layout-and-bars.css. */
 const UPRIGHT_PHONE = "(max-width: 54rem) and (min-height: 34rem)";
 const ROOM_FOR_TEXT = "(min-height: 40rem)";
-export const FIX = "Fix the bug";
+const FIX = "Fix the bug";
 
 /** @param {import("../store.js").Store} store @param {Hands} hands */
 export function createScenarioCard(store, { open, openChanged, openWithParameters, hasSender }) {
@@ -93,11 +93,8 @@ export function createScenarioCard(store, { open, openChanged, openWithParameter
     if (playing) unfold(false);
   });
   phone.addEventListener("change", draw);
-  new MutationObserver(draw).observe(body, { attributeFilter: ["data-presenting", "data-lesson"] });
+  new MutationObserver(draw).observe(body, { attributeFilter: ["class", "data-presenting", "data-lesson"] });
 }
-
-/** @param {string} text of a run */
-const bugOf = (text) => new URLSearchParams(text.split("?")[1]).get("mutation");
 
 /** The author's texts describe the scenario and its suggested change, and no other run.
  * @param {import("../store.js").Preset} preset @param {State} state */

@@ -4,9 +4,9 @@ import { byId } from "../ui/dom.js";
 /** @param {import("../store.js").Store} store @param {{undo: () => void, redo: () => void}} hands */
 export function createUndoButtons(store, hands) {
   listenToUndoButtons(hands);
-  store.watch(["canUndo", "canRedo"], ({ canUndo, canRedo }) => {
-    byId("undo").toggleAttribute("disabled", !canUndo);
-    byId("redo").toggleAttribute("disabled", !canRedo);
+  store.watch(["canUndo", "canRedo", "undoNotes", "redoNotes"], ({ canUndo, canRedo, undoNotes, redoNotes }) => {
+    byId("undo").toggleAttribute("disabled", !(canUndo || undoNotes));
+    byId("redo").toggleAttribute("disabled", !(canRedo || redoNotes));
   });
 }
 

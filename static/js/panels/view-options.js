@@ -13,7 +13,7 @@ const ROWS_KEY = "parley.rows";
 
 /**
  * @param {Store} store
- * @param {{diagram: {update: (view: {steps?: boolean, rows?: "ticks" | "events", rawFields?: boolean}) => void,
+ * @param {{diagram: {update: (view: {steps?: boolean, rows?: "ticks" | "events", rawFields?: boolean | null}) => void,
  *   times: () => number[]},
  *   playback: {setTimes: (times: number[], more?: {open: boolean}) => void}}} parts
  */
@@ -37,21 +37,23 @@ export function createAxisOption(store, { diagram, playback }) {
   return turn;
 }
 
-/** Until the user chooses, the protocol says whether raw fields show.
- * @param {Store} store @param {(shown: boolean) => void} tell the diagram */
+/** Without this option, the protocol says whether the lifelines show fields.
+ * @param {Store} store @param {(shown: true | null) => void} tell the diagram */
 function offerRawFields(store, tell) {
   const button = byId("raw-fields");
-  /** @type {boolean | undefined} */
-  let chosen;
-  const isShown = () => chosen ?? store.get().description?.raw_fields ?? false;
-  const draw = () => set(button, { "aria-pressed": String(isShown()) });
+  let isChosen = false;
   button.addEventListener("click", () => {
-    chosen = !isShown();
-    draw();
-    tell(chosen);
+    isChosen = !isChosen;
+    set(button, { "aria-pressed": String(isChosen) });
+    tell(isChosen || null);
   });
-  store.watch(["description"], draw);
+  store.watch(["description"], ({ description }) => set(button, { hidden: !(isChosen || hasMoreFields(description)) }));
 }
+
+/** @param {import("../types.js").Description | null} description */
+const hasMoreFields = (description) =>
+  description?.messages.some(({ fields }) => fields.length > 0)
+  || (!description?.raw_fields && description?.roles.some(({ chips }) => chips?.length));
 
 /** Causes and effects of the selected thing, and clocks at the ends of the arrows.
  * @param {Store} store

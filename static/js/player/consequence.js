@@ -108,15 +108,28 @@ function requestsForLie({ events, header }, turn) {
   return missing.length > 0 ? { do: missing, note: needed.note } : null;
 }
 
+/** Messages that only repeat earlier ones count as quiet, although they may still change the situation, as in the last
+ * ticks of an election. Finds the last such change; `tick` itself if there is none, or the exchange does not end soon.
+ * @param {Pick<import("../store.js").State, "trace" | "story">} state @param {number} tick */
+function endOfExchange({ trace, story }, tick) {
+  const isLoud = (/** @type {string} */ name) => story.byName.get(name)?.look?.weight !== "quiet";
+  for (let at = tick; at <= tick + IN_FLIGHT_TICKS; at += 1) {
+    if ([...stateAt(trace, countAfter(trace.events, at)).inFlight].some(isLoud)) continue;
+    return eventsFrom(trace.events, tick, at).findLast(({ situation }) => situation)?.at ?? tick;
+  }
+  return tick;
+}
+
 /** The end of a run that comes to rest. Otherwise the tick after which it is quiet and the account stays as it is.
- * @param {Trace} trace @param {number} tick of the action @param {number} lastTick */
-function settledTick({ events, accounts, report, done, partial }, tick, lastTick) {
+ * @param {import("../store.js").State} state @param {number} tick of the action @param {number} lastTick */
+function settledTick(state, tick, lastTick) {
+  const { events, accounts, report, done, partial } = state.trace;
   if (done && !partial && report?.end?.reason !== "horizon") return Infinity;
   const later = eventsFrom(events, tick, lastTick);
   const step = later.findLast(({ moment, loud }) => moment || loud !== undefined)?.at ?? tick;
   const quietFrom = later.find(({ quiet, at }) => quiet !== undefined && at > step)?.at ?? 0;
   const told = accounts.findLast((one) => one.tick <= lastTick)?.tick ?? 0;
-  return Math.max(step, quietFrom - 1, told);
+  return endOfExchange(state, Math.max(step, quietFrom - 1, told));
 }
 
 /** The tick at which a message arrives in place of the one that the action has dropped, if the run then goes on for
@@ -190,7 +203,7 @@ export function createConsequence({ store, playback }, { isShown, harmCount, ext
     const mayPause = awaited.pauses || (awaited.mayPauseAtResend && isDrop && (!hasEvents || resent < Infinity));
     if (!mayRequest && !(awaited.plays && mayPause)) return cancel();
     const turn = added.findLast((one) => isNamedLie(one, description));
-    const settled = awaited.pauses ? settledTick(trace, last, lastTick) : Infinity;
+    const settled = awaited.pauses ? settledTick(store.get(), last, lastTick) : Infinity;
     stop = Math.min(countAfter(trace.events, mayRequest ? last : Math.min(settled, resent)), harmCount());
     if (trace.done && isShort) extend(lastTick);
     if (!mayRequest) return playToStop(hasEvents && !trace.explaining);

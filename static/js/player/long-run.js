@@ -1,4 +1,4 @@
-// A long run comes only as far as the playhead needs it, and with state views only near the playhead.
+// A long run comes only as far as the playhead needs it, and with state views and short versions only near it.
 // This tells the server where that is, and asks for what is missing.
 import { splitUntil } from "../text/live-text.js";
 import { COUNT_MAX, LONG_TICKS } from "../wire.js";
@@ -14,12 +14,12 @@ import { isAmong } from "./opening-position.js";
  *
  * @typedef {object} Parts
  * @property {import("../store.js").Store} store
- * @property {{move: (count: number) => unknown, views: (seq: number) => unknown}} socket
+ * @property {{move: (count: number) => unknown, views: (seq: number) => unknown, short: (tick: number) => unknown}} socket
  * @property {{speed: number}} playback
  * @property {() => "live" | "any" | false} [inParts] which long runs need to come only as far as the playhead
  */
 
-/** Between two requests for views. The server limits the rate of commands, and scrubbing would exceed it. */
+/** Between two requests for views and a short version. The server limits the rate of commands, and scrubbing would exceed it. */
 const VIEWS_PAUSE_MS = 120;
 const AFTER_REFUSAL_MS = 1_000;
 /** While so many events before the wanted one are missing, drawing the run would only delay them. */
@@ -36,7 +36,7 @@ export const isFarFromWanted = ({ wanted, trace }) =>
 export function createLongRun({ store, socket, playback, inParts }, session) {
   /** The playhead as the server knows it. */
   let near = 0;
-  let [askedMove, askedViews] = ["", ""];
+  let [askedMove, askedViews, askedShort] = ["", "", ""];
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let pause;
 
@@ -86,11 +86,15 @@ export function createLongRun({ store, socket, playback, inParts }, session) {
     if (sent.length > 0) return;
     const count = trace.partial ? needed() : null;
     if (count !== null) move(count);
-    const { missingViews } = store.get();
-    const request = `${trace.revision} ${missingViews}`;
-    if (missingViews === null || wanted !== null || request === askedViews || pause) return;
-    askedViews = request;
-    socket.views(missingViews);
+    if (wanted !== null || pause) return;
+    const { missingViews, missingShort } = store.get();
+    const [views, short] = [missingViews, missingShort].map((one) => `${trace.revision} ${one}`);
+    const asksForViews = missingViews !== null && views !== askedViews;
+    const asksForShort = missingShort !== null && short !== askedShort;
+    if (asksForViews) socket.views(missingViews);
+    if (asksForShort) socket.short(missingShort);
+    [askedViews, askedShort] = [asksForViews ? views : askedViews, short];
+    if (!asksForViews && !asksForShort) return;
     pause = setTimeout(() => {
       pause = undefined;
       askForMissing();
@@ -115,8 +119,10 @@ export function createLongRun({ store, socket, playback, inParts }, session) {
     cancel: () => move(session().trace.events.length),
     /** The connection is new, or the server has refused a command. */
     askAgain() {
-      [askedMove, askedViews] = ["", ""];
-      if (session().trace.partial || store.get().missingViews !== null) setTimeout(askForMissing, AFTER_REFUSAL_MS);
+      [askedMove, askedViews, askedShort] = ["", "", ""];
+      const { missingViews, missingShort } = store.get();
+      if (session().trace.partial || (missingViews ?? missingShort) !== null)
+        setTimeout(askForMissing, AFTER_REFUSAL_MS);
     },
   };
 }

@@ -62,7 +62,12 @@ export const readStep = (fragment) => Number(/(?:^|[#&])step=(\d{1,3})(?!\d)/.ex
 
 /** The playhead and the step for an address. A step's link has the playhead at which its story ends.
  * @param {import("../store.js").State} state */
-export const linkedPlace = ({ count, step, watchEnd }) => ({ count: step ? watchEnd ?? count : count, stepNumber: step?.number });
+export const linkedPlace = ({ count, step, awaitedStep, watchEnd }) =>
+  ({ count: step ? watchEnd ?? count : count, stepNumber: awaitedStep || step?.number });
+
+/** Who has just written steps is at the last one, but the reader begins with the first.
+ * @param {import("../store.js").State} state */
+export const sharedPlace = (state) => ({ ...linkedPlace(state), ...(state.step && state.undoNotes && { stepNumber: 1 }) });
 
 /** The run that a link wants this one to be compared with: the same protocol, another query.
  * @param {string} fragment @param {string} text @returns {string | null} */
@@ -72,8 +77,10 @@ export function readOther(fragment, text) {
   return query && query.length <= LONGEST && other !== text ? other : null;
 }
 
-/** The end of tick 0. @type {Stand} */
-export const AFTER_START = { events: [], count: 0, tick: 0 };
+/** @param {number} tick @returns {Stand} */
+export const endOfTick = (tick) => ({ events: [], count: 0, tick });
+
+export const AFTER_START = endOfTick(0);
 
 /** Whether a link is the start of a challenge. At the end of its run, a fault would come too late.
  * @param {import("../store.js").State} state as the page opens @param {string} fragment */

@@ -2,6 +2,8 @@
 // changes, and does what a person asks for: another moment, a change, another run, the way back.
 import { actingIn } from "../interventions/intervention.js";
 import { inSharedTick, latestActionsAfter } from "../interventions/shared-tick.js";
+import { createActionQueue } from "./action-queue.js";
+import { createAddress } from "./address.js";
 import { hasEffectArrived, tickOf } from "./after-change.js";
 import { CONSEQUENCE_TICKS, createConsequence } from "./consequence.js";
 import { afterPaint, drawTogether, paintFirst } from "../ui/draw-order.js";
@@ -9,19 +11,19 @@ import { drawNow, takeFrame, takeTrace } from "./frame-buffer.js";
 import { createIdlePause } from "./idle-pause.js";
 import { AHEAD_TICKS, goesOn, isLive, limitOf, playbackOptions, sameSettings, untilNeeded } from "./live.js";
 import { createLongRun, isFarFromWanted } from "./long-run.js";
+import { createNotePictures } from "./note-pictures.js";
 import { createPauseAtHarm } from "./pause-at-harm.js";
-import { scenariosBetween, takeArrived, withSent } from "./sent-changes.js";
-import { withChanges } from "./undo-history.js";
+import { takeArrived, withSent } from "./sent-changes.js";
+import { entryOf, rebase, sameParts, withChanges } from "./undo-history.js";
 import {
-  AFTER_START, countAfterChange, countToShow, countWhenUntouched, isAmong, linkedPlace, presetTick, readAim,
+  AFTER_START, countAfterChange, countToShow, countWhenUntouched, endOfTick, isAmong, presetTick, readAim,
   readFragment, sameMomentIn,
 } from "./opening-position.js";
-import { situationAt } from "../run/latest-annotation.js";
 import { readStory } from "../run/messages-and-faults.js";
 import { isFreePlay, PERMISSION_KEYS, permissions } from "../run/permissions.js";
 import { stateAt } from "../run/state.js";
 import { fractionAtTick, tickNow } from "../run/ticks.js";
-import { commonCount, isComplete, linkDigest, wholeFrom } from "../run/trace.js";
+import { commonCount, isComplete, wholeFrom } from "../run/trace.js";
 import { roleOf } from "../text/intervention-text.js";
 import { asFreePlay, hasEnd, joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
@@ -67,22 +69,17 @@ import { prefersLessMotion } from "../ui/reduced-motion.js";
  * @property {(held: import("../wire.js").RoomHold | null) => void} take that of the room
  */
 /**
- * @typedef {object} Written what the address was last written for
- * @property {string | null} problem see `problemShown`; null if the address is out of date in any case
- * @property {number} at the time in milliseconds
- * @property {ReturnType<typeof setTimeout>} [timer] of the next write while the run plays
- */
-/**
  * @typedef {object} Stand
  * @property {Parts} parts
  * @property {Wanted | null} wanted where the playhead is to go as the events arrive
  * @property {boolean} untouched nobody has moved the playhead yet
  * @property {string} digest what the link promised; empty once it was compared
- * @property {ReturnType<typeof setTimeout> | undefined} timer
- * @property {Written} written
+ * @property {ReturnType<typeof createAddress>} address
+ * @property {ReturnType<typeof createActionQueue>} queue
  * @property {boolean} follows the run comes by another way than the stage's own socket
  * @property {string} ignoresUntil the command until whose answer nothing the server says is meant for us
  * @property {SentChange[]} sent
+ * @property {boolean} [hasFailed] the run that was last asked for has raised an error, and will not arrive
  * @property {boolean} plays playback is to start when the run is drawn
  * @property {boolean} [needsPast] a newcomer's copy of a class's run is to be replaced by all events
  * @property {boolean} stepped the last move of the playhead was a step
@@ -110,7 +107,13 @@ export function createSession(parts, fragment) {
   });
   /** @type {Session} */
   const session = {
-    parts, wanted, untouched: wanted === "best", digest, timer: undefined, written: { problem: "", at: -Infinity },
+    parts, wanted, untouched: wanted === "best", digest,
+    address: createAddress(parts, {
+      isUntouched: () => session.untouched,
+      isPlaced: () => session.queue.isEmpty() && !isFarFromWanted(session) && !(session.sent.some(({ step }) => step)),
+      isAtEnd: () => isAtEnd(parts.store.get()),
+    }),
+    queue: createActionQueue(parts.store, () => showWaitingActions(session)),
     trace: parts.store.get().trace, cost: 0, soon: undefined,
     sent: [], plays: false, extendsAfter: 0, long: createLongRun(parts, () => session),
     stepped: false, harm,
@@ -119,17 +122,26 @@ export function createSession(parts, fragment) {
       extend: (until) => extend(session, until),
       request: (texts) => {
         harm.expectRequest();
-        send(session, { added: texts, removed: [], sameUndo: true });
+        send(session, { added: texts, removed: [] }, true);
       },
     }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
     drawRest: afterPaint(() => session.draw()),
   };
   // If playback went on until the server answers, an action would take effect in the past.
-  parts.playback.holdAt(() => Math.min(...session.sent.map(({ tick = Infinity }) => tick)));
-  parts.store.watch(["playing"], () => writeAddressSoon(session));
+  parts.playback.holdAt(() =>
+    Math.min(...session.sent.map(({ tick = Infinity }) => tick), session.queue.isEmpty() ? Infinity : parts.store.get().tick));
+  const { address, queue } = session;
+  const pictures = createNotePictures(parts);
+  /** @type {(text: string, apply: (rebased: string) => void) => void} */
+  const change = (text, apply) => {
+    const shown = joinUntil(parts.store.get());
+    const outcome = (/** @type {string} */ before) => rebase(text, shown, before);
+    queue.add({ outcome, apply: () => apply(outcome(requested(session))) });
+  };
+  parts.store.watch(["playing", "account"], address.writeSoon);
   parts.store.watch(["playing"], ({ playing }) => playing && parts.store.set({ latestActions: null }));
-  parts.store.watch(["missingViews", "whatif"], session.long.askForMissing);
+  parts.store.watch(["missingViews", "missingShort", "whatif"], session.long.askForMissing);
   parts.store.watch(PERMISSION_KEYS, (state) => parts.diagram.update({ continues: permissions(state).continues }));
   const idle = createIdlePause(parts.store, {
     // A hidden page does not play. If a hidden host paused, the class would go back to the host's old playhead.
@@ -138,7 +150,8 @@ export function createSession(parts, fragment) {
     resume: () => (session.plays = true),
   });
   return {
-    hear: (/** @type {FrameTrace} */ frame) => takeFrames(session, frame),
+    hear: (/** @type {FrameTrace} */ frame) => (frame.steps ? pictures.hear(frame.steps) : takeFrames(session, frame)),
+    loadNoteSteps: pictures.load,
     moved: (/** @type {number} */ count, fraction = 0) => playheadMoved(session, count, fraction),
     seek: (/** @type {number} */ count) => seek(session, count),
     step: (/** @type {number} */ by) => seek(session, parts.store.get().count + by, true),
@@ -149,9 +162,18 @@ export function createSession(parts, fragment) {
     },
     stopLoading: () => stopLoading(session),
     toggle: () => toggle(session),
-    act: (/** @type {Change} */ change) => act(session, change),
-    open: (/** @type {string} */ text, atResult = false) => open(session, text, atResult),
-    replay: (/** @type {string} */ text, /** @type {number} */ tick) => replay(session, text, tick),
+    act: (/** @type {Change} */ asked) => queue.add({
+      apply: () => act(session, asked),
+      outcome: (before) => withSent(before, [{ added: [asked.add ?? [], asked.also ?? []].flat(), removed: asked.remove }]),
+    }),
+    open: (/** @type {string} */ text, atResult = false) =>
+      queue.add({ apply: () => open(session, text, atResult), outcome: () => text }),
+    replay: (/** @type {string} */ text, /** @type {number} */ tick) =>
+      change(text, (rebased) => replay(session, rebased, tick)),
+    /** For a change of the run on the stage. `apply` gets it with the user's actions that are not shown yet. */
+    change,
+    inTurn: queue.add,
+    undo: () => undo(session),
     back: (/** @type {any} */ state, /** @type {string} */ hash) => back(session, state, hash),
     revisit: (/** @type {string} */ hash) => revisit(session, hash),
     led: (/** @type {string} */ text, /** @type {number} */ count) => followHost(session, text, count),
@@ -176,8 +198,8 @@ export function createSession(parts, fragment) {
       session.consequence.expect(added, true);
       session.consequence.follow();
     },
-    noted: () => writeAddressSoon(session),
-    writeAddress: () => writeAddress(session),
+    noted: address.writeSoon,
+    writeAddress: address.write,
     visibilityChanged: () => {
       idle.restart();
       visibilityChanged(session);
@@ -185,11 +207,62 @@ export function createSession(parts, fragment) {
     flip: (/** @type {string} */ text) => flip(session, text),
     understood: (/** @type {{id: string, revision: number}} */ ack) => acknowledged(session, ack),
     /** @param {Refusal} [refusal] @param {{id: string}} [command] */
-    refused: (refusal, command) => refused(session, refusal, command),
+    refused: (refusal, command) => (command && "steps" in command ? pictures.giveUp() : refused(session, refusal, command)),
     opening: () => opening(session, withSent(joinUntil(parts.store.get()), session.sent.filter((one) => "revision" in one))),
-    withSent: () => withSent(joinUntil(parts.store.get()), session.sent),
-    connected: () => connected(session),
+    failed: () => {
+      session.hasFailed = true;
+      pictures.giveUp();
+      noteAnswers(session);
+    },
+    withSent: () => requested(session),
+    connected: () => {
+      connected(session);
+      pictures.askAgain();
+    },
   };
+}
+
+/** The scenario with all changes that were sent. @param {Session} session */
+const requested = ({ parts, sent }) => withSent(joinUntil(parts.store.get()), sent);
+
+/** @param {Session} session */
+function noteAnswers({ parts: { store, history }, sent, trace, hasFailed, queue }) {
+  const isDrawn = sameRun(store.get().trace.header?.text, trace.header?.text);
+  const unanswered = !hasFailed && (sent.length > 0 || !isDrawn);
+  store.set({ unanswered, canUndo: history.canUndo() || !queue.isEmpty(), canRedo: history.canRedo() });
+}
+
+/** A reload must not lose the actions that wait for their turn. @param {Session} session */
+function showWaitingActions(session) {
+  const { parts: { store, history }, address, queue } = session;
+  if (queue.isEmpty()) history.endPreview();
+  else history.preview(queue.outcome(requested(session)), address.placeAhead(store.get().tick + 1));
+  address.writeSoon();
+  noteAnswers(session);
+}
+
+/** A waiting action that changes nothing, such as a repeated one, is no step for Undo. @param {Session} session */
+function undo(session) {
+  const outcome = () => session.queue.outcome(requested(session));
+  const before = outcome();
+  while (session.queue.withdrawLast()) if (!sameParts(outcome(), before)) return;
+  session.parts.history.undo();
+}
+
+/** Undo and the address get a change when it is sent, so neither depends on the server's answer.
+ * @param {Session} session @param {string} text
+ * @param {{tick?: number, count?: number | null, sameStep?: boolean}} place of the playhead in that run */
+function remember({ parts: { store, history }, address }, text, { tick, count = null, sameStep }) {
+  // Free play has so many changes that they would push earlier pages out of the browser's history.
+  const sameEntry = !hasEnd(text) && !hasEnd(history.current());
+  address.outdate();
+  store.set({ awaitedStep: 0 });
+  return history.push(text, count, { ...address.placeAhead(hasEnd(text) ? undefined : tick), sameEntry, sameStep });
+}
+
+/** The history has the scenario as the page has spelled it. @param {Session} session @param {Trace} trace */
+function settleHistory({ parts: { history }, sent }, trace) {
+  if (sent.length === 0 && trace.header) history.settle(joinUntil(runOf(trace)));
 }
 
 /** A live run goes on from where it was when the page was hidden. @param {Session} session */
@@ -219,10 +292,12 @@ function takeFrames(session, frame) {
     began: (next) => startRun(session, next, frame, changes),
     draw: () => (frame.header ? showEverywhere(session, session.trace) : isFarFromWanted(session) || session.drawRest()),
   });
+  if (changes.length > 0) settleHistory(session, session.trace);
   // “Start a new run” may bring the run that is here already, which `takeFrame` does not draw.
   if (frame.done && session.wanted !== null && isLive(session.trace)) session.drawRest();
   else if (session.hold?.isAwaited()) session.draw();
   session.long.heard();
+  noteAnswers(session);
   session.consequence.follow();
 }
 
@@ -256,7 +331,7 @@ function loadPast(session) {
   if (session.needsPast) return;
   session.needsPast = true;
   session.wanted ??= session.parts.store.get().count;
-  request(session, withSent(joinUntil(session.parts.store.get()), session.sent));
+  request(session, requested(session));
 }
 
 /** A run comes again from its first event if it has become free play, or if its past was skipped. The stage must not
@@ -302,7 +377,8 @@ function showTrace(session, trace) {
     if (!prefersLessMotion() && (isLive(trace) || !isAtEnd(store.get()))) playback.play();
   }
   if (isComplete(trace)) compareDigest(session, trace);
-  writeAddressSoon(session);
+  session.address.writeSoon();
+  noteAnswers(session);
 }
 
 /** A live run grows without a new revision. Without a position, it plays from its start.
@@ -311,7 +387,7 @@ function showTrace(session, trace) {
 function prepareLive(session, trace) {
   session.parts.store.set(runOf(trace));
   if (session.wanted !== "best" || session.follows || isReplaced(session)) return;
-  const plays = !trace.header?.given_state || trace.header.do.length > 0;
+  const plays = !trace.header?.starts_paused || trace.header.do.length > 0;
   Object.assign(session, { wanted: plays ? 0 : AFTER_START, untouched: false, plays });
 }
 
@@ -328,17 +404,11 @@ function startRun(session, next, { keep }, changes = []) {
   const text = joinUntil(runOf(next));
   const isFree = isLive(old) || (isLive(next) && isAction(changes));
   session.wanted ??= (isFree ? positionInFreePlay(session, old, changes) : positionBeforeEnd(session, old, changes, keep));
-  const sameUndo = changes.length > 0 && changes.every((one) => one.sameUndo);
-  if (old.header && !sameUndo && !sameRun(text, history.current())) {
-    if (!isLive(old) || !isAction(changes)) writeAddress(session);
-    // Free play has so many changes that they would push earlier pages out of the browser's history.
-    const entry = { sameEntry: isLive(old) && isLive(next), aim: store.get().aim, sees: store.get().sees };
-    const count = session.untouched ? null : store.get().count;
-    const texts = [...scenariosBetween(text, changes), text];
-    if (changes[0]?.sameUndo && texts.length > 1) history.settle(texts[0]);
-    for (const one of texts) history.push(one, count, entry);
-  } else history.settle(text);
-  if (changes.some((change) => change.sameUndo)) session.written.problem = null;
+  const isNews = old.header && changes.length + session.sent.length === 0 && !sameRun(text, history.current());
+  if (isNews) {
+    session.address.write();
+    remember(session, text, { count: store.get().count });
+  } else settleHistory(session, next);
   store.set({ ...runOf(next), canUndo: history.canUndo(), canRedo: history.canRedo(), full: false });
 }
 
@@ -406,7 +476,7 @@ function playheadMoved(session, count, fraction = 0) {
   if (count === store.get().count) return store.set({ tick });
   store.set({ count, tick, now: stateAt(trace, count), latestActions: null });
   session.long.askForMissing();
-  writeAddressSoon(session);
+  session.address.writeSoon();
 }
 
 /** Asks for more of a live run that is being watched. @param {Session} session @param {number} count */
@@ -448,7 +518,7 @@ function seek(session, count, stepped = false) {
   playback.pause();
   playback.seek(Math.min(Math.max(count, 0), trace.events.length));
   session.long.sought();
-  writeAddressSoon(session);
+  session.address.writeSoon();
 }
 
 /** Plays from the playhead. Only a recording or a run with an end begins again at its end.
@@ -483,6 +553,10 @@ function act(session, { add, remove, also = [], plays = false, notice, needsNoRe
   session.parts.store.set({ fresh: false, showsWholeRun: session.stepped });
   if (held) session.harm.cancel();
   else expectHarm(session, added);
+  // The run that is on its way would begin at its start, and hide the action.
+  if (isReplaced(session) && session.wanted === "best" && permissions(session.parts.store.get()).continues) {
+    Object.assign(session, { wanted: endOfTick(session.parts.store.get().tick), untouched: false });
+  }
   if (held || session.hold?.staysPaused(added)) session.consequence.abandon();
   else if (showsConsequence(session)) session.consequence.expect(added, plays || !session.stepped, needsNoRequest);
   else if (plays && isFreePlay(view)) session.plays = true;
@@ -499,20 +573,32 @@ function expectHarm({ harm, parts: { store, hasTask } }, added) {
   if (aim || !hasTask?.()) harm.expect({ isFault: added.some((text) => roleOf(text, all) === "fault") });
 }
 
-/** @param {Session} session @param {Pick<SentChange, "added" | "removed" | "sameUndo">} asked */
-function send(session, asked) {
-  const { socket, store } = session.parts;
+/** @param {Session} session @param {Pick<SentChange, "added" | "removed">} asked
+ * @param {boolean} [sameStep] one Undo takes it back together with the change before */
+function send(session, asked, sameStep = false) {
+  const { tick } = session.parts.store.get();
   const { added, removed } = asked;
-  const until = untilForAction(session, Math.max(...added.map(tickOf)));
-  const change = { ...asked, tick: store.get().tick };
-  if (until === 0 && added.length + removed.length === 1) {
-    const near = session.long.nearIn(joinUntil(store.get()));
-    session.sent.push({ ...change, id: added.length ? socket.add(added[0], near) : socket.remove(removed[0], near) });
-  } else {
-    const changed = withChanges(withSent(joinUntil(store.get()), session.sent), [...removed, ...added], added);
-    const text = lasting(session, changed, until);
-    session.sent.push({ ...change, text, id: socket.open(opening(session, text)) });
-  }
+  const latest = Math.max(...added.map(tickOf));
+  const until = untilForAction(session, latest);
+  const changed = withChanges(requested(session), [...removed, ...added], added);
+  const text = until === 0 && added.length + removed.length === 1 ? undefined : lasting(session, changed, until);
+  const change = transmit(session, { ...asked, tick, text });
+  // In free play, Undo does not go back in time, so it needs no place.
+  if (!isLive(session.trace)) session.address.write();
+  change.step = remember(session, text ?? changed, { tick: Math.max(latest, tick), sameStep });
+  noteAnswers(session);
+}
+
+/** @param {Session} session @param {Omit<SentChange, "id">} change @returns {SentChange} */
+function transmit(session, change) {
+  const { socket, store } = session.parts;
+  const { text, added, removed } = change;
+  const near = session.long.nearIn(joinUntil(store.get()));
+  const sendOne = () => (added.length > 0 ? socket.add(added[0], near) : socket.remove(removed[0], near));
+  const sent = { ...change, id: text === undefined ? sendOne() : socket.open(opening(session, text)) };
+  session.sent.push(sent);
+  session.hasFailed = false;
+  return sent;
 }
 
 /** An action at the end of a compared run gets so many ticks, if it has less than half of them. */
@@ -520,7 +606,10 @@ const AFTER_ACTION_TICKS = 100;
 
 /** The `until` that an action needs; 0 if the run is long enough.
  * @param {Session} session @param {number} tick of the action; negative if it has none */
-function untilForAction({ trace, parts: { store, hasTask } }, tick) {
+function untilForAction(session, tick) {
+  const { trace, parts: { store, hasTask } } = session;
+  const coming = isReplaced(session) && permissions(store.get()).continues && splitUntil(requested(session));
+  if (coming) return Math.max(coming.until, Math.max(tick, store.get().tick + 1) + CONSEQUENCE_TICKS);
   const left = (trace.header?.until ?? Infinity) - tick;
   if (!isLive(trace) && permissions(store.get()).continues) {
     // The page announces the scenario's later faults, so the run must reach them.
@@ -542,9 +631,17 @@ const lasting = ({ parts }, text, until) =>
 function request(session, text) {
   session.consequence.abandon();
   session.parts.store.set({ latestActions: null });
-  const id = session.parts.socket.open(opening(session, text));
-  session.sent = [{ id, text, added: [], removed: [] }];
-  return id;
+  session.sent = [];
+  const change = transmit(session, { text, added: [], removed: [] });
+  noteAnswers(session);
+  return change;
+}
+
+/** As `request`, for a run that the user has chosen. @param {Session} session @param {string} text
+ * @param {Parameters<typeof remember>[2]} place */
+function requestAndRemember(session, text, place) {
+  request(session, text).step = remember(session, text, place);
+  noteAnswers(session);
 }
 
 /** Another run altogether: a preset, or other parameters.
@@ -553,11 +650,12 @@ function request(session, text) {
 function open(session, text, atResult) {
   const { store, playback } = session.parts;
   playback.pause();
+  session.address.write();
   session.hold?.open(text);
   session.harm.cancel();
   if (atResult) Object.assign(session, { wanted: "best", untouched: true, stepped: false });
   if (atResult) store.set({ fresh: true, selection: null, showsWholeRun: false });
-  request(session, text);
+  requestAndRemember(session, text, { count: session.untouched ? null : store.get().count });
 }
 
 /** Plays a changed run from the end of a tick. @param {Session} session @param {string} text @param {number} tick */
@@ -565,11 +663,12 @@ function replay(session, text, tick) {
   const { store } = session.parts;
   const pausesAgain = !store.get().playing && showsConsequence(session);
   const isHeld = session.hold?.change(text);
-  expect(session, { events: [], count: 0, tick });
+  session.address.write();
+  expect(session, endOfTick(tick));
   session.plays = !(pausesAgain || isHeld);
   store.set({ fresh: false, showsWholeRun: false });
   const until = untilForAction(session, Math.max(...interventionsOf(text).map(tickOf)));
-  request(session, lasting(session, text, until));
+  requestAndRemember(session, lasting(session, text, until), { tick });
   if (!isHeld) expectHarm(session, interventionsOf(text));
   if (pausesAgain && !isHeld) session.consequence.expect([], true);
 }
@@ -583,6 +682,7 @@ function rerun(session, text) {
   memory.clear();
   history.settle(text);
   Object.assign(session, { trace: { ...session.trace, digest: "" }, ignoresUntil: "", sent: [] });
+  noteAnswers(session);
   socket.rest();
   socket.open({ scenario: text, have: 0, digest: "" });
   socket.retry();
@@ -591,7 +691,9 @@ function rerun(session, text) {
 /** Somebody else says which run it is to be, and where in it to stand.
  * @param {Session} session @param {string} text @param {number} count */
 function followHost(session, text, count) {
+  session.address.write();
   expect(session, count);
+  remember(session, text, { count });
   showRun(session, text);
 }
 
@@ -605,15 +707,17 @@ function expect(session, count) {
  * @param {Session} session @param {any} state @param {string} hash */
 function back(session, state, hash) {
   const { history, store } = session.parts;
-  const { wanted } = readFragment(hash);
+  const tick = entryOf(state)?.tick;
+  const wanted = tick === undefined ? readFragment(hash).wanted : endOfTick(tick);
   const text = history.moved(state);
+  session.queue.withdrawAll();
   const aim = readAim(hash);
   store.set({ canUndo: history.canUndo(), canRedo: history.canRedo() });
   if (aim || text !== null) store.set({ aim }); // else a link within the page was followed
   const { trace, scenario, until } = store.get();
   const target = splitUntil(text ?? "");
   const isLonger = target.until > until;
-  if (text === null || (target.scenario === scenario && !isLonger && !isReplaced(session))) {
+  if (text === null || (target.scenario === scenario && !isLonger && session.sent.length === 0)) {
     if (wanted !== "best") seek(session, typeof wanted === "number" ? wanted : countToShow(wanted, trace.events));
     return;
   }
@@ -623,7 +727,7 @@ function back(session, state, hash) {
   Object.assign(session, keepsTime ? { wanted: null } : { wanted, untouched: wanted === "best" });
   session.hold?.change(text);
   session.parts.returning?.(target.scenario);
-  session.written.problem = null;
+  session.address.outdate();
   showRun(session, keepsTime ? joinUntil({ ...target, until }) : text, isLive(trace));
 }
 
@@ -661,25 +765,23 @@ function showRun(session, text, only = false) {
     store.set({ ...runOf(past.trace), canUndo: history.canUndo(), canRedo: history.canRedo() });
     session.draw();
   }
-  const id = request(session, text);
+  const { id } = request(session, text);
   session.ignoresUntil = past || only ? id : "";
 }
 
 /** Goes to the original or the changed run, at the same tick. @param {Session} session
  * @param {string} text */
 export function flip(session, text) {
-  const { store, history, memory, playback } = session.parts;
+  const { store, memory, playback } = session.parts;
   const { trace, count } = store.get();
   playback.pause();
+  session.address.write();
   session.hold?.open(text);
   const stand = { events: trace.events, count };
   const past = hasEnd(text) ? memory.get(text) : undefined;
   const wanted = past ? sameMomentIn(stand, past.trace.events) : stand;
   Object.assign(session, { wanted, untouched: false, digest: "" });
-  if (past) {
-    writeAddress(session);
-    history.push(text, count);
-  }
+  remember(session, text, { count });
   showRun(session, text);
 }
 
@@ -689,7 +791,11 @@ export function acknowledged(session, { id, revision }) {
   const change = session.sent.find((one) => one.id === id);
   if (change) change.revision = revision;
   // A command that changes nothing brings no frame.
-  if (change && !change.text && revision === session.trace.revision) takeArrived(session.sent, revision);
+  if (change && !change.text && revision === session.trace.revision) {
+    takeArrived(session.sent, revision);
+    settleHistory(session, session.trace);
+    noteAnswers(session);
+  }
   if (session.hold?.isAwaited()) session.draw();
   session.consequence.follow();
   if (id !== session.ignoresUntil) return;
@@ -703,7 +809,12 @@ export function refused(session, refusal, command) {
   const { socket, store, playback } = session.parts;
   session.wanted = null;
   session.consequence.abandon();
-  session.sent = session.sent.filter(({ id }) => command && id !== command.id);
+  const change = session.sent.find(({ id }) => id === command?.id);
+  if (change) withdraw(session, change);
+  else if (!command) session.sent = [];
+  settleHistory(session, session.trace);
+  session.address.writeSoon();
+  noteAnswers(session);
   session.extendsAfter = performance.now() + AGAIN_MS;
   session.long.askAgain();
   if (session.hold?.isAwaited()) session.draw();
@@ -714,41 +825,17 @@ export function refused(session, refusal, command) {
   if (session.ignoresUntil) setTimeout(() => (session.ignoresUntil = socket.reopen()), AGAIN_MS);
 }
 
-const WRITE_MS = 250;
-/** Between two writes while a run plays. Safari allows 100 in 30 seconds, and the user's actions need some. */
-const PLAYING_WRITE_GAP_MS = 500;
-
-/** Names the problem at the playhead, together with its run; empty if there is none.
- * @param {import("../store.js").State} state */
-function problemShown({ trace, count, scenario }) {
-  const situation = situationAt(trace.events, count);
-  return situation?.word ? JSON.stringify([scenario, situation.word, situation.kind, situation.broken]) : "";
-}
-
-/** The address follows the playhead once that has stopped: a browser lists each address as a visited page.
- * While a run plays, it follows only as far as a reload needs it to show the same problem.
- * @param {Session} session */
-function writeAddressSoon(session) {
-  const { written, parts: { playback, store } } = session;
-  const write = () => writeAddress(session);
-  clearTimeout(session.timer);
-  if (!playback.playing || isAtEnd(store.get())) session.timer = setTimeout(write, WRITE_MS);
-  if (!playback.playing || written.problem === problemShown(store.get())) return;
-  written.timer ??= setTimeout(write, written.at + PLAYING_WRITE_GAP_MS - performance.now());
-}
-
-/** @param {Session} session */
-function writeAddress(session) {
-  const { history, store } = session.parts;
-  const { trace, whatif, aim, title, notes, sees } = store.get();
-  const { count, stepNumber } = linkedPlace(store.get());
-  clearTimeout(session.timer);
-  clearTimeout(session.written.timer);
-  session.written.timer = undefined;
-  if (!trace.header || !sameRun(trace.header.text, history.current()) || isFarFromWanted(session)) return;
-  history.settle(joinUntil(runOf(trace)));
-  const digest = linkDigest(trace);
-  const written = history.write(session.untouched ? null : count, digest, whatif.other, aim, { title, notes, sees, stepNumber });
-  session.written = { problem: written ? problemShown(store.get()) : null, at: performance.now() };
-  if (!written) writeAddressSoon(session);
+/** The other unanswered changes still apply, also those that were sent together with the refused one.
+ * @param {Session} session @param {SentChange} change */
+function withdraw(session, change) {
+  const { sent, parts: { store, history } } = session;
+  const position = sent.indexOf(change);
+  const [before, after] = [position, position + 1].map((end) => withSent(joinUntil(store.get()), sent.slice(0, end)));
+  const without = (/** @type {string} */ text) => rebase(text, after, before);
+  const later = sent.slice(position + 1).map((one) => ({ ...one, text: one.text && without(one.text) }));
+  const others = [...sent.slice(0, position), ...later];
+  const needsResend = sent.some(({ text, revision }) => text && revision === undefined);
+  history.withdraw(change.step, without);
+  session.sent = others.filter(({ revision }) => !needsResend || revision !== undefined);
+  for (const one of others) if (!session.sent.includes(one)) transmit(session, one);
 }

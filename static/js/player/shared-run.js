@@ -1,8 +1,12 @@
 // The run of the link that was opened, and the titles and notes of runs. Keeps `title` and `notes`
-// in the store: a changed run hides the title and the notes after the change, and they return with their run.
+// in the store. Their author keeps them through every change. For a reader, a changed run hides the title and the notes
+// after the change, and they return with their run.
 import { isComplete } from "../run/trace.js";
 import { NO_NOTES, readNotes, tickOfKey, writeNotes } from "../text/link-notes.js";
 import { joinUntil, runOf, sameRun, splitUntil } from "../text/live-text.js";
+import { interventionsOf } from "../text/run-names.js";
+import { recallInTab, rememberInTab } from "../ui/dom.js";
+import { sameSettings } from "./live.js";
 import { countToShow, presetTick, readAim, readFragment, same } from "./opening-position.js";
 
 /** @typedef {import("../text/link-notes.js").Notes} Notes */
@@ -17,6 +21,8 @@ import { countToShow, presetTick, readAim, readFragment, same } from "./opening-
  */
 
 const PROBLEMS_SHOWN_MAX = 3;
+/** After a reload, the words in the address are still those of their author. */
+const OWN_WORDS_KEY = "parley.own-words";
 
 /** Call it before the first frame arrives. @param {Parts} parts @param {string} fragment of the opened link
  * @param {boolean} [isOwn] the user has made this run, and has only reloaded the page */
@@ -29,14 +35,33 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
   let common = { events: source.events, count: 0 };
   /** Its text is "" until the server has said how the run is spelled. */
   let opened = { text: "", fragment };
+  /** The words that the user has written, each as a link has them. */
+  const authored = new Set([recallInTab(OWN_WORDS_KEY, "")]);
+  const isAuthored = (/** @type {Notes} */ notes) => hasText(notes) && authored.has(writeNotes(notes));
+  /** The events of the run for which each note was written. @type {WeakMap<object, WireEvent[]>} */
+  const writtenFor = new WeakMap();
+  let shownRun = "";
 
   show(source.notes);
   store.watch(["trace"], update);
-  return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, hasOwnNotes, restore, write, visit };
+  return { isOpened: !isOwn, hasWords: hasText(source.notes), isShown, hasOwnNotes, isOutdated, restore, write, visit };
 
   /** Whether somebody has written notes for the run on the stage, and not for one before a change. */
   function hasOwnNotes() {
     return Boolean(written.get(store.get().scenario)?.notes.size);
+  }
+
+  /** Whether the run has changed up to a note's tick since the user wrote that note. @param {string} key */
+  function isOutdated(key) {
+    const { notes, trace, ownsWords } = store.get();
+    const before = ownsWords && writtenFor.get(notes.get(key) ?? {});
+    if (!before || before === trace.events) return false;
+    const isSame = (/** @type {WireEvent} */ event, /** @type {number} */ seq) =>
+      event.at > tickOfKey(key) ||
+      event.kind === "run-ended" ||
+      event.kind.startsWith("property-") ||
+      same(event, trace.events[seq]);
+    return !before.every(isSame);
   }
 
   /** Whether a run, by default that on the stage, is the link's. Playing on does not change it. */
@@ -52,12 +77,29 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
       opened.text = joinUntil(runOf(trace));
       if (hasText(source.notes)) written.set(scenario, source.notes);
     }
+    if (scenario !== shownRun) follow(scenario);
     const own = written.get(scenario);
     if (own) {
       source = { notes: own, events: trace.events };
       common = { events: [], count: 0 };
+      for (const note of trace.done ? own.notes.values() : [])
+        if (!writtenFor.has(note)) writtenFor.set(note, trace.events);
     }
     show(own ?? beforeChange(trace.events));
+  }
+
+  /** An author's words go on to the changed run. @param {string} scenario */
+  function follow(scenario) {
+    const known = written.get(scenario) ?? NO_NOTES;
+    const inherits = store.get().ownsWords && (!hasText(known) || isAuthored(known));
+    if (inherits) written.set(scenario, source.notes);
+    // Selecting an event of a drawn diagram, or showing its clocks, changes no event.
+    const isSameDrawing =
+      store.get().description.drawn && `${interventionsOf(scenario)}` === `${interventionsOf(shownRun)}`;
+    if (isSameDrawing && !hasText(known) && written.has(shownRun))
+      written.set(scenario, written.get(shownRun) ?? NO_NOTES);
+    store.set({ ownsWords: inherits || isAuthored(known) });
+    shownRun = scenario;
   }
 
   /** @param {WireEvent[]} events of a changed run @returns {Notes} */
@@ -76,7 +118,7 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
   /** A new map with the same notes would make the panels draw again. @param {Notes} next */
   function show({ title, notes }) {
     const shown = store.get().notes;
-    const isSame = shown.size === notes.size && [...notes].every(([key, text]) => shown.get(key) === text);
+    const isSame = shown.size === notes.size && [...notes].every(([key, note]) => shown.get(key) === note);
     store.set({ title, notes: isSame ? shown : notes });
   }
 
@@ -91,7 +133,12 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
 
   /** Gives the run on the stage this title and these notes. @param {Notes} notes */
   function write(notes) {
+    // What the user has deleted must not return with an earlier run.
+    for (const [run, old] of written) if (old === source.notes && isAuthored(old)) written.set(run, notes);
     written.set(store.get().scenario, notes);
+    authored.add(writeNotes(notes));
+    rememberInTab(OWN_WORDS_KEY, writeNotes(notes));
+    store.set({ ownsWords: hasText(notes) });
     update();
     session.noted();
   }
@@ -106,7 +153,10 @@ export function followSharedRun({ store, session, open, toast }, fragment, isOwn
     // Other words on the link's run are those of another link that was opened in this tab.
     const hasOtherWords = writeNotes(notes) !== writeNotes(written.get(scenario) ?? NO_NOTES);
     if (text === undefined || (hasOtherWords && sameRun(run, opened.text))) opened = { text: run, fragment: next };
-    written.set(scenario, notes);
+    // Undo takes back a change of the run, and not what its author has written since.
+    const keepsOwn = store.get().ownsWords && text !== undefined && sameSettings(run, shownRun);
+    if (!keepsOwn) store.set({ ownsWords: scenario === shownRun && isAuthored(notes) });
+    written.set(scenario, keepsOwn && (!hasText(notes) || isAuthored(notes)) ? source.notes : notes);
     update();
   }
 

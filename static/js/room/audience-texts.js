@@ -12,12 +12,8 @@ import { differences } from "../text/run-names.js";
 /** @type {RoomCrowd} */
 export const NOBODY = { here: 0, exploring: 0, branches: [], seats: [], lost: 0, away: [] };
 
-/** The students who have joined and are not connected. A worker of the last release does not name them.
- * @param {RoomCrowd} crowd */
-export const awaySeats = ({ away = [] }) => away;
-
 /** Connected or not. @param {RoomCrowd} crowd */
-export const joinedCount = (crowd) => crowd.here + awaySeats(crowd).length;
+export const joinedCount = (crowd) => crowd.here + crowd.away.length;
 
 /** Who explores for themselves alone says so by a run that the host has shown.
  * @param {RoomCrowd} crowd @param {string} shown what the host shows
@@ -34,7 +30,7 @@ function wordsFor(text, shown) {
 }
 
 /** The students who have joined, the connected ones first. @param {Person[]} people @param {RoomCrowd} crowd */
-export const peopleJoined = (people, crowd) => [crowd.seats, awaySeats(crowd)].flatMap((seats) =>
+export const peopleJoined = (people, crowd) => [crowd.seats, crowd.away].flatMap((seats) =>
   people.filter(({ seat, role }) => role === "viewer" && seats.includes(seat)));
 
 /** How many do what, in a few words. “Here” says that all who have joined are connected.
@@ -56,10 +52,6 @@ export function joinedWords(crowd) {
   const words = `${joined || "Nobody"} ${joined > 1 ? "have" : "has"} joined`;
   return joined === crowd.here ? words : `${words}, ${crowd.here || "none"} connected`;
 }
-
-/** The seats of a new game. A worker of the last release would refuse `away`. @param {RoomCrowd} crowd */
-export const playingSeats = (crowd) =>
-  ({ seats: crowd.seats, ...(awaySeats(crowd).length > 0 && { away: awaySeats(crowd) }) });
 
 /** Empty if nobody is lost. @param {RoomCrowd} crowd */
 export const lostWords = ({ lost }) => (lost ? `${students(lost)} ${lost === 1 ? "is" : "are"} lost` : "");

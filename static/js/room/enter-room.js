@@ -16,6 +16,7 @@ import { loadPastWhenNeeded } from "./load-past.js";
 import { createLobby } from "./lobby.js";
 import { createLostButton } from "./lost-button.js";
 import { createMapSwitch } from "./map-switch.js";
+import { createOwnSteps, createOwnTitle } from "./own-steps.js";
 import { keepPlayheadInSight } from "./playhead-in-sight.js";
 import { createRevealingFollower } from "./polls/played-reveal.js";
 import { extendRunForHost } from "./projector/extend-run.js";
@@ -27,8 +28,10 @@ import { isOpen, isPlayed } from "./state.js";
 import { createRunSwitch } from "./switch-run.js";
 import { createStudent } from "./viewer.js";
 import { createTokens, readSecrets } from "./tokens.js";
+import { onUserInput } from "./user-input.js";
 import { closeDeadConnections } from "../connection/idle-connections.js";
 import { continues, joinUntil, splitUntil } from "../text/live-text.js";
+import { showInDialog } from "../ui/dialog-message.js";
 import { byId, set } from "../ui/dom.js";
 import { onWake } from "../ui/page-visibility.js";
 
@@ -52,6 +55,11 @@ export const changedByOthers = (changes, seat) => changes === null || changes.so
  * @param {RoomChange[] | null} changes */
 const shownByServer = (changes) =>
   Boolean(changes?.some(({ kind, body }) => body.evidence || ((body.position || kind === "ask") && body.scenario)));
+
+/** The seat that has last chosen what the class sees, if any of these changes says so.
+ * @param {RoomChange[] | null} changes */
+const lastToLead = (changes) =>
+  changes?.findLast((one) => ABOUT_THE_RUN.has(one.kind) || one.kind === "lobby" || shownByServer([one]))?.actor;
 
 /** While the class plays the run, the host's stage has it as the class has it.
  * @param {Stage} stage @param {boolean} played */
@@ -79,6 +87,8 @@ export function enterRoom(stage, inRoom) {
   const place = outside(code, mode, stage.store.get().scenario);
   let ready = false;
   let yielded = false;
+  /** A host's stage has gone to the room's place since it last told its own, which may still be on its way. */
+  let isOvertaken = false;
   /** The events of a hold lack their verdicts, which their digest does not show. */
   let lacksVerdicts = false;
   const socket = createRoomSocket({
@@ -91,12 +101,14 @@ export function enterRoom(stage, inRoom) {
       return { code, token: keys.token(), secret: screen ? screenSecret : secret, screen, run: claim, present: run.takesPresent() };
     },
     onWelcome: (me, state) => welcomed(me, split(state)),
+    onRestored: () => page.location.reload(),
     onState: (state, changes) => changed(split(state), changes), onRole: becomes,
     onTrace: (frame) => {
       lacksVerdicts = !frame.done && (lacksVerdicts || Boolean(place.state?.held));
       return run.hear(frame);
     },
     onCaptions: (captions) => steps.take(captions),
+    onOwnSteps: (ownSteps) => put({ ownSteps }),
     onFault: stage.broke,
     onCrowd: counted, onPeople: (people) => put({ people }),
     onTold: (told) => put({ told: { ...place.told, ...told } }), onGame: (game) => put({ game }),
@@ -108,11 +120,14 @@ export function enterRoom(stage, inRoom) {
       else desk?.linked();
     },
     onRefusal: ({ sentence, hint }, command) => {
+      if ([game, gameSetup].some((form) => form.showsRefusal(command, { sentence, hint }))) return;
       if (command && "extend" in command) return; // usually somebody else was first
-      stage.toast(sentence, { hint, bad: true });
+      const dialog = [...page.querySelectorAll("dialog")].findLast(({ open }) => open);
+      if (dialog && mode === "host") showInDialog(dialog, `${sentence} ${hint}`.trim());
+      else stage.toast(sentence, { hint, bad: true });
       runSwitch?.refused();
+      mine?.refused();
       questions.refused(command);
-      game.refused(command);
     },
     onOut: (end, refusal) => {
       takeHold(null);
@@ -125,13 +140,15 @@ export function enterRoom(stage, inRoom) {
   const follows = () => !leads() && !place.exploring && !place.over;
   const run = createRoomRun((...shown) => follows() && stage.session.follow(...shown), (resend) => socket.command({ resend }));
   const follower = createRevealingFollower(stage, socket.now, bring, arrived, (revealing) => put({ revealing }));
-  const steps = createClassSteps({ stage, place, socket }, inRoom.watch, { follows, shown: () => leader?.known(stage.store.get()) });
+  const steps = createClassSteps({ stage, place, socket }, inRoom.watch, { follows, loadWhole: run.loadWhole, shown: () => leader?.known(stage.store.get()) });
   const hold = mode === "host" ? createHold(stage, () => !place.over && wantsHold(place)) : null;
   const leader = mode === "host"
-    ? createLeader(stage.store, socket.command,
+    ? createLeader(stage.store, lead,
       () => !place.over && leads() && follower.settled() && !runSwitch?.isSwitching() && !hold?.isAwaited() && !steps.isAwaited(),
-      () => stage.playback.fraction) : null;
+      () => stage.playback.fraction, () => (place.idle ? place.state : null)) : null;
   const runSwitch = mode === "host" ? createRunSwitch({ stage, place, socket }, switched) : null;
+  const mine = mode === "host" ? createOwnSteps({ stage, place, socket, put }, inRoom.watch) : null;
+  const ownTitle = mode === "host" ? null : createOwnTitle({ stage, place }, follows);
   const student = createStudent({ stage, place, put, socket, follower, reins: inRoom.reins });
   const desk = mode === "host"
     ? createHostPanel({ place, socket, keys, stage, showAsFound }) : null;
@@ -143,9 +160,10 @@ export function enterRoom(stage, inRoom) {
   const projector = mode === "screen" ? createProjector(place) : null;
   const questions = loadPollsLazily({ stage, place, socket, reins: inRoom.reins, put });
   const game = loadGameLazily({ stage, place, socket, reins: inRoom.reins });
+  const gameSetup = loadGameSetupLazily({ stage, place, socket });
   const lesson = loadLessonLazily({ stage, place, socket, reins: inRoom.reins, explore: student.explore }, fragment);
   const strip = createRoomHeader({ ...student, desk: () => desk?.open(), projectorLink,
-    game: loadGameSetupLazily({ stage, place, socket }),
+    game: gameSetup.open, showSteps: () => mine?.show(), hideSteps: () => mine?.hide(),
     ask: questions.open, lesson: lesson.open, gather: () => socket.command({ gather: true }),
     takeBack: () => socket.command({ takeback: true }) });
 
@@ -159,10 +177,21 @@ export function enterRoom(stage, inRoom) {
     set(page.body, { "data-room": stance });
     strip.draw(place);
     desk?.draw(place);
-    for (const part of [steps, future, map, lobby, lost, projector]) part?.draw();
+    for (const part of [steps, mine, ownTitle, future, map, lobby, lost, projector]) part?.draw();
     lesson.draw();
     questions.draw();
     game.draw();
+  }
+
+  /** @param {import("../connection/reconnecting-socket.js").What} update */
+  function lead(update) {
+    isOvertaken = false;
+    socket.command(update);
+  }
+
+  function takeOver() {
+    if (place.idle) leader?.takeOver();
+    place.idle = false;
   }
 
   /** The stage has the room's run and playhead. */
@@ -189,7 +218,7 @@ export function enterRoom(stage, inRoom) {
     const shown = stage.store.get();
     const { count, playing, speed } = shown;
     leader?.known(shown);
-    socket.command({ show: { scenario: joinUntil(shown), playhead: { count, playing, speed }, found: true } });
+    lead({ show: { scenario: joinUntil(shown), playhead: { count, playing, speed }, found: true } });
   }
 
   /** Who leads opens it; to the others it comes. @param {RoomState} state */
@@ -204,6 +233,7 @@ export function enterRoom(stage, inRoom) {
   function welcomed(me, state) {
     const first = place.me === null;
     const skipsChanges = state.revision !== place.state?.revision;
+    place.idle ??= me.role === "cohost";
     keys.seated(me.token);
     if (reloadsFor(state)) return;
     if (!sameHold(state.held, place.state?.held)) takeHold(state.held);
@@ -213,7 +243,7 @@ export function enterRoom(stage, inRoom) {
     if (hold && first) restoreUndo(stage, state);
     student.greet();
     // The page was left while the dialog “Traitor game” was open.
-    if (leader && first && state.rules && !state.lobby) socket.command({ rules: false });
+    if (leader && first && !place.idle && state.rules && !state.lobby) socket.command({ rules: false });
     if (leader && state.revision === 0) begin(state);
     else if (first && hasPressedPlay(state)) leadFrom(state);
     else if (skipsChanges || !leader) changed(state, null);
@@ -257,12 +287,17 @@ export function enterRoom(stage, inRoom) {
     if (!state || state.lesson || state.question || awaitsTour) return;
     const { trace, count, playing } = stage.store.get();
     const started = countAfterStart(trace.events);
-    if (leads() && follower.settled() && !playing && count < started) stage.session.seek(started);
+    if (leads() && !place.idle && follower.settled() && !playing && count < started) stage.session.seek(started);
   }
 
   /** @param {RoomState} state @param {RoomChange[] | null} changes */
   function changed(state, changes) {
     if (reloadsFor(state)) return;
+    const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
+    const actor = lastToLead(actions);
+    if (actor !== undefined) place.idle = actor !== place.me?.seat;
+    // The room has put this host's action after the one that the stage has followed meanwhile.
+    const isLateEcho = isOvertaken && actions?.some(({ kind }) => kind === "show" || kind === "playhead") && !leader?.hasNews();
     const parted = state.curtain !== place.state?.curtain;
     const played = isPlayed(state) || isPlayed(place.state);
     const stepped = shownByServer(changes);
@@ -275,17 +310,20 @@ export function enterRoom(stage, inRoom) {
     if (answered && mode === "viewer") stage.closePanel(); // on a phone, the empty tab covers the narration
     const gatheredBefore = place.state?.gathered;
     // The stage may be further already than what it has told the room.
-    const isEcho = hold && !runSwitch?.isSwitching() && changes?.every(({ kind, actor }) =>
+    const isEcho = hold && !isLateEcho && !runSwitch?.isSwitching() && changes?.every(({ kind, actor }) =>
       actor === place.me?.seat && ["show", "playhead", "holds"].includes(kind));
     if (!isEcho && !sameHold(state.held, place.state?.held)) takeHold(state.held);
     put({ state });
     // The room has reset this with the question, so that its answer comes with the short version.
     if (isOpen(state)) stage.store.set({ showsWholeRun: false });
     if (leader && isPlayed(state) !== yielded) yieldTo(stage, yielded = !yielded);
-    const actions = changes?.filter(({ body }) => !body.longer) ?? null; // each host extends a live run itself
-    if (leader && (stepped || (parted && played) || changedByOthers(actions, place.me?.seat))) {
+    if (leader && (stepped || isLateEcho || (parted && played) || changedByOthers(actions, place.me?.seat))) {
+      isOvertaken = true;
       follower.follow(leads() ? { ...state, curtain: state.held?.count ?? null } : state); // a question hides no events from a host
     } else if (leader) keepUp(state);
+    // A question ends the step and the hold in the room as on this stage.
+    if (changes?.some(({ kind }) => kind === "ask")) leader?.known(stage.store.get());
+    leader?.look();
     runSwitch?.hear(state, gatheredBefore);
     if (!leader) student.hear(state, stepped || parted || changedByOthers(changes));
   }
@@ -343,13 +381,14 @@ export function enterRoom(stage, inRoom) {
     if (held && mode === "viewer") for (const dialog of page.querySelectorAll("dialog")) dialog.close();
     // The last answer would pass for the verdict on the new fault.
     const { question } = place.state ?? {};
-    if (hold && held && question?.phase === "reveal") socket.command({ phase: { question: question.number, to: "done" } });
+    if (hold && held && !place.idle && question?.phase === "reveal") socket.command({ phase: { question: question.number, to: "done" } });
   });
   keepPlayheadInSight(stage, follows);
   if (mode !== "host") loadPastWhenNeeded(stage, () => (follows() ? run.loadWhole() : stage.session.loadPast()), follows);
   if (mode === "screen") extendRunForHost({ stage, place, socket });
   if (mode !== "host") watchForStall(stage.store, (stalled) => put({ stalled }));
   onWake(woke);
+  if (leader) onUserInput(takeOver);
   if (leader) stage.store.watch(["trace"], () => queueMicrotask(skipStart));
   stage.store.watch(["scenario"], ({ scenario }) => put({ shown: scenario }));
 }

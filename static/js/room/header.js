@@ -21,6 +21,8 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {() => void} ask
  * @property {() => void} game
  * @property {() => void} lesson
+ * @property {() => void} showSteps
+ * @property {() => void} hideSteps
  * @property {() => string} projectorLink
  * @property {() => void} takeBack
  */
@@ -108,7 +110,8 @@ const overHands = ({ over }) =>
 
 /** The buttons that start something come first, and have icons.
  * @param {Place} place @param {Hands} hands */
-function hostHands({ crowd, state, known, me }, hands) {
+function hostHands(place, hands) {
+  const { crowd, state, known, me } = place;
   const groups = exploredRuns(crowd, state?.scenario ?? "", known);
   const offered = groups.reduce((sum, { count }) => sum + count, 0);
   const why = isOpen(state) ? "A question is open" : isPlayed(state) ? "The class plays this run" : "";
@@ -118,6 +121,7 @@ function hostHands({ crowd, state, known, me }, hands) {
       "data-key": "takeback" }, hands.takeBack, "Take back the teacher role")] : []),
     el("a", { class: SMALL, id: "room-screen", "data-key": "screen", href: hands.projectorLink(), target: "_blank",
       rel: "noopener", title: "Opens a tab for the projector, without your controls" }, icon("projector", "icon"), "Projector"),
+    ...stepsHands(place, why, hands),
     button({ ...opens, "data-key": "ask", disabled: why !== "",
       title: why || "The class votes on what happens next" }, hands.ask, icon("votes", "icon"), "Ask a question"),
     button({ ...opens, "data-key": "game", disabled: why !== "",
@@ -127,6 +131,16 @@ function hostHands({ crowd, state, known, me }, hands) {
     button({ class: SMALL, "data-key": "gather" }, hands.gather, "Everyone back to me"),
     button({ ...opens, "data-key": "desk" }, hands.desk, offered ? offersWords(offered) : "Code and students"),
   ];
+}
+
+/** @param {Place} place @param {string} why no step can be shown just now @param {Hands} hands */
+function stepsHands({ myWords = "none", state }, why, hands) {
+  const look = { class: SMALL, "data-key": "steps" };
+  if (myWords === "none") return [];
+  if (myWords === "showing") return [button({ ...look, title: "Students keep only what they have seen" }, hands.hideSteps, "Hide my steps")];
+  const reason = why || (state && state.curtain !== null ? "What comes next is hidden just now" : "");
+  const title = reason || "Stores your title and steps with the class. Students get each step when you reach it";
+  return [button({ ...look, disabled: reason !== "", "aria-busy": myWords === "sending" && "true", title }, hands.showSteps, "Show my steps")];
 }
 
 /** Why nobody may explore just now. @param {Place["state"]} state */

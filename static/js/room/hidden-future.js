@@ -34,7 +34,7 @@ export function createFutureSwitch({ stage: { store, diagram }, place, socket })
   }
 
   store.watch(["spoilers"], ({ spoilers }) => {
-    const chosenByHost = !drawing && place.mode === "host" && place.state && !place.over;
+    const chosenByHost = !drawing && place.mode === "host" && !place.idle && place.state && !place.over;
     if (chosenByHost && !isOpen(place.state)) socket.command({ future: spoilers });
   });
   store.watch(["watchEnd"], () => applied !== null && draw());

@@ -1,5 +1,5 @@
 // The host's panel: how to join, who has joined, what they would like to show, and closing the room.
-import { awaySeats, crowdWords, exploredRuns, joinedCount, peopleJoined, peopleText } from "./audience-texts.js";
+import { crowdWords, exploredRuns, joinedCount, peopleJoined, peopleText } from "./audience-texts.js";
 import { countAtDifference } from "./class-positions.js";
 import { createSaveResults } from "./polls/save-results.js";
 import { sameRun } from "../text/live-text.js";
@@ -138,7 +138,7 @@ export function createHostPanel(parts) {
   /** @param {Person} person @param {boolean} host */
   function line(person, host) {
     const { seat, name } = person;
-    const isAway = awaySeats(place.crowd).includes(seat);
+    const isAway = place.crowd.away.includes(seat);
     return el("li", {},
       el("span", {}, name, isAway && el("span", { class: "muted small" }, " not connected")),
       host && !isAway && button({ class: SMALL, "data-key": `host ${seat}`, "aria-haspopup": "dialog",
@@ -154,7 +154,7 @@ export function createHostPanel(parts) {
       show(byId("room-link-row"), false);
       setText(byId("room-copied"), "");
       // The page learns names when students connect.
-      if (awaySeats(place.crowd).length > 0) socket.command({ people: true });
+      if (place.crowd.away.length > 0) socket.command({ people: true });
       dialog.showModal();
       draw(place);
     },

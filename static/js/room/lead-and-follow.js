@@ -3,6 +3,7 @@
 import { continues, joinUntil, runOf } from "../text/live-text.js";
 import { sameHold } from "./hold-position.js";
 import { caughtUp } from "./state.js";
+import { AHEAD_TICKS } from "../player/live.js";
 import { tickAt } from "../player/playback.js";
 import { wholeFrom } from "../run/trace.js";
 
@@ -146,7 +147,7 @@ export function createFollower({ store, session, playback, diagram, setSpeed }, 
 /** @typedef {ReturnType<typeof createFollower>} Follower */
 
 /**
- * @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held" | "showsWholeRun">
+ * @typedef {Pick<State, "scenario" | "until" | "count" | "playing" | "speed" | "held" | "showsWholeRun" | "stepRepeats">
  *   & {step?: {number: number} | null}} Told
  */
 
@@ -167,7 +168,9 @@ export function updateFor(told, now, fraction = 0) {
   // During an update, a worker of the version before refuses a field that it does not know.
   const optional = { ...(fraction > 0 && until > 0 && { fraction }), ...(whole && { whole }), ...(caption && { caption }) };
   const playhead = { count, playing, speed, ...optional };
-  const showsOtherEvents = count !== told.count || now.showsWholeRun !== told.showsWholeRun || caption !== told.step?.number;
+  // The same playhead once more makes the class play its step again.
+  const isRepeated = (now.stepRepeats ?? 0) > (told.stepRepeats ?? 0) && caption !== undefined;
+  const showsOtherEvents = isRepeated || count !== told.count || now.showsWholeRun !== told.showsWholeRun || caption !== told.step?.number;
   const moved = (!playing && showsOtherEvents) || playing !== told.playing || speed !== told.speed;
   const show = { scenario: joinUntil(now), playhead, ...(now.held && { held: now.held }) };
   if (!sameHold(now.held, told.held)) return { show };
@@ -176,13 +179,19 @@ export function updateFor(told, now, fraction = 0) {
   return moved ? { playhead } : null;
 }
 
+/** Whether the class is about to reach the end of the live run that this stage has more of. A page that leads extends
+ * it earlier, so that page is hidden or gone. @param {State} stage @param {RoomState} state */
+const isRunningOut = (stage, state) =>
+  playsAlong(stage, state) && continues(stage, state) && state.until - stage.tick < (AHEAD_TICKS * Math.max(stage.speed, 1)) / 2;
+
 /**
  * @param {import("../store.js").Store} store
  * @param {(what: import("../connection/reconnecting-socket.js").What) => void} say
  * @param {() => boolean} may whether the stage shows what its own person wants
  * @param {() => number} [fraction] of the playhead's way to the next event
+ * @param {() => RoomState | null} [followed] the room, while another host leads it
  */
-export function createLeader(store, say, may, fraction = () => 0) {
+export function createLeader(store, say, may, fraction = () => 0, followed = () => null) {
   /** @type {Told | null} */
   let told = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -190,12 +199,20 @@ export function createLeader(store, say, may, fraction = () => 0) {
   let last = 0;
   let reached = 0;
 
+  /** A stage that follows moves by itself, which is no news. Another run can only come from its user's late action. */
+  function findNews() {
+    const [now, room] = [store.get(), followed()];
+    if (!told || !may()) return null;
+    if (!room || now.scenario !== told.scenario) return updateFor(told, now, fraction());
+    return isRunningOut(now, room) ? updateFor({ ...now, until: told.until }, now, fraction()) : null;
+  }
+
   function look() {
     const { count } = store.get();
     // Replay goes back and plays on at once, which would look like no change.
     if (told?.playing && count < reached) told = { ...told, count: reached, playing: false };
     reached = count;
-    if (!told || timer !== undefined || !may() || !updateFor(told, store.get())) return;
+    if (timer !== undefined || !findNews()) return;
     timer = setTimeout(tell, Math.max(last + LEAST_MS - Date.now(), 30));
   }
 
@@ -203,17 +220,22 @@ export function createLeader(store, say, may, fraction = () => 0) {
     timer = undefined;
     const now = store.get();
     if (now.until > 0 && !now.trace.done && !now.held) return; // the playhead may still move to an action's effect
-    const news = told && may() && updateFor(told, now, fraction());
+    const news = findNews();
     if (!news) return;
     told = now;
     last = Date.now();
     say(news);
   }
 
-  store.watch(["scenario", "trace", "count", "playing", "speed", "held", "showsWholeRun", "step"], look);
+  store.watch(["scenario", "trace", "count", "playing", "speed", "held", "showsWholeRun", "step", "stepRepeats"], look);
   return {
     /** The room knows this by now. @param {Told} known */
-    known: (known) => { told = known; },
+    known: (known) => { told = { ...known, stepRepeats: store.get().stepRepeats }; },
+    /** The stage has followed so far, and its user is about to act. */
+    takeOver() {
+      told &&= { ...store.get(), scenario: told.scenario, until: told.until };
+    },
+    hasNews: () => findNews() !== null,
     look,
   };
 }

@@ -1,6 +1,6 @@
 // The lobby, on the host's page and the projector: the code, the QR code and who has joined. If the
 // class was opened for the traitor game, it also has the rules, and its button starts the game.
-import { joinedCount, joinedWords, peopleJoined, playingSeats } from "./audience-texts.js";
+import { joinedCount, joinedWords, peopleJoined } from "./audience-texts.js";
 import { gameRules } from "./game/rules.js";
 import { keptTraitorCount } from "./hosted-room.js";
 import { byId, dialogById, el, fill, inputById, set, setText, show } from "../ui/dom.js";
@@ -23,15 +23,12 @@ export function createLobby({ place, socket }, projectorLink) {
 
   function startGame() {
     const timeout = inputById("lobby-untimed").checked ? 0 : MOVE_SECONDS;
-    const play = { ...playingSeats(place.crowd), timeout, traitors: keptTraitorCount() };
+    const play = { seats: place.crowd.seats, away: place.crowd.away, timeout, traitors: keptTraitorCount() };
     if (joinedCount(place.crowd) > 0) socket.command({ play });
   }
 
   if (host) {
-    byId("lobby-begin").addEventListener("click", ({ detail: clicks }) => {
-      if (!place.state?.rules) leave();
-      else if (clicks < 2) startGame();
-    });
+    byId("lobby-begin").addEventListener("click", () => (place.state?.rules ? startGame() : leave()));
     byId("lobby-skip").addEventListener("click", leave);
     dialog.addEventListener("cancel", (event) => {
       event.preventDefault(); // it closes when the room has begun

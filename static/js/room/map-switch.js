@@ -24,7 +24,7 @@ export function createMapSwitch({ stage: { diagram }, place, socket }) {
   new MutationObserver(() => {
     if (shown === isShown()) return;
     shown = isShown();
-    if (place.mode === "host" && place.state && !place.over) socket.command({ map: shown });
+    if (place.mode === "host" && !place.idle && place.state && !place.over) socket.command({ map: shown });
   }).observe(map, { attributeFilter: ["hidden"] });
   return { draw };
 }

@@ -1,4 +1,5 @@
 // Opens a room with the run on the stage, and takes this browser there as its host.
+import { keepWords } from "./kept-words.js";
 import { createReconnectingSocket } from "../connection/reconnecting-socket.js";
 import { reasonOf } from "../connection/status.js";
 import { openConnection } from "../connection/transport.js";
@@ -12,10 +13,10 @@ const PATIENCE_MS = 8_000;
 const hostAddress = ({ code, host, cohost }, count) =>
   `/room/${code}/host#k=${host}&c=${cohost}&e=${count}`;
 
-/** @param {{scenario: string, count: number}} run @param {string} origin
+/** @param {import("./types.js").Run} run @param {string} origin
  * @param {import("../ui/toast.js").Toast} toast
  * @param {string} [fragment] further fields for the host's address, each with its `&` */
-export function openRoom({ scenario, count }, origin, toast, fragment = "") {
+export function openRoom({ scenario, count, words = "" }, origin, toast, fragment = "") {
   const opener = focused()?.closest("button");
   if (opener) set(opener, { disabled: true });
   const line = createReconnectingSocket({
@@ -23,6 +24,7 @@ export function openRoom({ scenario, count }, origin, toast, fragment = "") {
     greet: (pending, number) =>
       (pending.length ? pending : [number(line.client, { create: scenario })]),
     onFrame: (frame) => {
+      if (frame.created && words) keepWords(frame.created.code, { words });
       if (frame.created) location.assign(hostAddress(frame.created, count) + fragment);
       if (frame.created) end();
       if (frame.refusal) end(frame.refusal.sentence, frame.refusal.hint);

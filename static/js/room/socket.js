@@ -23,10 +23,13 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {() => {code: string, token: string, secret: string, screen?: boolean, present?: boolean,
  *   run?: import("../connection/stage-socket.js").Opening}} hello
  * @property {(me: Me, state: RoomState) => void} onWelcome in, or in again
+ * @property {() => void} onRestored the database was restored, and lacks changes that this page has shown. The socket
+ *   is closed, and has dropped its unanswered commands
  * @property {(state: RoomState, changes: RoomChange[] | null) => void} onState by which changes;
  *   null where that is not known
  * @property {(trace: import("../types.js").FrameTrace) => boolean} onTrace whether none is missing
  * @property {(captions: import("../wire.js").RoomCaptions) => void} [onCaptions]
+ * @property {(steps: import("../wire.js").RoomOwnSteps) => void} [onOwnSteps]
  * @property {(fault: import("../connection/stage-socket.js").ServerFault) => void} onFault
  * @property {(role: Role) => void} onRole
  * @property {(crowd: import("../wire.js").RoomCrowd) => void} onCrowd for hosts
@@ -49,6 +52,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {ReturnType<typeof createUnsavedCommands>} unsaved
  * @property {RoomState | null} state
  * @property {number} epoch
+ * @property {number | undefined} written when the state's last change was written, by the server's clock
  * @property {number | null} awaited the revision that brings this page up to date; Infinity before the welcome, and
  *   null once it has arrived
  * @property {"none" | "current" | "outdated"} game what the page was last told of a game
@@ -59,7 +63,7 @@ import { CLOSE_CODES } from "../wire.js";
  * @property {number} unsaid characters in them that the server does not know to be here
  * @property {ReturnType<typeof setTimeout> | undefined} soon
  * @property {Refusal | null} refused at the door
- * @property {boolean} [isOld] during an update, a worker of the version before has refused `present`
+ * @property {boolean} [isOld] during an update, a worker of the version before has refused the newer fields of the join
  */
 
 const ABOUT_QUESTIONS = /** @type {const} */ (["ideas", "poll", "ballot", "tally", "results", "page", "verdict", "offer"]);
@@ -96,7 +100,7 @@ export function createRoomSocket(options) {
   });
   /** @type {Room} */
   const room = {
-    options, line, state: null, epoch: 0, clock: 0, told: 0, frames: 0, unsaid: 0, soon: undefined,
+    options, line, state: null, epoch: 0, written: undefined, clock: 0, told: 0, frames: 0, unsaid: 0, soon: undefined,
     refused: null, seenEvery: Infinity, awaited: Infinity, game: "none",
     unsaved: createUnsavedCommands(line, options.showUnsaved ?? showUnsavedNotice),
   };
@@ -112,12 +116,15 @@ export function createRoomSocket(options) {
 }
 
 /** @param {Room} room */
-const joining = ({ options, epoch, state, isOld }) =>
-  ({ ...options.hello(), ...(isOld && { present: undefined, run: undefined }), epoch, revision: state?.revision ?? 0 });
+const joining = ({ options, epoch, written, state, isOld }) => ({
+  ...options.hello(), epoch, revision: state?.revision ?? 0, written,
+  ...(isOld && { present: undefined, run: undefined, written: undefined }),
+});
 
 /** @param {Room} room @param {any} frame @param {number} chars */
 function hear(room, frame, chars) {
   const { options, line } = room;
+  if (frame.welcome?.restored) return restored(room);
   if (frame.welcome) welcomed(room, frame.welcome);
   if (frame.changes) changed(room, frame.changes.changes);
   if (frame.resync) resynced(room, frame.resync);
@@ -125,6 +132,7 @@ function hear(room, frame, chars) {
   if (frame.pong) room.clock = frame.pong.now - Date.now();
   if (frame.trace) traced(room, frame.trace, chars);
   if (frame.captions) options.onCaptions?.(frame.captions);
+  if (frame.own_steps) options.onOwnSteps?.(frame.own_steps);
   if (frame.error) options.onFault(frame.error);
   if (frame.role) options.onRole(frame.role.role);
   if ("game" in frame) takeGame(room, frame.game);
@@ -148,6 +156,14 @@ function hear(room, frame, chars) {
   room.unsaved.proceed();
 }
 
+/** A waiting command names questions and seats by numbers that now mean others. @param {Room} room */
+function restored({ line, unsaved, options }) {
+  unsaved.clear();
+  line.rest();
+  line.close();
+  options.onRestored();
+}
+
 /** @param {Room} room */
 function noteUpToDate(room) {
   const { state, awaited } = room;
@@ -166,8 +182,11 @@ function takeGame(room, game) {
 
 /** A server of the version before does not say who created the room: there its host may delete it.
  * @param {Room} room @param {any} frame */
-function welcomed(room, { id, epoch, revision, state, now, seat, name, role, token, projector, limits, creator = role === "host" }) {
+function welcomed(room, { id, epoch, revision, written, state, now, seat, name, role, token, projector, limits, creator = role === "host" }) {
   if (room.game === "current" && revision !== room.state?.revision) room.game = "outdated";
+  const hadQuestion = Boolean(room.state?.question);
+  if (state) room.written = written;
+  room.isOld = false; // the next connection may reach an updated worker
   room.awaited = revision;
   Object.assign(room, { epoch, clock: now - Date.now(), state: state ?? room.state, seenEvery: limits.seen_every });
   room.line.settle(id);
@@ -176,6 +195,8 @@ function welcomed(room, { id, epoch, revision, state, now, seat, name, role, tok
   if (projector) room.options.onSecret("projector", projector);
   if (room.state) room.options.onWelcome({ seat, name, role, token, creator }, room.state);
   room.line.enter();
+  // Votes are not in the log, so only the server knows whether a restore has lost this seat's.
+  if (hadQuestion && role === "viewer") room.unsaved.command({ ballot: true });
 }
 
 /** @param {Room} room @param {RoomChange[]} changes */
@@ -183,7 +204,9 @@ function changed(room, changes) {
   let { state } = room;
   if (!state) return;
   for (const change of changes) {
-    if (change.revision === state.revision + 1) state = foldRoom(state, change);
+    if (change.revision !== state.revision + 1) continue;
+    state = foldRoom(state, change);
+    room.written = change.at;
   }
   room.state = state;
   seen(room);
@@ -191,8 +214,8 @@ function changed(room, changes) {
 }
 
 /** @param {Room} room @param {any} frame */
-function resynced(room, { epoch, state, now }) {
-  Object.assign(room, { epoch, state, clock: now - Date.now() });
+function resynced(room, { epoch, state, written, now }) {
+  Object.assign(room, { epoch, state, written, clock: now - Date.now() });
   seen(room);
   room.options.onState(state, null);
 }

@@ -14,9 +14,16 @@ import { byId } from "../ui/dom.js";
 /**
  * @typedef {object} Watch what a class needs of the page's Watch
  * @property {(number: number, sent?: import("../wire.js").RoomCaptions) => boolean} showStep
+ * @property {() => boolean} start
+ * @property {() => void} playStep
  * @property {() => void} close
  */
-/** @typedef {{load: (() => Promise<Watch>) | null, loaded: Watch | null}} WatchOffer the page fills it in */
+/**
+ * @typedef {object} WatchOffer
+ * @property {(() => Promise<Watch>) | null} load the page fills it in
+ * @property {Watch | null} loaded
+ * @property {() => import("../wire.js").CaptionStep[] | null} ownSteps a host's own, while they replace the captions
+ */
 /** @typedef {ReturnType<typeof createStageInRoom>} InRoom */
 
 /** What only looks, and what comes from the server, goes on. */
@@ -28,7 +35,7 @@ export function createStageInRoom(tab, say) {
   /** @type {Reins} */
   const reins = { held: null, loosen: null };
   /** @type {WatchOffer} */
-  const watch = { load: null, loaded: null };
+  const watch = { load: null, loaded: null, ownSteps: () => null };
   /** @type {Session | null} */
   let led = null;
   const fragment = fragmentOf(tab.location);

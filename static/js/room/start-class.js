@@ -3,15 +3,17 @@ import { countAtStart } from "./class-positions.js";
 import { hostedRoom, keepRunForHostedRoom } from "./hosted-room.js";
 import { openRoom } from "./open-room.js";
 import { presetTick } from "../player/opening-position.js";
+import { writeNotes } from "../text/link-notes.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, el } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
 
 /** @param {import("../store.js").State} state @param {string} origin
  * @param {import("../ui/toast.js").Toast} toast */
-export async function startClass({ scenario, until, trace, count, description }, origin, toast) {
+export async function startClass({ scenario, until, trace, count, description, title, notes }, origin, toast) {
   const start = trace.header?.live ? count : countAtStart(trace.events, count, presetTick(description, scenario));
-  await startClassAt({ scenario: joinUntil({ scenario, until }), count: start }, origin, toast);
+  const words = writeNotes({ title, notes });
+  await startClassAt({ scenario: joinUntil({ scenario, until }), count: start, words }, origin, toast);
 }
 
 /** @param {import("./types.js").Run} run @param {string} origin

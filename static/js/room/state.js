@@ -36,6 +36,9 @@ const STEPS = {
   map: (_, { body }) => ({ map: body.shown }),
   holds: (_, { body }) => ({ holds: body.on }),
   countdown: (_, { body, at }) => ({ deadline: body.seconds && at + 1000 * body.seconds }),
+  own_steps: ({ playhead }, { body }) => ({
+    own_steps: body.shown, playhead: playheadOf({ ...playhead, caption: 0 }, playhead.at),
+  }),
   unseat: ({ removed }, { body }) => ({
     removed: [...new Set([...removed, body.seat])].sort((a, b) => a - b),
   }),
@@ -113,6 +116,11 @@ export const isOpen = (state) => Boolean(state?.question && state.question.phase
 /** Whether the class plays the run.
  * @param {RoomState | null} state */
 export const isPlayed = (state) => Boolean(state?.game);
+
+/** The key of the teacher's own steps while the class has their run; else "".
+ * @param {RoomState | null} state */
+export const ownStepsKey = (state) =>
+  (state?.own_steps && splitUntil(state.own_steps.scenario).scenario === splitUntil(state.scenario).scenario ? state.own_steps.key : "");
 
 /** What it does not know changes nothing but the revision.
  * @param {RoomState} state @param {RoomChange} change @returns {RoomState} */

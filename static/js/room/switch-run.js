@@ -1,8 +1,10 @@
 // The host chooses another protocol, or opens a link to a run, and the class comes along.
 import { takeRunForHostedRoom } from "./hosted-room.js";
+import { keepWords } from "./kept-words.js";
 import { isOpen, isPlayed } from "./state.js";
 import { request } from "../connection/request.js";
 import { readFragment } from "../player/opening-position.js";
+import { notesIn } from "../text/link-notes.js";
 import { confirmThen } from "../ui/confirm-dialog.js";
 import { byId } from "../ui/dom.js";
 import { showAddressesWith } from "../ui/open-address.js";
@@ -58,6 +60,7 @@ export function createRunSwitch({ stage, place, socket }, follow) {
   /** @param {Run} run */
   function send(run) {
     switching = true;
+    if (run.words) keepWords(place.code, { words: run.words, after: place.state?.revision });
     for (const command of commandsToSwitch(place, run)) socket.command(command);
   }
 
@@ -71,7 +74,7 @@ export function createRunSwitch({ stage, place, socket }, follow) {
     const scenario = pathname.slice(1) + search;
     if (place.over || !linkTo(scenario)) return false;
     const { wanted } = readFragment(hash);
-    choose({ scenario, count: typeof wanted === "number" ? wanted : 0 });
+    choose({ scenario, count: typeof wanted === "number" ? wanted : 0, words: notesIn(path) });
     return true;
   }
 

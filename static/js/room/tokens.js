@@ -6,6 +6,7 @@
  * @typedef {{code: string, token?: string, secret?: string, cohost?: string, projector?: string}} Keys
  */
 
+import { rememberTeacherKey } from "./teacher-keys.js";
 import { recall, recallInTab, remember, rememberInTab } from "../ui/dom.js";
 
 const KEY = "parley.rooms";
@@ -36,8 +37,11 @@ export function createTokens(code, tab) {
   const here = `${KEY}.${code}`;
   const find = () => parsed(recall(KEY, "[]")).find((one) => one.code === code) ?? { code };
   /** @param {Partial<Keys>} keys */
-  const put = (keys) =>
-    remember(KEY, JSON.stringify(withKeysFirst(parsed(recall(KEY, "[]")), { ...keys, code })));
+  const put = (keys) => {
+    const all = withKeysFirst(parsed(recall(KEY, "[]")), { ...keys, code });
+    remember(KEY, JSON.stringify(all));
+    if (all[0].secret) rememberTeacherKey({ code, secret: all[0].secret });
+  };
   return {
     get: () => find(),
     put,

@@ -2,7 +2,8 @@
 
 /** @typedef {import("./state.js").SplitState} RoomState */
 /** @typedef {import("./socket.js").Me} Me */
-/** @typedef {{scenario: string, count: number, game?: boolean}} Run for a class; with `game`, it waits for players */
+/** @typedef {{scenario: string, count: number, game?: boolean, words?: string}} Run for a class; with `game`, it waits
+ *   for players. `words`: its title and notes, as a link has them */
 /**
  * @typedef {object} Place what is known of the room and of who is here
  * @property {string} code
@@ -13,6 +14,8 @@
  * @property {import("../wire.js").RoomPerson[]} people for hosts alone, once they were asked for
  * @property {Set<string>} known every run that the room has shown, as in its state
  * @property {import("../wire.js").RoomGame | null} game the class plays the run
+ * @property {import("../wire.js").RoomOwnSteps} [ownSteps] the teacher's own that were shown last
+ * @property {"none" | "ready" | "sending" | "showing"} [myWords] on a host's page: what can be done with its title and notes
  * @property {boolean} exploring
  * @property {string} mine the joined text of the run that was explored last; empty where it was only the room's
  * @property {string} offered the joined text of the run that was offered to the host
@@ -21,6 +24,7 @@
  * @property {string} over why it is over; empty while it is not
  * @property {boolean} [revealing] the run plays towards the event that answers the question
  * @property {boolean} [checking] the page has woken, and the server has not answered since
+ * @property {boolean} [idle] on a host's page: another host has acted since this one, so the page only follows
  * @property {boolean} stalled the live run should play, but nobody extends it
  * @property {"connecting" | "open" | "lost"} link
  */
@@ -28,6 +32,7 @@
  *   toast: import("../ui/toast.js").Toast, origin: string, openTab: (tab: string) => void, closePanel: () => void,
  *   own: Pick<ReturnType<typeof import("../connection/stage-socket.js").createStageSocket>, "retry" | "rest" | "extend">,
  *   open: (text: string) => void, history: ReturnType<typeof import("../player/undo-history.js").createHistory>,
+ *   shared: ReturnType<typeof import("../player/shared-run.js").followSharedRun>, notePictures: {load: () => Promise<void>},
  *   select: (selection: null) => void, branches: ReturnType<typeof import("../branches/start.js").createBranches>,
  *   broke: (fault: import("../connection/stage-socket.js").ServerFault) => void}} Stage */
 

@@ -8,7 +8,7 @@ import { countWhile } from "./binary-search.js";
  * The ticks before the part of a first frame do not come again.
  * @param {Trace} trace @param {import("../types.js").FrameTrace} frame @param {Trace["events"]} events after the frame
  * @returns {Pick<Trace, "accounts" | "accountedTick">} */
-export function nextAccounts(trace, { header, keep, account: part, done, explaining }, events) {
+export function nextAccounts(trace, { header, keep, account: part, done, explaining, short }, events) {
   let { accounts, accountedTick } = trace;
   if (header) {
     const changedTick = Math.min(trace.events[keep]?.at ?? Infinity, events[keep]?.at ?? Infinity);
@@ -23,6 +23,8 @@ export function nextAccounts(trace, { header, keep, account: part, done, explain
     if (part.changes.length > 0 || next.length < replaced) accounts = next.concat(accounts.slice(replaced));
     accountedTick = Math.max(accountedTick, part.last);
   }
+  if (short)
+    accounts = accounts.map((one) => (one.tick === short.tick ? { ...one, omits_short: false, ...short } : one));
   return { accounts: done && !explaining ? upTo(accounts, accountedTick) : accounts, accountedTick };
 }
 

@@ -8,7 +8,7 @@ import { isComplete } from "./trace.js";
 
 /** @typedef {import("../types.js").Trace} Trace */
 /** @typedef {import("../wire.js").AccountLine} AccountLine */
-/** @typedef {ReadonlyMap<string, string>} Notes */
+/** @typedef {import("../text/link-notes.js").Notes["notes"]} Notes */
 /** `count` is the place of the playhead that shows the line: the end of its tick. `isOwn`: it has a change by the user.
  * @typedef {Omit<AccountLine, "sort"> & {sort: AccountLine["sort"] | "request" | "note", count: number, isOwn?: boolean}} Line */
 

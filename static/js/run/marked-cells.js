@@ -25,7 +25,11 @@ export function markedCells(events) {
       if (isPlainAt(mark, known)) continue;
       const same = mark.broken && mark.text ? seqWithSameCell(events, mark) : -1;
       const seq = same < 0 ? mark.seq : same;
-      cells.added.set(seq, [...(cells.added.get(seq) ?? []), { ...mark, known }]);
+      const replacesFact = same >= 0 && events[same].marks?.some((one) => one.is_fact && one.text === mark.text);
+      cells.added.set(seq, [
+        ...(cells.added.get(seq) ?? []),
+        { ...mark, known, ...(replacesFact && { is_fact: true }) },
+      ]);
       cells.late = Math.max(known, seq);
     }
   }

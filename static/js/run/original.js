@@ -14,6 +14,15 @@ export const isOriginal = ({ branches }) => branches.current === branches.root;
 /** The suggested change of the scenario that is shown. @param {State} state */
 export const suggestionOf = (state) => (isOriginal(state) && openedPreset(state)?.action) || null;
 
+/** The name of a run's deliberate bug, or null. @param {string} text */
+export const bugOf = (text) => new URLSearchParams(text.split("?")[1]).get("mutation");
+
+/** The suggested change, if it takes the scenario's deliberate bug out. @param {State} state */
+export function suggestedFix(state) {
+  const suggestion = suggestionOf(state);
+  return suggestion && bugOf(state.branches.root) && !bugOf(suggestion.query) ? suggestion : null;
+}
+
 /** Whether the run is the result of the suggested change. @param {State} state */
 export const isSuggestedRun = (state) => openedPreset(state)?.action?.query === state.branches.current;
 

@@ -6,13 +6,26 @@ import { lastToldTick, situationAt } from "./latest-annotation.js";
 
 /** Finds it, once it has come. @param {import("../types.js").Trace} trace @param {number} count
  * @returns {ShortVersion | null} */
-export function shortVersionAt({ events, accounts }, count) {
-  const { word, broken = [], kind = [] } = situationAt(events, count) ?? {};
+export function shortVersionAt(trace, count) {
+  const { word, broken = [], kind = [] } = situationAt(trace.events, count) ?? {};
+  const short = accountWithShort(trace, count)?.short;
+  return short?.harm.join() === [word, ...(broken.length > 0 ? broken.slice(0, 1) : kind)].join() ? short : null;
+}
+
+/** The tick for which the page must ask, if Python has left that short version out.
+ * @param {import("../types.js").Trace} trace @param {number} count */
+export function omittedShortAt(trace, count) {
+  const account = accountWithShort(trace, count);
+  return account?.omits_short ? account.tick : null;
+}
+
+/** @param {import("../types.js").Trace} trace @param {number} count */
+function accountWithShort({ events, accounts }, count) {
+  const word = situationAt(events, count)?.word;
   if (word !== "Broken" && word !== "Lost" && word !== "Inconsistent") return null;
-  const harm = [word, ...(broken.length > 0 ? broken.slice(0, 1) : kind)];
   for (let place = indexAt(accounts, lastToldTick(events, count)); place >= 0; place -= 1) {
-    const { short } = accounts[place];
-    if (short && short.seq < count) return short.harm.join() === harm.join() ? short : null;
+    const { short, omits_short } = accounts[place];
+    if (omits_short || (short && short.seq < count)) return accounts[place];
   }
   return null;
 }

@@ -21,6 +21,7 @@
  */
 
 import { REAL_SPEED, stopsLying } from "../text/intervention-text.js";
+import { readOccurrence } from "../text/message-names.js";
 import { originOf } from "./trace.js";
 import { identity, partnersOf } from "./twins.js";
 
@@ -130,7 +131,7 @@ const told = (status) => (state, event, _, seq) => {
 /** `s1.election` and `s1.election.2` are two settings of the same timer.
  * @param {readonly Timer[]} timers of one node @param {string} timer */
 const withoutTimer = (timers, timer) =>
-  timers.filter(({ name }) => name.split(".")[1] !== timer.split(".")[1]);
+  timers.filter(({ name }) => readOccurrence(name).name !== readOccurrence(timer).name);
 
 /** @type {Step} */
 function setTimer(_, { timer = "", due = 0, countdown }, node) {

@@ -53,9 +53,10 @@ function checkShortVersion({ seq, events, causes, sides, bug, quorums }, length)
 }
 
 /** @param {import("../wire.js").CaptionStep} step @param {number} length of the run so far */
-function checkCaption({ count, events, others, quorums }, length) {
+function checkCaption({ count, events, others, quorums, remarks }, length) {
+  const named = [events, others, quorums, remarks.map(({ seq }) => seq)];
   const isUnknown = (/** @type {number} */ seq) => seq < 0 || seq >= count;
-  if (count < 0 || count > length || [events, others, quorums].some((list) => list.some(isUnknown))) throw invalid("a caption names an unknown event");
+  if (count < 0 || count > length || named.some((list) => list.some(isUnknown))) throw invalid("a caption names an unknown event");
 }
 
 /** The trace after a frame of the right shape, if the frame continues the run.
@@ -64,10 +65,10 @@ export function continuedTrace(before, frame, revision) {
   const first = before.revision !== revision;
   const counts = frame.events.map((entry) => (Array.isArray(entry) ? entry[1] : 1));
   const inOrder = frame.revision === revision && first === "header" in frame && ("report" in frame ? frame.done : !frame.done || (!first && before.done))
-    && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || before.explaining || Boolean(before.header?.live)))
+    && (first ? frame.keep >= 0 : frame.keep === before.events.length && (!before.done || before.explaining || Boolean(before.header?.live || frame.steps)))
     && frame.events.every((entry) => !Array.isArray(entry) || Math.min(...entry) >= 0);
   if (!inOrder) throw invalid("its frames are out of order");
-  if (frame.partial || frame.views) throw invalid("the page did not ask for it");
+  if (frame.partial || frame.views || frame.short) throw invalid("the page did not ask for it");
   const most = (frame.header ?? before.header)?.live ? LIVE_EVENTS_MAX : EVENTS_MAX;
   // Before references are expanded: a few bytes can stand for many events.
   if (counts.reduce((sum, count) => sum + count, frame.keep) > most) throw stoppedFor("size");
@@ -78,6 +79,7 @@ export function continuedTrace(before, frame, revision) {
     if (short) checkShortVersion(short, trace.events.length);
     for (const step of captions) checkCaption(step, trace.events.length);
   }
+  for (const step of frame.steps?.steps ?? []) checkCaption(step, trace.events.length);
   const nodes = new Set(trace.header?.nodes.map(({ id }) => id));
   for (let seq = first ? 0 : frame.keep; seq < trace.events.length; seq += 1) {
     const { at, node, from, to } = trace.events[seq];

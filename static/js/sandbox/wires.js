@@ -22,7 +22,7 @@ export function stageWire(call, connection, isLimited) {
   /** The run of a visitor's code, against which its next frame is checked. */
   let received = emptyTrace();
   let used = { since: 0, bytes: 0 };
-  let [running, working] = [false, false];
+  let [running, working, awaitsSteps] = [false, false, false];
   const { wire, emit, isOpen } = createLocalWire(work, () => call("close", { connection }).catch(() => {}));
 
   /** @param {Command} command */
@@ -51,6 +51,7 @@ export function stageWire(call, connection, isLimited) {
       const { revision, scenario } = await call("command", { connection, asked, ...shown });
       shown = { revision, scenario };
       running = true;
+      awaitsSteps ||= "steps" in asked;
       used = { since: performance.now(), bytes: "extend" in asked ? used.bytes : 0 };
       emit({ ack: { id: asked.id, revision } });
     } catch (error) {
@@ -69,7 +70,8 @@ export function stageWire(call, connection, isLimited) {
   async function turn() {
     try {
       const trace = await call("turn", { connection, count: EVENTS_PER_FRAME }, { check });
-      running = trace !== null && (!trace.done || trace.explaining || !isLimited()); // views may follow
+      awaitsSteps &&= trace !== null && !trace.steps;
+      running = trace !== null && (!trace.done || trace.explaining || awaitsSteps || !isLimited()); // views may follow
       if (trace && trace !== DELAYED) emit({ trace });
     } catch (error) {
       running = false;

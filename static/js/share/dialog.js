@@ -1,19 +1,19 @@
 // The share dialog: its tabs, and the link with the title and the notes that all of them share.
-import { linkedPlace } from "../player/opening-position.js";
-import { NO_NOTES, withNotes } from "../text/link-notes.js";
+import { linkedPlace, sharedPlace } from "../player/opening-position.js";
+import { captionsOf } from "../run/captions.js";
+import { withNotes } from "../text/link-notes.js";
 import { joinUntil } from "../text/live-text.js";
 import { button, byId, el, fill, set, show } from "../ui/dom.js";
 import { closeButton, openModal } from "../ui/modal.js";
 import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
-import { numberAmong, stepsOf } from "../watch/steps.js";
+import { numberAmong } from "../watch/steps.js";
 import { withPlace } from "./addresses.js";
 import { createButtons } from "./buttons.js";
 import { embedTab, fileTab } from "./file-and-embed-tabs.js";
 import { filesOf, linkToShare } from "./files.js";
 import { linkTab } from "./link-tab.js";
 import { pictureTab } from "./picture-tab.js";
-import { canPreview, preview, showLinkedStep } from "./preview.js";
 
 /** @typedef {import("./types.js").Shared} Shared */
 /** @typedef {import("./types.js").Tab} Tab */
@@ -32,18 +32,19 @@ export async function openShareDialog(stage, options = {}) {
   const notice = el("div", { class: "share-notice", role: "alert" });
   const closing = new AbortController();
   const linkAt = (/** @type {import("./addresses.js").Place} */ place) => (state.step ? withPlace(link, place) : link);
-  let isPreviewing = false;
   /** @type {Shared} */
   const shared = {
     stage,
     state,
     own,
     hasCode: ownFiles !== undefined,
-    notes: { title: state.title, notes: state.notes },
+    notes: { title: state.title, notes: state.notes, names: state.names },
     shortLink: state.step ? linkAt(placeWithoutNotes(state)) : "",
-    place: () => placeOf(state, shared.notes),
+    place: () => ({
+      count: linkedPlace(state).count,
+      stepNumber: state.step ? (sharedPlace(state).stepNumber ?? 0) : 0,
+    }),
     link: () => withNotes(linkAt(shared.place()), shared.notes),
-    preview: canPreview({ stage, state }) ? showPreview : null,
     files: () => (ownFiles ?? filesOf)(shared.link(), joinUntil(state)),
     // While the stage hides the future, the picture must not show it.
     options: { kind: "run", theme: "light", part: state.spoilers ? "" : `events=${state.count}` },
@@ -68,45 +69,19 @@ export async function openShareDialog(stage, options = {}) {
     notice,
   );
   dialog.addEventListener("close", () => {
-    if (isPreviewing) return;
     closing.abort();
-    // The step on the stage still has the old notes.
-    if (stage.store.get().step && shared.notes.notes !== state.notes)
-      void showLinkedStep(shared, shared.place().stepNumber);
     stage.session.writeAddress();
     // A tour has the button in a menu.
-    if (!page.querySelector("dialog[open]")) (page.getElementById("share-open") ?? byId("share")).focus();
+    if (!page.querySelector("dialog[open], [data-writing]"))
+      (page.getElementById("share-open") ?? byId("share")).focus();
   });
   if (!copied) byId("share-link").focus();
-
-  /** The same dialog returns, so that all that was typed or chosen in it stays. */
-  async function showPreview() {
-    isPreviewing = true;
-    await new Promise((closed) => {
-      dialog.addEventListener("close", closed, { once: true });
-      dialog.close();
-    });
-    try {
-      await preview(shared);
-    } finally {
-      isPreviewing = false;
-      page.body.append(dialog);
-      dialog.showModal();
-    }
-  }
-}
-
-/** A new note may give the shown step another number.
- * @param {import("../store.js").State} state @param {import("./types.js").Notes} written */
-function placeOf(state, { notes }) {
-  const { count } = linkedPlace(state);
-  return { count, stepNumber: state.step ? numberAmong(state.step, stepsOf({ ...state, notes }, count)) : 0 };
 }
 
 /** Without its note, a step is only a place of the playhead. @param {import("../store.js").State} state */
 function placeWithoutNotes(state) {
-  const place = placeOf(state, NO_NOTES);
-  return place.stepNumber ? place : { count: state.count };
+  const stepNumber = state.step ? numberAmong(state.step, captionsOf(state)) : 0;
+  return stepNumber ? { count: linkedPlace(state).count, stepNumber } : { count: state.count };
 }
 
 /** @param {Record<string, Tab>} tabs by their names @param {() => void} onChange */

@@ -1,14 +1,13 @@
-// The share dialog's first tab: the title and the notes, what a chat shows of the link, and the link itself.
+// The share dialog's first tab: the title and the steps, what a chat shows of the link, and the link itself.
 import { request } from "../connection/request.js";
-import { writeNotes } from "../text/link-notes.js";
 import { withCommas } from "../text/format.js";
-import { button, el, fill, set, setText, show } from "../ui/dom.js";
+import { button, el, fill, set, setText } from "../ui/dom.js";
 import { howToCopy } from "../ui/how-to-copy.js";
 import { reachOf, reachWarning } from "../ui/link-reach.js";
 import { lacks } from "../ui/site.js";
 import { pathOf, previewAddress, shortLinkWith, withPlace } from "./addresses.js";
 import { checked } from "./files.js";
-import { noteFields } from "./note-fields.js";
+import { ownWords } from "./own-words.js";
 import { imageOrReason, linkField, row, showsAllNodes } from "./pieces.js";
 
 /** @typedef {import("./types.js").Shared} Shared */
@@ -22,19 +21,15 @@ const WITHOUT_SEES = "Chat previews, new classes and “Turn into a tour”";
  * @returns {import("./types.js").Tab} */
 export function linkTab(shared, copied, teaching) {
   const foot = linkFoot(shared, copied);
-  const withoutWords = el("p", { class: "small share-left-out" }, "A class does not show your title and notes.");
-  const warnOfWords = () => show(withoutWords, writeNotes(shared.notes) !== "");
-  warnOfWords();
-  const fields = noteFields(shared, (notes) => {
-    shared.notes = notes;
-    shared.stage.shared.write(notes);
+  const fields = ownWords(shared, (title) => {
+    shared.notes = { ...shared.notes, title };
+    shared.stage.shared.write({ title, notes: shared.notes.notes });
     foot.changed();
-    warnOfWords();
   });
   const side = [
     ...(shared.hasCode ? [codeNote(shared)] : lacks("server") ? [] : chatPreview(shared)),
     ...(teaching.length > 0 && shared.state.sees ? [showsAllNodes(WITHOUT_SEES, shared.state)] : []),
-    ...teaching.flatMap((one) => [teachingRow(shared, one), ...(one.dropsWords ? [withoutWords] : [])]),
+    ...teaching.map((one) => teachingRow(shared, one)),
   ];
   const columns = [el("div", {}, ...fields), side.length > 0 && el("div", { class: "share-side" }, ...side)];
   return { nodes: [el("div", { class: "share-body share-columns" }, ...columns), foot.node] };
@@ -145,7 +140,7 @@ function linkFoot(shared, copied) {
 function aboutLink(shared) {
   if (lacks("pages")) return [NO_ADDRESS];
   const reach = reachOf(shared.link());
-  if (reach === "anywhere") return ["The link holds the run, the title and the notes."];
+  if (reach === "anywhere") return ["The link holds the run, the title and the steps."];
   const file = button({ class: "share-text-button" }, () => shared.showTab("File"), "Send a file instead");
   return [el("strong", { class: "share-reach" }, reachWarning(shared.link())), " ", reach === "computer" && file];
 }

@@ -94,8 +94,8 @@ export function pictureTab(shared) {
 
 /** The captions in a scenario's storyboard could answer an open question or a hold, of which Python knows nothing.
  * @param {State} state @returns {{[label: string]: string}} */
-function kindsFor({ description, scenario, hidesSituation, held }) {
-  if (description.drawn) return DRAWN_KINDS;
+function kindsFor({ description, notes, scenario, hidesSituation, held }) {
+  if (description.drawn) return notes.size > 0 ? { ...DRAWN_KINDS, Storyboard: "storyboard" } : DRAWN_KINDS;
   const isCaptioned = description.presets.some((one) => one.has_captions && one.query === scenario);
   return isCaptioned && (hidesSituation || held) ? PLAIN_KINDS : KINDS;
 }

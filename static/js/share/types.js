@@ -11,9 +11,8 @@
  * @property {import("../ui/toast.js").Toast} toast
  * @property {() => string} link
  * @property {Pick<ReturnType<typeof import("../player/session.js").createSession>,
- *   "writeAddress" | "seek" | "open" | "expect">} session
- * @property {{pause: () => void}} playback
- * @property {{write: (notes: Notes) => void}} shared
+ *   "writeAddress" | "loadNoteSteps">} session
+ * @property {{write: (notes: Notes) => void, isOutdated: (key: string) => boolean}} shared
  */
 /**
  * @typedef {object} OwnCode a protocol that is not the library's; the functions reject with a sentence
@@ -26,7 +25,6 @@
  * @property {string} id
  * @property {string} label
  * @property {string} detail
- * @property {boolean} [dropsWords] it starts a class, which does not get the title and the notes
  * @property {(state: import("../store.js").State) => unknown} act gets the state with the dialog's title and notes
  */
 /**
@@ -44,10 +42,9 @@
  * @property {import("../store.js").State} state when the dialog was opened
  * @property {OwnCode} [own]
  * @property {boolean} hasCode the link carries code, which the server never gets
- * @property {Notes} notes as typed so far
+ * @property {Notes} notes with the title as typed so far
  * @property {string} shortLink opens the same place without the sender's words, for the QR code; "" if `link` will do
  * @property {() => Required<import("./addresses.js").Place>} place where the link opens; `stepNumber` is 0 for no step
- * @property {(() => Promise<void>) | null} preview shows the steps in place of the dialog, until the sender returns
  * @property {() => string} link for others, with the notes; in a saved web page it has no host
  * @property {() => Files} files with the notes
  * @property {import("./addresses.js").PictureOptions} options of the diagram, as chosen in the dialog

@@ -1,6 +1,7 @@
 // "Save as a web page" in the share dialog: asks for the form of the file, records the runs and saves it.
 import { localSource } from "../connection/local-source.js";
 import { request } from "../connection/request.js";
+import { askedNotes } from "../player/note-pictures.js";
 import { recordingKey } from "../standalone/recording.js";
 import { splitUntil } from "../text/live-text.js";
 import { button, el, fill, set, setText, show } from "../ui/dom.js";
@@ -13,7 +14,7 @@ import { recordRun } from "./record-run.js";
 import { sandboxFiles } from "./sandbox-files.js";
 import { filledShell, linkOfPage, momentOf, runsToRecord } from "./web-page.js";
 
-/** @typedef {import("./web-page.js").Moment} Moment */
+/** @typedef {import("./web-page.js").OpenedRun} OpenedRun */
 /** @typedef {import("./types.js").Stage} Stage */
 /** @typedef {import("./types.js").OwnCode} OwnCode */
 /** @typedef {{changes: boolean, embed: boolean, signal: AbortSignal, say: (sentence: string) => void,
@@ -71,7 +72,9 @@ export function webPageSection(shared) {
       if (own?.loaded) say("Running your code…");
       await own?.loaded?.();
       // A live run plays on behind the dialog, but an edit may have replaced the run.
-      const moment = /** @type {Moment} */ (own?.loaded && now()?.description !== first?.description ? now() : first);
+      const moment = /** @type {OpenedRun} */ (
+        own?.loaded && now()?.description !== first?.description ? now() : first
+      );
       const stepNumber = moment === first && !moment.endsHere ? shared.place().stepNumber : 0;
       const count = stepNumber ? shared.place().count : moment.count;
       const noted = { ...moment, count, notes: { ...shared.notes, sees: stage.store.get().sees, stepNumber } };
@@ -111,7 +114,7 @@ async function pythonPiece(hasOwnCode) {
   return (await Promise.all(filled)).join("");
 }
 
-/** @param {Stage} stage @param {Moment} moment @param {OwnCode | undefined} own @param {Order} order */
+/** @param {Stage} stage @param {OpenedRun} moment @param {OwnCode | undefined} own @param {Order} order */
 async function webPage(stage, moment, own, { changes, embed, signal, say, onTick }) {
   say(`Recording the run…${splitUntil(moment.scenario).until > LONG_TICKS ? ` ${LONG}` : ""}`);
   const shell = await piece(embed ? "embed" : "stage");
@@ -122,6 +125,11 @@ async function webPage(stage, moment, own, { changes, embed, signal, say, onTick
     // A connection that is "busy" does not change from polling to a WebSocket.
     const wire = stage.connect("", () => true);
     recordings[recordingKey(text)] = await recordRun(wire, text, { signal, onTick, extend: !moment.endsHere });
+  }
+  await stage.session.loadNoteSteps();
+  const { notes, noteSteps } = stage.store.get();
+  if (notes.size > 0 && noteSteps?.scenario === recordingKey(moment.scenario)) {
+    recordings[noteSteps.scenario].noted = { notes: askedNotes(notes), steps: noteSteps.steps };
   }
   say("Drawing a picture for readers without JavaScript…");
   const link = linkOfPage(moment, recordings);

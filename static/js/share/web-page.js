@@ -7,7 +7,7 @@ import { escaped } from "./addresses.js";
 
 /** @typedef {import("../standalone/recording.js").Recording} Recording */
 /**
- * @typedef {object} Moment what the page opens with
+ * @typedef {object} OpenedRun what the page opens with
  * @property {string} scenario with a live run's `until`
  * @property {number} count
  * @property {string | null} other the compared run
@@ -29,7 +29,7 @@ const MARKER = /<!--parley:(head|picture|run|python)-->/g;
 
 /** The moment on the stage. Null during a class's question or game, and if a class hides the future
  * of a run that cannot end at the playhead.
- * @param {import("../store.js").State} state @param {boolean} inClass @returns {Moment | null} */
+ * @param {import("../store.js").State} state @param {boolean} inClass @returns {OpenedRun | null} */
 export function momentOf(state, inClass) {
   const { scenario, until, count, trace, whatif, aim, description, spoilers, hidesSituation } = state;
   if (inClass && hidesSituation) return null;
@@ -43,7 +43,7 @@ export function momentOf(state, inClass) {
 }
 
 /** The run, a preset's companion and its suggested change, and the compared run. Each comes once.
- * @param {Moment} moment @returns {string[]} */
+ * @param {OpenedRun} moment @returns {string[]} */
 export function runsToRecord({ scenario, other, description: { presets }, endsHere }) {
   const preset = endsHere ? undefined : presets.find(({ query }) => query === scenario);
   const beside = presets.find(({ name }) => name === preset?.beside);
@@ -53,12 +53,12 @@ export function runsToRecord({ scenario, other, description: { presets }, endsHe
 }
 
 /** The run's link without a host, which would name the author's computer.
- * @param {Moment} moment @param {Contents["recordings"]} recordings */
+ * @param {OpenedRun} moment @param {Contents["recordings"]} recordings */
 export function linkOfPage({ scenario, count, other, aim, notes }, recordings) {
   return addressOf(scenario, count, recordings[recordingKey(scenario)].ends[0].digest, other, aim, notes);
 }
 
-/** @param {string} shell @param {Moment} moment @param {Contents} contents @returns {Promise<string>} */
+/** @param {string} shell @param {OpenedRun} moment @param {Contents} contents @returns {Promise<string>} */
 export async function filledShell(shell, moment, { recordings, picture, python, code }) {
   const { scenario, description } = moment;
   if (shell.match(MARKER)?.length !== 4)

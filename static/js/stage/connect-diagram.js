@@ -23,9 +23,9 @@ import { placeViews } from "./place-views.js";
 export function connectDiagram(store, receivers) {
   const recorded = lacks("python");
   const diagram = createDiagramAndMap({
-    onSelect: (selected) => receivers().selection.select(selected),
+    onSelect: (selected) => store.get().pickForStep || receivers().selection.select(selected),
     onHover: (hovered) => store.set({ hovered }),
-    onOpen: (held) => receivers().selection.take(held),
+    onOpen: (held) => (store.get().pickForStep ?? receivers().selection.take)(held),
     onScrub: (count) => receivers().session.seek(count),
     onFold: (from) => receivers().fold(from),
     onGap: (left, anchor) => receivers().selection.offerPartition(nodesUpTo(store.get().trace, left), anchor),
@@ -35,7 +35,7 @@ export function connectDiagram(store, receivers) {
     onChange: recorded ? undefined : (change) => receivers().session.act(change),
     onDrop: (dragTarget) => receivers().selection.drop(dragTarget),
     onTimes: (trace) => playback.setTimes(diagram.times(), playbackOptions(trace)),
-    onWholeRun: (showsWholeRun) => store.set({ showsWholeRun }),
+    onWholeRun: (showsWholeRun) => store.set({ showsWholeRun, asksForShort: !showsWholeRun }),
     onDrag: () => playback.pause(),
   });
   diagram.update({ description: store.get().description, recorded });

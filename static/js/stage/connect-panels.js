@@ -88,13 +88,13 @@ export function connectPanels(parts, selection, options) {
   store.watch(["aim"], ({ aim }) => set(document.body, { "data-challenge": aim !== "" }));
   createScenarioList(store, openers.open);
   followAccount(store, diagram.update);
-  followShortVersion(store, diagram.update);
+  followShortVersion(store, diagram.update, () => document.body.dataset.room === "follow");
   createScenarioCard(store, {
     ...openers,
     hasSender: (text) => !inRoom.code && shared.hasWords && shared.isShown(text),
   });
   createRunSwitch(store, branches);
-  createUndoButtons(store, { undo, redo: history.redo });
+  createUndoButtons(store, { undo, redo });
   createCausalityOptions(store, diagram.update);
 
   const actions = {
@@ -112,7 +112,7 @@ export function connectPanels(parts, selection, options) {
       request: createRequestButton(store, session.act),
       wayOut: () => byId("way-out").offsetParent && !store.get().sees && byId("way-out").click(),
       undo,
-      redo: history.redo,
+      redo,
       present: presenting.toggle,
       future: createFutureOption(store, diagram.update),
       byKeyEvent: presenting.byKeyEvent,
@@ -161,11 +161,17 @@ export function connectPanels(parts, selection, options) {
 
   /** Undo goes back in the browser's history, which would only close an open sheet. */
   function undo() {
-    if (matchMedia(NARROW).matches && history.canUndo()) {
+    const { undoNotes } = store.get();
+    if (undoNotes) return undoNotes();
+    if (matchMedia(NARROW).matches && store.get().canUndo) {
       drawer.close();
       sidePanel.close();
     }
-    history.undo();
+    session.undo();
+  }
+
+  function redo() {
+    (store.get().redoNotes ?? history.redo)();
   }
 
   function closeAll() {

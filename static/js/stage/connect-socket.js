@@ -27,6 +27,7 @@ export function connectSocket({ store, toast, status, connect, idle, onFault = s
     },
     onFault: (fault) => {
       store.set({ arrived: null });
+      session().failed();
       onFault(fault);
     },
     onLink: (link, loss) => {

@@ -1,4 +1,5 @@
 // Connects the state views with the diagram, on the stage and on the embed page.
+import { withMovingPlayhead } from "../state-view/moving-playhead.js";
 import { createStateViews } from "../state-view/state-views.js";
 import { missingViews } from "../state-view/views-at.js";
 import { byId } from "../ui/dom.js";
@@ -8,7 +9,7 @@ import { byId } from "../ui/dom.js";
  * @param {import("../state-view/state-views.js").ViewOptions["loadWhole"]} [loadWhole] */
 export function connectViews(store, diagram, loadWhole) {
   const container = byId("state-views");
-  const views = createStateViews(container, store, {
+  const views = createStateViews(container, withMovingPlayhead(store), {
     loadWhole,
     onHover: (hovered) => store.set({ hovered }),
     onSelect(selection, seq) {

@@ -1,25 +1,24 @@
 // What a scenario and a received link get on the stage and in an embed: the button that starts Watch, a phone's first
 // screen, and the way back to the shared run. The code in watch/ is loaded when it is first needed.
 import { accountedTrace, toldCount } from "../panels/account/follow.js";
-import { FIX } from "../panels/scenario-card.js";
 import { readFragment, readStep } from "../player/opening-position.js";
-import { entryOf } from "../player/undo-history.js";
 import { accountAt } from "../run/account.js";
-import { hasCaptions, watchLabel } from "../run/captions.js";
+import { CAPTION_KEYS, hasCaptions, hidesCaptions, watchLabel } from "../run/captions.js";
 import { annotatedBefore } from "../run/latest-annotation.js";
-import { suggestionOf } from "../run/original.js";
+import { suggestedFix } from "../run/original.js";
 import { watchLoaders } from "../share/watch-loader.js";
 import { isRequest } from "../text/intervention-text.js";
-import { fragmentOf } from "../text/link-text.js";
-import { joinUntil, sameRun } from "../text/live-text.js";
 import { interventionsOf } from "../text/run-names.js";
 import { byId, el, set, setText, show } from "../ui/dom.js";
+import { lacks } from "../ui/site.js";
 import { loadSheet } from "../ui/style-sheet.js";
 
 /** @typedef {import("../watch/types.js").Parts} Parts */
 
 /** Where the side panel is a sheet; see phone-sheets.css. */
 const NARROW_STAGE = "(max-width: 54rem)";
+/** After so long, the notes show without their pictures, which follow. */
+const PICTURES_WAIT_MS = 1_500;
 
 /**
  * What a link says of its sender. A scenario of the library has its own text, unless somebody has shared a moment of it.
@@ -27,6 +26,8 @@ const NARROW_STAGE = "(max-width: 54rem)";
  * @param {{isOpened: boolean, hasWords: boolean}} shared @param {string} fragment
  */
 function readSender({ scenario, description, aim }, { isOpened, hasWords }, fragment) {
+  // A drawn diagram shows its whole run, so it has no moments: only steps tell it.
+  if (description.drawn) return { hasStory: false, isShared: false };
   const hasPosition = readFragment(fragment).wanted !== "best";
   const isPreset = description.presets.some(({ query }) => query === scenario);
   const hasFaults = !interventionsOf(scenario).every(isRequest);
@@ -39,26 +40,33 @@ function readSender({ scenario, description, aim }, { isOpened, hasWords }, frag
 export function offerWatchOnStage(stage, fragment) {
   const { store, session, playback, diagram, shared, closePanel } = stage;
   const replay = () => byId("replay").click();
-  if (store.get().description.drawn) return byId("scenario-play").addEventListener("click", replay);
   const parts = { store, session, playback, diagram, closePanel, fixOf, openFreePlay };
   if (stage.inRoom.code) return offerWatchInClass(parts, stage.inRoom, replay);
   // The address of one's own run has a playhead too.
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   const isAgain = navigation?.type === "reload" || navigation?.type === "back_forward";
   const hasCard =
-    !shared.hasWords && store.get().description.presets.some(({ query }) => query === store.get().scenario);
+    !(shared.hasWords || store.get().description.drawn) &&
+    store.get().description.presets.some(({ query }) => query === store.get().scenario);
   const isOpened = shared.isOpened && fragment !== null && (shared.hasWords || !isAgain);
   const isPhone = matchMedia(NARROW_STAGE).matches;
-  const { load, showStep } = offerWatch(parts, { ...shared, isOpened }, fragment ?? "", { isPhone, hasCard });
+  const author = lacks("python")
+    ? undefined
+    : { write: shared.write, isOutdated: shared.isOutdated, toast: stage.toast };
+  const { load, showStep } = offerWatch({ ...parts, author }, { ...shared, isOpened }, fragment ?? "", {
+    isPhone,
+    hasCard,
+  });
   watchLoaders.set(store, load);
+  if (author) offerWriting(store, load);
   byId("scenario-play").addEventListener("click", async () => (await load()).start() || replay());
-  window.addEventListener("popstate", ({ state }) => showStep(readStep(fragmentOf(location)), entryOf(state)?.text));
+  stage.onReturn((next) => showStep(readStep(next)));
   for (const opener of document.querySelectorAll("[data-introduction]")) {
     store.watch(["description"], ({ description }) => show(opener, Boolean(description.introduction)));
     opener.addEventListener("click", () => {
       const { introduction = "" } = store.get().description;
       stage.open(introduction);
-      void showStep(1, introduction);
+      void showStep(1, true);
     });
   }
 
@@ -70,9 +78,18 @@ export function offerWatchOnStage(stage, fragment) {
   /** The author's own fix comes with a text, and a saved page has recorded it. */
   function fixOf() {
     const state = store.get();
-    const [suggestion, mended] = [suggestionOf(state), state.trace.header?.mutation?.mended];
-    if (suggestion?.label === FIX) return () => stage.openChanged(suggestion.query);
+    const [suggestion, mended] = [suggestedFix(state), state.trace.header?.mutation?.mended];
+    if (suggestion) return () => stage.openChanged(suggestion.query);
     return mended && state.offersActions ? () => stage.openWithParameters(mended, true) : null;
+  }
+}
+
+/** @param {Parts["store"]} store @param {() => Promise<ReturnType<typeof import("../watch/watch.js").createWatch>>} load */
+function offerWriting(store, load) {
+  const add = async () => (await load()).addStep();
+  for (const opener of document.querySelectorAll("[data-add-step]")) {
+    opener.addEventListener("click", add);
+    store.watch([...CAPTION_KEYS, "sees"], (state) => show(opener, !(hidesCaptions(state) || state.sees)));
   }
 }
 
@@ -80,13 +97,13 @@ export function offerWatchOnStage(stage, fragment) {
  * @param {Parts} parts @param {import("../room/stage-in-room.js").InRoom} inRoom @param {() => void} replay */
 function offerWatchInClass(parts, { mode, watch }, replay) {
   const opener = byId("scenario-play");
-  const left = () => (opener.offsetParent ? opener : byId("play")).focus({ preventScroll: true });
+  const returnFocus = () => (opener.offsetParent ? opener : byId("play")).focus({ preventScroll: true });
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let own;
 
   async function load() {
     const createWatch = await loadWatch(parts.store);
-    own ??= createWatch({ ...parts, isInClass: true }, left);
+    own ??= createWatch({ ...parts, isInClass: true, classSteps: () => watch.ownSteps() }, returnFocus);
     watch.loaded = own;
     return own;
   }
@@ -94,7 +111,7 @@ function offerWatchInClass(parts, { mode, watch }, replay) {
   watch.load = load;
   opener.addEventListener("click", async () => {
     // The class cannot follow the moments of a run without captions, so its host plays that run.
-    const mayWatch = mode !== "host" || hasCaptions(parts.store.get());
+    const mayWatch = mode !== "host" || watch.ownSteps() || hasCaptions(parts.store.get());
     if (!(mayWatch && (await load()).start())) replay();
   });
 }
@@ -119,29 +136,41 @@ export function offerWatch(parts, shared, fragment, { isPhone, hasCard = false }
   const isShared = sender.isShared && !hasCard;
   const isEmbed = opener.matches(".embed:not([data-demo]) *");
   // An embed has no Undo, and “Clear faults” does not give a run its end back.
-  const needsWayBack = isShared || (isEmbed && store.get().until === 0);
+  const needsWayBack = isShared || (isEmbed && store.get().until === 0 && !store.get().description.drawn);
   /** @type {ReturnType<typeof import("../watch/watch.js").createWatch> | undefined} */
   let watch;
+  let stepsAskedFor = 0;
 
   async function load() {
     const createWatch = await loadWatch(store);
+    await Promise.race([parts.session.loadNoteSteps(), new Promise((late) => setTimeout(late, PICTURES_WAIT_MS))]);
     watch ??= createWatch(parts, focusControls);
     return watch;
   }
 
   function focusControls() {
-    const buttons = [opener, document.getElementById("scenario-play")];
+    /** @type {(HTMLElement | null)[]} */
+    const buttons = [opener, document.getElementById("scenario-play"), document.querySelector(".od-scroll")];
     (buttons.find((one) => one?.offsetParent) ?? byId("play")).focus({ preventScroll: true });
   }
 
-  /** Follows an address, once its run has come. @param {number} number of its step, or 0 @param {string} [text] of its run */
-  async function showStep(number, text) {
+  /** Shows a step of the run that was last asked for, once that has come. @param {number} number or 0 for none */
+  async function showStep(number, plays = false) {
+    const turn = ++stepsAskedFor;
+    store.set({ awaitedStep: number });
     if (!number) return store.get().step && watch?.close();
-    if (text)
-      await new Promise((shown) => store.watch(["scenario"], (state) => sameRun(joinUntil(state), text) && shown(0)));
-    (await load()).showStep(number);
+    try {
+      await store.when(["unanswered"], ({ unanswered }) => !unanswered);
+      const loaded = await load();
+      const isShown = turn === stepsAskedFor && store.get().awaitedStep && loaded.showStep(number);
+      if (isShown && plays) loaded.playStep();
+    } finally {
+      if (turn === stepsAskedFor) store.set({ awaitedStep: 0 });
+    }
   }
 
+  // Until then, the run's end would give its verdict away.
+  store.watch(["awaitedStep"], ({ awaitedStep }) => set(document.body, { "data-awaits-step": Boolean(awaitedStep) }));
   opener.addEventListener("click", async () => (await load()).start());
   const waysBack = document.querySelectorAll("#shared-run, #shared-run-bar");
   for (const one of waysBack) {

@@ -9,10 +9,11 @@ import {
   AFTER_START,
   beginsChallenge,
   describesRun,
-  linkedPlace,
+  endOfTick,
   readAim,
   readOther,
   readSees,
+  sharedPlace,
 } from "../player/opening-position.js";
 import { createRunCache } from "../player/run-cache.js";
 import { createSession } from "../player/session.js";
@@ -25,6 +26,7 @@ import { fragmentOf } from "../text/link-text.js";
 import { joinUntil, sameRun } from "../text/live-text.js";
 import { byId, set } from "../ui/dom.js";
 import { afterFirstFrame, beginFirstFrame, isFirstFrame } from "../player/first-frame.js";
+import { isOwnLink } from "../ui/own-link.js";
 import { pageHidden } from "../ui/page-visibility.js";
 import { lacks, siteOrigin } from "../ui/site.js";
 import { withToolStyles } from "../ui/style-sheet.js";
@@ -93,12 +95,7 @@ export function createStage(options = {}) {
 
   const reloaded = entryOf((options.history ?? inRoom.browser).state);
   const address = options.address ?? inRoom.address;
-  const history = createHistory(
-    options.history ?? inRoom.browser,
-    scenario,
-    (state, hash) => session.back(state, hash),
-    address,
-  );
+  const history = createHistory(options.history ?? inRoom.browser, scenario, returnTo, address);
   const memory = createRunCache();
   const isLesson = () => document.body.matches(".tour, [data-lesson]");
   const hasTask = () => store.get().aim !== "" || isLesson();
@@ -123,6 +120,9 @@ export function createStage(options = {}) {
   );
   const session = inRoom.guard(unguardedSession);
   if (beginsChallenge(store.get(), fragment)) session.expect(AFTER_START);
+  if (reloaded?.tick !== undefined && !inRoom.code) session.expect(endOfTick(reloaded.tick));
+  /** @type {((fragment: string) => void)[]} */
+  const returnListeners = [];
 
   const selection = loadSidePanel(store, toast, ({ fillSidePanel }) =>
     fillSidePanel({ ...parts, toast, link, connect }, panels, options.loadWholeView),
@@ -145,7 +145,7 @@ export function createStage(options = {}) {
   const shared = followSharedRun(
     { store, session, toast, open: (text) => panels.actions.open(text) },
     fragment,
-    inRoom.code !== "" || Boolean(reloaded?.index || reloaded?.step),
+    inRoom.code !== "" || Boolean(reloaded?.index || reloaded?.step) || isOwnLink(location.href),
   );
   const parts = { store, session, diagram, playback, setSpeed, history, branches, inRoom, shared };
   const panels = connectPanels(parts, selection, { ...options, onFirstOpen: loadTab });
@@ -157,11 +157,14 @@ export function createStage(options = {}) {
     origin: siteOrigin(),
     connect,
     memory,
+    notePictures: { load: unguardedSession.loadNoteSteps },
     link,
     own: socket,
     broke: status.broke,
     seek: session.seek,
     select: selection.select,
+    /** @param {(fragment: string) => void} listener told after Undo, Redo, Back and Forward */
+    onReturn: (listener) => void returnListeners.push(listener),
   };
   if (!lacks("pages")) listenForImports(document);
 
@@ -178,13 +181,19 @@ export function createStage(options = {}) {
     const [text, next] = [entryOf(state)?.text, fragmentOf(location)];
     // A class and an exercise write nothing of the run into the fragments of their entries.
     if (describesRun(text === undefined ? next : address(text, 0, ""))) followFragment(text, next);
-    session.back(state, next);
+    returnTo(state, next);
   });
   window.addEventListener("pagehide", session.writeAddress);
   // The visitor may be about to copy the address, which does not follow a run that plays.
   window.addEventListener("blur", () => store.get().playing && session.writeAddress());
   document.addEventListener("visibilitychange", session.visibilityChanged);
   return stage;
+
+  /** @param {any} state of an entry of the history @param {string} next its fragment */
+  function returnTo(state, next) {
+    session.back(state, next);
+    for (const listener of returnListeners) listener(next);
+  }
 
   /** Every part of a fragment belongs to its entry of the browser's history, so none stays from the entry before.
    * @param {string | undefined} text the entry's run; none for a link that was just opened @param {string} next */
@@ -216,13 +225,14 @@ export function createStage(options = {}) {
 
   /** The canonical link to this run at this event. A saved web page has no origin to offer, so it gives the rest. */
   function link() {
-    const { trace, whatif, aim, title, notes, sees } = store.get();
-    const { count, stepNumber } = linkedPlace(store.get());
+    const { trace, whatif, aim, title, notes, names, sees } = store.get();
+    const { count, stepNumber } = sharedPlace(store.get());
     const text = joinUntil(store.get());
     const digest = linkDigest(trace);
     const path = (options.address ?? addressOf)(text, count, digest, whatif.other, aim, {
       title,
       notes,
+      names,
       sees,
       stepNumber,
     });

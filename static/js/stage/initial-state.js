@@ -13,7 +13,7 @@ export function initialState(description, scenario, aim = "") {
     description, ...splitUntil(scenario), trace, story: readStory(trace), count: 0, now: stateAt(trace, 0),
     playing: false, speed: 1, selection: null, spoilers: true, tellsFuture: true, causality: false, clocks: "none", textbookClocks: true, axis: "ticks",
     link: "connecting", fresh: true, hovered: null, tick: 0, full: false, pausedIdle: false,
-    canUndo: false, canRedo: false, arrived: null, missingViews: null,
+    unanswered: false, canUndo: false, canRedo: false, arrived: null, missingViews: null, missingShort: null,
     whatif: NO_COMPARISON, unfolded: new Set(), branches: NO_BRANCHES, compared: false, rows: "ticks",
     aim, hidesSituation: false, offersActions: false, stepView: "", sees: "", seenSentences: ["", ""],
     account: { title: "", lines: [] }, title: "", notes: new Map(), watchEnd: null, stepping: false, showsWholeRun: false, addedRequest: null,

@@ -14,6 +14,7 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
     store,
     {
       replay,
+      inTurn: session.inTurn,
       open: (text) => openChanged(text, false),
       say: (sentence) => toast(sentence, { hint: "Undo reverses this." }),
     },
@@ -28,14 +29,26 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
 
   /** Opens a run, which becomes the original. @param {string} text */
   function open(text) {
-    forgetRepair();
     closeDrawer();
-    if (!inRoom.reins.held) branches.opening(text);
-    session.open(text, true);
+    session.inTurn({
+      outcome: () => text,
+      apply() {
+        forgetRepair();
+        // Each edit of a drawn diagram is opened.
+        if (!store.get().description.drawn) store.set({ ownsWords: false });
+        if (!inRoom.reins.held) branches.opening(text);
+        session.open(text, true);
+      },
+    });
   }
 
   /** Shows a change of the original. @param {string} text */
   function openChanged(text, atResult = true) {
+    session.change(text, (rebased) => showChanged(rebased, atResult));
+  }
+
+  /** @param {string} text @param {boolean} atResult */
+  function showChanged(text, atResult) {
     if (!inRoom.reins.held) branches.changing(text);
     session.open(text, atResult);
   }
@@ -51,13 +64,18 @@ export function createRunOpeners({ store, session, branches, inRoom }, closeDraw
    * long as it was, so that the report covers all of them.
    * @param {string} text @param {boolean} [atResult] outside free play */
   function openWithParameters(text, atResult = false) {
+    session.change(text, (rebased) => showWithParameters(rebased, atResult));
+  }
+
+  /** @param {string} text @param {boolean} atResult */
+  function showWithParameters(text, atResult) {
     const wanted = splitUntil(text);
     const until = Math.max(wanted.until, store.get().until);
     const next = joinUntil({ ...wanted, until });
-    if (next === joinUntil(store.get())) return;
+    if (next === session.withSent()) return;
     forgetRepair();
     if (!inRoom.reins.held) noteLostChanges?.(next);
-    if (until === 0 || hasEnd(store.get().branches.root)) return openChanged(next, atResult || until > 0);
+    if (until === 0 || hasEnd(store.get().branches.root)) return showChanged(next, atResult || until > 0);
     if (!inRoom.reins.held) branches.opening(next);
     return session.open(next, true);
   }

@@ -1,6 +1,6 @@
 // Puts the state views at the head of the side panel. Where that panel is closed or has another use,
 // they go into a collapsible dock beside or below the diagram; see view-dock.css. While the page
-// is presented, the dock is a column of its own.
+// is presented, the dock is a column of its own. As a step's main picture, it covers the diagram; see watch-view.css.
 import { byId, set } from "../ui/dom.js";
 
 /** The dock below the diagram begins collapsed on the stage, and in an embed that is lower than this. */
@@ -22,12 +22,18 @@ export function placeViews(container, store) {
     const cramped =
       !media(`(min-height: ${OPEN_MIN_HEIGHT_PX}px)`) ||
       body.matches(".stage:not([data-room=follow]), [data-question], [data-lesson=task]");
+    const isMain = place !== null && step?.picture === "view";
+    const inPanel = place === "panel" && !isMain;
     const open =
-      place === "present" || place === "panel" || Boolean(step?.view) || (opened ?? !(place === "below" && cramped));
-    set(body, { "data-views": place, "data-views-collapsed": !open });
+      place === "present" ||
+      place === "panel" ||
+      isMain ||
+      Boolean(step?.view && !body.matches(".tour")) || // there, the open dock replaces a phone's diagram
+      (opened ?? !(place === "below" && cramped));
+    set(body, { "data-views": place, "data-views-collapsed": !open, "data-views-main": isMain });
     set(toggle, { "aria-expanded": String(open) });
-    if ((place === "panel") !== dock.contains(container)) return;
-    if (place === "panel") byId("why-panel").before(container);
+    if (inPanel !== dock.contains(container)) return;
+    if (inPanel) byId("why-panel").before(container);
     else dock.append(container);
   }
 
@@ -37,7 +43,7 @@ export function placeViews(container, store) {
   });
   window.addEventListener("resize", draw);
   new MutationObserver(draw).observe(body, {
-    attributeFilter: ["data-presenting", "data-question", "data-lesson", "data-game"],
+    attributeFilter: ["class", "data-presenting", "data-question", "data-lesson", "data-game"],
   });
   store.watch(["description", "trace", "sees", "step"], draw);
 }

@@ -10,9 +10,9 @@ import { withToolStyles } from "../ui/style-sheet.js";
 
 /** @typedef {ReturnType<typeof createSelection>} SelectionActions */
 
-/** @param {Pick<import("./parts.js").Parts, "store" | "session" | "diagram" | "history">
+/** @param {Pick<import("./parts.js").Parts, "store" | "session" | "diagram">
  *   & {toast: import("../ui/toast.js").Toast}} parts @param {(text: string) => void} open another scenario */
-export function createSelection({ store, session, diagram, history, toast }, open) {
+export function createSelection({ store, session, diagram, toast }, open) {
   const panel = createSelectedPanel(store, {
     select: (selection) => actions.select(selection),
     act: (change) => actions.perform(change),
@@ -68,6 +68,6 @@ export function createSelection({ store, session, diagram, history, toast }, ope
   /** Loads and opens the editor of what a traitor sends. @param {string} id */
   async function editTraitor(id) {
     const { openTraitorPanel } = await withToolStyles(import("../interventions/traitor/panel.js"));
-    openTraitorPanel(id, store, { act: session.act, undo: history.undo, view: () => viewOf(store) });
+    openTraitorPanel(id, store, { act: session.act, undo: session.undo, view: () => viewOf(store) });
   }
 }

@@ -21,7 +21,7 @@ export function addServerFeatures(stage, own) {
 }
 
 /** What the share dialog offers teachers. @param {Stage} stage @returns {import("../share/types.js").Teaching[]} */
-function teachingWith({ store, origin, toast, session }) {
+function teachingWith({ store, origin, toast, session, notePictures }) {
   const lessons = () => import("../lesson-editor/from-stage.js");
   /** @type {import("../share/types.js").Teaching[]} */
   const [tour, step, room] = [
@@ -31,7 +31,9 @@ function teachingWith({ store, origin, toast, session }) {
       detail: "one step for each moment",
       act: async (state) => {
         session.writeAddress(); // for the browser's Back
-        await (await lessons()).openAsTour(await withAccount(store, state), origin, location);
+        const [{ openAsTour }, told] = await Promise.all([lessons(), withAccount(store, state), notePictures.load()]);
+        const { title, notes, noteSteps } = store.get();
+        await openAsTour({ ...told, title, notes, noteSteps }, origin, location);
       },
     },
     {
@@ -44,7 +46,6 @@ function teachingWith({ store, origin, toast, session }) {
       id: "present",
       label: "Start a class",
       detail: "students follow on their devices",
-      dropsWords: true,
       act: async (state) => (await import("../room/start-class.js")).startClass(state, origin, toast),
     },
   ];

@@ -45,7 +45,7 @@ export function recordedWire(find, connectPython, pythonReady) {
   async function perform(command) {
     if (python) return python.send(JSON.stringify(command));
     if (command.open) waiting = []; // it replaces all commands before it
-    if (waiting.length === 0 && (command.open ? await open(command) : extend(command))) return;
+    if (waiting.length === 0 && (command.open ? await open(command) : extend(command) || steps(command))) return;
     if (!connectPython) throw ONLY_RECORDED;
     waiting.push(command);
     startHandOver();
@@ -82,6 +82,16 @@ export function recordedWire(find, connectPython, pythonReady) {
     shown = { recording, end };
     emit({ ack: { id, revision } });
     if (end !== before) emit({ trace: { ...frameFrom(shown, before.count), revision } });
+    return true;
+  }
+
+  /** @param {Command} command @returns {boolean} whether it asks for the steps of the notes that were recorded */
+  function steps({ id, steps: wanted }) {
+    const noted = shown?.recording.noted;
+    if (!(shown && noted && JSON.stringify(wanted?.notes) === JSON.stringify(noted.notes))) return false;
+    const answer = { asked: wanted.asked, steps: noted.steps };
+    emit({ ack: { id, revision } });
+    emit({ trace: { ...frameFrom(shown, shown.end.count), revision, steps: answer } });
     return true;
   }
 

@@ -9,6 +9,8 @@ import { joinUntil, splitUntil } from "../text/live-text.js";
  * @property {import("../types.js").WireEvent[]} events
  * @property {import("../wire.js").AccountChange[]} account
  * @property {End[]} ends
+ * @property {{notes: object[], steps: import("../wire.js").CaptionStep[]}} [noted] the answer to one
+ *   command `steps`
  */
 /** @typedef {{recording: Recording, end: End}} Shown a recording, as far as the page has it */
 

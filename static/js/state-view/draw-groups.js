@@ -1,4 +1,4 @@
-// Maps the shapes of a state view to SVG, as protocols/graphics/shapes.py does for exports.
+// Maps the shapes of a state view to SVG, as protocols/views/graphics/shapes.py does for exports.
 import { reconcile, setAttributes, svg, write } from "../ui/svg.js";
 
 /** @typedef {import("../wire.js").ViewGroup} ViewGroup */

@@ -1,4 +1,5 @@
 // What pointing at a block of a Dag shows: its related blocks, the edges between them, and lines that name them.
+// During a step, the edges of the ringed blocks are lit.
 
 /** @typedef {import("../wire.js").ViewGroup} ViewGroup */
 /** @typedef {Required<import("../wire.js").ViewShapes>} Shapes */
@@ -14,6 +15,8 @@ const STYLES = [
 const DIMMED_BLOCK = 0.3;
 const DIMMED_EDGES = 0.15;
 const LIT_EDGE_FACTOR = 1.4;
+const UNRINGED_EDGES = 0.45;
+const RINGED_EDGE_PX = 1.6;
 const RING_GAP_PX = 2.5;
 const LINE_PX = 13;
 
@@ -41,6 +44,26 @@ export function relatedBlocks(groups, pointed = "") {
       ["related blocks", { at: [0, 0], shapes: { boxes, paths } }],
       ["related names", { at: footer.at, shapes: names(sets.map(([words]) => words)) }],
     ],
+  };
+}
+
+/** Lights the edges between ringed blocks, or without any, those from ringed blocks to their parents.
+ * watch-view.css gives them the colour of the rings.
+ * @param {Map<string, ViewGroup>} groups @param {string[]} ringed @returns {ReturnType<typeof relatedBlocks>} */
+export function ringedReferences(groups, ringed) {
+  const edges = [...groups].filter(([, { ends }]) => ends);
+  const own = edges.map(([, group]) => group).filter(({ ends = [] }) => ringed.includes(ends[0]));
+  if (own.length === 0) return { added: [], opacities: new Map() };
+  const areJoined = own.some(({ ends = [] }) => ends.slice(1).some((key) => ringed.includes(key)));
+  /** @type {Shapes["paths"]} */
+  const paths = own.map(({ at, shapes, ends: [, ...parents] = [] }) => {
+    const [x = 0, y = 0, all = ""] = shapes?.paths?.[0] ?? [];
+    const lit = all.split(/(?=M)/).filter((_, index) => !areJoined || ringed.includes(parents[index]));
+    return [at[0] + x, at[1] + y, lit.join(""), "edge", "none", 0, RINGED_EDGE_PX];
+  });
+  return {
+    added: [["ringed references", { at: [0, 0], shapes: { paths } }]],
+    opacities: new Map(edges.map(([key]) => [key, UNRINGED_EDGES])),
   };
 }
 

@@ -4,7 +4,9 @@ import { chooseViews, nameOf } from "./choose-views.js";
 import { differingCells, emptyPlaces, viewsAtSameTick } from "./differences.js";
 import { createGroup, drawGroups } from "./draw-groups.js";
 import { createTable } from "./draw-table.js";
-import { relatedBlocks } from "./related-blocks.js";
+import { relatedBlocks, ringedReferences } from "./related-blocks.js";
+import { splitOf } from "./step-layout.js";
+import { createStepView } from "./view-in-step.js";
 import { isOutdated, viewsAt } from "./views-at.js";
 import { showWholeRows } from "./whole-rows.js";
 import { fetchView } from "../connection/view-file.js";
@@ -24,10 +26,16 @@ import { reconcile, svg, write } from "../ui/svg.js";
  * @property {() => {events: import("../types.js").WireEvent[], name: string} | null} [other] the run
  *   whose differences are marked, with a name such as “the original run”
  * @property {() => string | null} [only] the name of the one view that may be shown
- * @property {() => {view: string, cells: string[]} | null | undefined} [step] the id of the view that a caption is
- *   about, and the keys of the cells to ring
+ * @property {() => import("../store.js").State["step"]} [step] the step that the page shows
  * @property {typeof fetchView} [loadWhole]
  */
+
+/** During a step, a picture shrinks to this share of its size before it scrolls. */
+const STEP_ZOOM_MIN = 0.75;
+/** A wider picture, such as that of long given logs, would shrink too much in the usual panel. */
+const USUAL_WIDTH_MAX_PX = 312;
+/** Python wraps the words under a picture at this width, however wide the picture is. */
+const FOOTER_WIDTH_PX = 290;
 
 /** @param {HTMLElement} container has the class `state-views`; it is hidden while there is no view
  * @param {{get: () => Pick<import("../store.js").State, "description" | "trace" | "count" | "selection">,
@@ -39,6 +47,7 @@ export function createStateViews(container, store, options = {}) {
   const drawTable = createTable(picture, createGroup);
   const zoom = new ResizeObserver(() => picture.style.setProperty("--zoom", `${picture.getCTM()?.a || 1}`));
   const hideSliced = showWholeRows(container, heading, section);
+  const inStep = createStepView(container, heading, draw);
   /** @type {StateView | undefined} */
   let shown;
   /** The name of the view that the user has switched to. @type {string | undefined} */
@@ -67,17 +76,25 @@ export function createStateViews(container, store, options = {}) {
     const hadFocus = container.contains(container.ownerDocument.activeElement);
     const focused = hadFocus ? cellAt(container.ownerDocument.activeElement) : null;
     const step = options.step?.();
-    if (step !== lastStep) wanted = step?.view ? nameOf({ id: step.view }) : undefined;
+    const finished = step ? viewsAt(trace.events, shownCount(step.count)) : views;
+    if (step !== lastStep) {
+      wanted = step?.view ? nameOf({ id: step.view }) : undefined;
+      if (step) container.scrollTop = 0;
+    }
     lastStep = step;
-    const chosen = chooseViews(views, description.views, {
+    const chosen = chooseViews(isOutdated(finished) ? views : finished, description.views, {
       node: selection?.type === "node" ? selection.id : undefined,
       inUse: picked?.id ?? step?.view,
       wanted,
       only: options.only?.(),
     });
-    shown = chosen.shown;
+    shown = chosen.shown && inStep(step, trace.events, chosen.shown, views.get(chosen.shown.id));
     show(container, Boolean(shown));
-    set(container, { "data-wide": description.views.some(({ wide }) => wide) });
+    const isOverWide = (shown?.size[0] ?? 0) > USUAL_WIDTH_MAX_PX;
+    set(container, {
+      "data-wide": isOverWide || description.views.some(({ wide }) => wide),
+      "data-over-wide": isOverWide,
+    });
     if (!shown) return;
     drawChoices(shown, chosen.offered);
     if (focused) tabStops.set(shown.id, successor(shown, focused.key, focused.group));
@@ -129,9 +146,9 @@ export function createStateViews(container, store, options = {}) {
     const isLinked = (/** @type {number} */ seq) =>
       message ? events[seq].message === message : selection?.type === "event" && selection.seq === seq;
     const block = [pointed, picked].find((one) => one?.id === view.id && view.groups.get(one.key)?.related)?.key;
-    const { added, opacities } = relatedBlocks(view.groups, block);
     const step = options.step?.();
     const ringed = step?.view === view.id ? step.cells : [];
+    const { added, opacities } = block ? relatedBlocks(view.groups, block) : ringedReferences(view.groups, ringed);
     const items = [...view.groups, ...places, ...added].map(([key, group]) => {
       const seqs = eventsOf(group).filter((seq) => seq !== null);
       const differs = differing.has(key);
@@ -154,11 +171,17 @@ export function createStateViews(container, store, options = {}) {
       };
     });
     const [width, height] = view.size;
-    const split = view.groups.get("footer")?.at[1] ?? height;
-    set(picture, { viewBox: `0 0 ${width} ${split}`, hidden: !height });
-    set(footer, { viewBox: `0 ${split} ${width} ${height - split}`, hidden: !height });
-    if (picture.style.minHeight !== `${split}px`) {
-      picture.style.minHeight = `${split}px`;
+    const split = splitOf(view);
+    const frame = view.frame ?? { width, height: split, footer: height - split };
+    set(picture, {
+      viewBox: `0 0 ${frame.width} ${frame.height}`,
+      preserveAspectRatio: step?.picture === "view" ? "xMidYMin" : "xMinYMin",
+      hidden: !height,
+    });
+    set(footer, { viewBox: `0 ${split} ${Math.min(width, FOOTER_WIDTH_PX)} ${frame.footer}`, hidden: !height });
+    if (!isDrawn(zoom, frame.width, frame.height, Boolean(step))) {
+      picture.style.minHeight = `${frame.height * (step ? STEP_ZOOM_MIN : 1)}px`;
+      picture.style.setProperty("--picture-width", `${frame.width}`);
       zoom.disconnect(); // it then reports again, even if the picture's box stays the same
       zoom.observe(picture);
     }
@@ -320,7 +343,7 @@ const stopText = ({ sentence, file, line }) =>
 function createSection() {
   const heading = el("h2", { class: "sv-title" });
   const chooser = /** @type {HTMLSelectElement} */ (el("select", { "aria-label": "Choose a view" }));
-  const picture = /** @type {SVGSVGElement} */ (svg("svg", { preserveAspectRatio: "xMinYMin", role: "none" }));
+  const picture = /** @type {SVGSVGElement} */ (svg("svg", { role: "none" }));
   const footer = svg("svg", { "aria-hidden": true });
   const [legend, links, problem] = ["sv-legend", "sv-links", "sv-stopped"].map((name) => el("p", { class: name }));
   const foot = el("div", { class: "sv-foot" }, footer, legend, links);

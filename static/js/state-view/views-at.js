@@ -1,3 +1,4 @@
+/** @typedef {{width: number, height: number, footer: number}} Frame of the picture, and the height of its footer */
 /**
  * Adds up the changes that the events make to the state views. Checkpoints keep scrubbing fast.
  *
@@ -15,6 +16,7 @@
  * @property {Map<string, Map<string, Entry[]>>} cells
  * @property {string[]} [notes]
  * @property {import("../wire.js").ViewStop} [stopped]
+ * @property {Frame} [frame] during a step
  * @typedef {ReadonlyMap<string, StateView>} Views by their ids
  */
 

@@ -1,6 +1,6 @@
 // Reads the text of an intervention, such as `crash:s1@5`. No other script takes that text apart.
 // The grammar is in docs/links.md. The server refuses what breaks it, so nothing is checked here.
-import { readName } from "./message-names.js";
+import { readName, readOccurrence } from "./message-names.js";
 
 /**
  * A part that the text lacks is empty or null. Buttons and tasks name interventions without their tick.
@@ -42,9 +42,9 @@ function readGroups(text) {
   return { groups, oneway: text.includes("~") };
 }
 
-/** @param {string} occurrence `s1.election.2` */
-function readOccurrence(occurrence) {
-  const [node, name = ""] = occurrence.split(".");
+/** @param {string} occurrence */
+function occurrenceFields(occurrence) {
+  const { node, name } = readOccurrence(occurrence);
   return { occurrence, node, name };
 }
 
@@ -74,7 +74,7 @@ function readFields(kind, [first = "", second = "", third = ""]) {
       return { node: first, speed: readNumber(second) };
     case "fire":
     case "choose":
-      return { ...readOccurrence(first), outcome: second };
+      return { ...occurrenceFields(first), outcome: second };
     case "request":
       return { node: first, name: second, args: readArgs(third) };
     default:

@@ -3,14 +3,14 @@
 
 /** How often a link may have been percent-encoded. */
 export const ENCODINGS_MAX = 3;
-const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|sees|step|vs|title|note|[ebdtkc])\b.*)/;
+const ENCODED_FRAGMENT = /%(?:25)*23((?:goal|with|locked|src|sees|step|vs|title|note|name|label|[ebdtkc])\b.*)/;
 const AMPERSAND = /&(?:amp;|amp%3B|#0*38;|#x26;)*/i;
 const NEVER_IN_A_LINK = /[\s\p{Cf}\p{Quotation_Mark}\x60\\]/gu;
 /** Nothing in it needs repair. The expressions with Unicode classes take milliseconds to compile, before the first diagram. */
 const PLAIN_FIELD = /^(?:[a-z]=[a-z\d]*)?$/;
-/** The sender's title or a note, which link-notes.js decodes. */
-const TEXT_FIELD = /^(?:title|note)=/;
-const ENCODED_TEXT_FIELD = /(?:^|%(?:25)*26)(?:title|note)(?:=|%(?:25)*3[Dd])/;
+/** The sender's words, such as the title or a note, which link-notes.js decodes. */
+export const TEXT_FIELD = /^(?:title|note(?:\.[a-z]+)?|name|label)=/;
+const ENCODED_TEXT_FIELD = /(?:^|%(?:25)*26)(?:title|note(?:\.[a-z]+)?|name|label)(?:=|%(?:25)*3[Dd])/;
 
 /** The fragment as Parley wrote it, with its #; empty if there is none.
  * @param {{search: string, hash: string}} address */

@@ -1,5 +1,5 @@
 /**
- * Reads and writes the names of messages and events, in the grammar of a scenario.
+ * Reads and writes the names of messages, timers and events, in the grammar of a scenario.
  *
  * @typedef {import("../types.js").WireEvent} WireEvent
  */
@@ -33,4 +33,10 @@ export const baseName = (name) => name.split("*")[0];
 export function readName(name) {
   const [, from, to, kind] = /^([^~]+)~([^.]+)\.([^.*]+)/.exec(name) ?? [];
   return { from: from ?? "", to: to ?? "", kind: kind ?? "" };
+}
+
+/** @param {string} occurrence of a timer or a random choice: `s1.election.2` in its parts */
+export function readOccurrence(occurrence) {
+  const [node, name = "", setting = ""] = occurrence.split(".");
+  return { node, name, setting };
 }

@@ -1,5 +1,6 @@
 // The names of properties and timers on the screen, as the protocol declares them.
 import { FAULT_WORDS } from "./fault-words.js";
+import { readOccurrence } from "./message-names.js";
 
 /**
  * @typedef {import("../types.js").Description} Description
@@ -20,7 +21,7 @@ export function violationTitle(description, name) {
 /** `s1.election.2` is the “election timeout”: what the role of its node calls it.
  * @param {Description | null} description @param {readonly NodeRole[]} nodes @param {string} timer */
 export function timerTitle(description, nodes, timer) {
-  const [node, name = ""] = timer.split(".");
+  const { node, name } = readOccurrence(timer);
   const role = nodes.find(({ id }) => id === node)?.role;
   const titles = description?.roles.find((one) => one.name === role)?.timer_titles ?? {};
   return titles[name] ?? `${name.replaceAll("_", " ")} timer`;

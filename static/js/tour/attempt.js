@@ -2,7 +2,7 @@
 import { sameRun } from "../text/live-text.js";
 
 /** @typedef {import("../wire.js").LessonStep} Step */
-/** @typedef {import("../wire.js").LessonMoment} Moment */
+/** @typedef {import("../wire.js").LessonMoment} LessonMoment */
 /**
  * @typedef {object} Attempt
  * @property {number | null} choice the index of the chosen option
@@ -23,7 +23,7 @@ export const isOpen = ({ question, task }, { done, solution, solutionShown }) =>
   Boolean(question || task) && !done && !(solutionShown > 0 && solutionShown >= solution.length);
 
 /** What the step shows now, apart from the reader's own changes.
- * @param {Step} step @param {Attempt} attempt @returns {Moment} */
+ * @param {Step} step @param {Attempt} attempt @returns {LessonMoment} */
 export function momentOf({ moment, question, task }, { choice, done, solution, solutionShown }) {
   if (question && done) return question.options[choice ?? question.right].moment ?? question.outcome ?? moment;
   if (!task) return moment;
@@ -31,11 +31,11 @@ export function momentOf({ moment, question, task }, { choice, done, solution, s
 }
 
 /** Whether a link leads to a later moment of the step's own run, up to which the run then plays.
- * @param {Step} step @param {Moment} linked */
+ * @param {Step} step @param {LessonMoment} linked */
 export const continuesRun = ({ moment }, { scenario, count }) =>
   scenario === moment.scenario && count !== null && count > (moment.count ?? Infinity);
 
-/** @param {Step} step @param {Attempt} attempt @returns {Moment} */
+/** @param {Step} step @param {Attempt} attempt @returns {LessonMoment} */
 export const ownMoment = (step, attempt) =>
   ({ scenario: attempt.own, count: null, versus: momentOf(step, UNTRIED).scenario, link: `/${attempt.own}` });
 
@@ -43,7 +43,7 @@ export const ownMoment = (step, attempt) =>
  * @param {Step} step @param {{scenario: string, count: number, atEnd: boolean}} shown @returns {Partial<Attempt> | null} */
 export function answeredByHand({ question, moment }, { scenario, count, atEnd }) {
   if (!question || (sameRun(scenario, moment.scenario) && count <= (moment.count ?? Infinity))) return null;
-  const isReached = (/** @type {Moment | null} */ one) => one !== null && sameRun(one.scenario, scenario) && (atEnd || count >= (one.count ?? Infinity));
+  const isReached = (/** @type {LessonMoment | null} */ one) => one !== null && sameRun(one.scenario, scenario) && (atEnd || count >= (one.count ?? Infinity));
   const choice = question.options.findIndex((option) => isReached(option.moment));
   if (choice >= 0) return { choice, done: true };
   return isReached(question.outcome) ? { done: true } : null;

@@ -1,6 +1,7 @@
 // Leaves on the stage only what a step needs. “All controls” brings back the rest.
 import { createFlags } from "../lesson/marks.js";
 import { answersQuiet, hidesQuiet, viewOfStep } from "../lesson/step-look.js";
+import { createStepPicture } from "../lesson/step-picture.js";
 import { ALL_FOLDS } from "../run/folds.js";
 import { realNodes } from "../run/twins.js";
 import { byId, set } from "../ui/dom.js";
@@ -30,6 +31,7 @@ export function createLook({ store, diagram }, steps, redraw) {
   // There, a head would show what another node sees than the step's.
   const disableSeeingHeads = createFlags("disabled", ["data-id"], [byId("sees")]);
   const actions = steps.map(({ task }) => task && actionsOfTask(task));
+  const showPicture = createStepPicture({ store, diagram });
   let mayHideQuiet = false;
 
   /** The step's first run decides this, which then stays while the reader changes the run. @param {number} number */
@@ -44,13 +46,13 @@ export function createLook({ store, diagram }, steps, redraw) {
     store.set({ stepView: viewOfStep(step, description.views, events), clocks, textbookClocks: !step.clocks });
     // The text of a step may point at any tick, so the step decides what is left out.
     store.set({ unfolded: new Set([ALL_FOLDS]) });
-    openDock(beginsWithView(step, description.views));
+    openDock(!step.picture && beginsWithView(step, description.views));
     mayHideQuiet = hidesQuiet(step, events, story.messages);
   }
 
   /** @param {number} number @param {import("./attempt.js").Attempt} attempt */
   function draw(number, { done }) {
-    const { question, task, quiet, moment } = steps[number - 1];
+    const { question, task, quiet, moment, picture } = steps[number - 1];
     const { description, trace, story } = store.get();
     const [needed, showsAll] = [actions[number - 1], body.hasAttribute("data-all-controls")];
     const predicting = question !== null && !done;
@@ -67,8 +69,9 @@ export function createLook({ store, diagram }, steps, redraw) {
     diagram.update({
       controls: !predicting,
       faults: showsAll ? null : (needed ?? []).flatMap((kind) => IN_DIAGRAM.get(kind) ?? []),
-      hideQuiet: mayHideQuiet && (quiet === "hide" || !answersQuiet(story)),
+      hideQuiet: !picture && mayHideQuiet && (quiet === "hide" || !answersQuiet(story)),
     });
+    showPicture(showsAll ? null : moment.scenario, picture);
     const nodes = realNodes(trace.header).map(({ id }) => id);
     offerGaps(task && !done ? gapsOfTask(task, nodes) : []);
     disableHeads(showsAll ? [] : unneededNodes(steps[number - 1], nodes));

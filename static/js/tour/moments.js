@@ -3,7 +3,7 @@ import { bestCount, presetTick } from "../player/opening-position.js";
 import { PACE } from "../player/playback.js";
 import { joinUntil, runOf, splitUntil } from "../text/live-text.js";
 
-/** @typedef {import("../wire.js").LessonMoment} Moment */
+/** @typedef {import("../wire.js").LessonMoment} LessonMoment */
 
 /** An answer that would play longer than this plays faster. */
 const PLAY_SECONDS = 3;
@@ -11,11 +11,11 @@ const PLAY_SECONDS = 3;
 /** @param {import("../stage/create-stage.js").Stage} stage @param {() => boolean} reducedMotion
  * @param {() => void} arrived told when a moment's run is on the stage */
 export function createMoments({ store, session, playback, diagram, branches, history }, reducedMotion, arrived) {
-  /** @type {{moment: Moment, playFrom: number | null} | null} */
+  /** @type {{moment: LessonMoment, playFrom: number | null} | null} */
   let awaited = null;
   let stopAt = Infinity;
 
-  /** @param {Moment} moment @param {number | null} [playFrom] the count from which to play up to it */
+  /** @param {LessonMoment} moment @param {number | null} [playFrom] the count from which to play up to it */
   function show(moment, playFrom = null) {
     const isOther = awaited !== null || moment.scenario !== joinUntil(store.get());
     awaited = { moment, playFrom };

@@ -34,6 +34,8 @@ import { continuesRun, isOpen } from "./attempt.js";
 
 /** Keeps the outline of an option in sight. */
 const ROOM_ABOVE_PX = 3;
+/** The first line of a notice. */
+const NOTICE_IN_SIGHT_PX = 32;
 
 /** The parts that stay the same throughout a step.
  * @param {Step[]} steps @param {number} number from 1 @param {Actions} actions */
@@ -106,7 +108,11 @@ export function scrollToLatest() {
   const [scroller, reply] = [byId("tour-scroll"), byId("tour-reply")];
   reply.style.marginBottom = "";
   // The notice of a failed attempt follows the task's text, which the reader needs for the next attempt.
-  if (byId("tour-panel").hasAttribute("data-failed")) return scroller.scrollTo(0, 0);
+  if (byId("tour-panel").hasAttribute("data-failed")) {
+    scroller.scrollTo(0, 0);
+    const noticeEnd = reply.getBoundingClientRect().top + Math.min(reply.offsetHeight, NOTICE_IN_SIGHT_PX);
+    return scroller.scrollTo(0, noticeEnd - scroller.getBoundingClientRect().bottom);
+  }
   const latest = reply.hasChildNodes() ? reply : byId("tour-activity").lastElementChild;
   if (latest !== reply || scroller.scrollHeight <= scroller.clientHeight) return latest?.scrollIntoView({ block: "nearest" });
   const origin = scroller.getBoundingClientRect().top - scroller.scrollTop + ROOM_ABOVE_PX;

@@ -23,7 +23,7 @@ import { rememberStep } from "./progress.js";
  * @typedef {{name: string, lesson: import("../wire.js").Lesson, fragment: string, embedded: boolean,
  *   solve: typeof import("../lesson/load.js").solveTask}} Tour */
 /** @typedef {import("./attempt.js").Attempt} Attempt */
-/** @typedef {import("./attempt.js").Moment} Moment */
+/** @typedef {import("./attempt.js").LessonMoment} LessonMoment */
 
 /** @param {import("../stage/create-stage.js").Stage} stage @param {Tour} tour @param {Window} tab */
 export function createTour(stage, tour, tab) {
@@ -110,7 +110,7 @@ export function createTour(stage, tour, tab) {
     scrollToLatest();
   }
 
-  /** @param {Moment} moment @param {number | null} [playFrom] */
+  /** @param {LessonMoment} moment @param {number | null} [playFrom] */
   function show(moment, playFrom) {
     [knownRun, notice] = [moment.scenario, ""];
     stage.closeDrawer();

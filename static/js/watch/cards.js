@@ -54,10 +54,8 @@ export function titleAndEnding(state, { end, origin }) {
 /** Finds the step of a line's note, or else the first one that has reached the line.
  * @param {Plan["steps"]} steps @param {{seq: number, key?: string}} line */
 function indexOfLine(steps, { seq, key }) {
-  const own = steps.findIndex(({ subject }) => subject && subject.key === key);
-  const reached = steps.findIndex(
-    ({ subject, count, isWhole }) => isWhole || (subject ? subject.seq + 1 : count) > seq,
-  );
+  const own = steps.findIndex((step) => key && step.key === key);
+  const reached = steps.findIndex(({ count }, index) => count > seq || index === steps.length - 1);
   return own >= 0 ? own : reached;
 }
 

@@ -1,42 +1,35 @@
 // Tells the diagram what to draw for a step.
 import { shortVersionAt, shownEvents } from "../run/short-version.js";
-import { hasWords } from "./note-picture.js";
 
 /** @typedef {import("./types.js").Step} Step */
 /** @typedef {import("../diagram/layout/view.js").CloseUp} CloseUp */
 
-/** More faint arrows than these would hide the ones that matter. */
-const FAINT_MESSAGES_MAX = 40;
+/** Up to so many nodes, each has its lifeline, even if no step uses it. */
+const IDLE_LIFELINES_UP_TO = 5;
 
 /** @param {import("../store.js").State} state @param {Step[]} steps @param {number} index
+ * @param {import("../types.js").StoryMessage[]} [leftOut] messages to draw faintly, for the step's author
  * @returns {CloseUp | null} null: the ordinary diagram shows the step */
-export function closeUpFor({ trace, story, watchEnd }, steps, index) {
-  const step = steps[index];
+export function closeUpFor({ trace, story, watchEnd }, steps, index, leftOut = []) {
+  const step = { ...steps[index], events: [...steps[index].events, ...leftOut.map(({ sent }) => sent)] };
   if (step.events.length === 0) return null;
-  const { count, isWhole } = step;
+  const { count, whole: isWhole } = step;
   const harm = shortVersionAt(trace, watchEnd ?? steps[steps.length - 1].count);
   const acts = harm?.bug ?? Infinity;
   const bug = acts < count && (isWhole || trace.events[acts].at >= step.start) ? acts : null;
-  const others = isWhole || step.others.length > FAINT_MESSAGES_MAX ? [] : step.others;
-  const earlier = isWhole ? [] : endOf(steps[index - 1], step, trace.events);
   const first = Math.min(...step.events);
   const cuts = story.partitions.flatMap(({ fromSeq, toSeq }) =>
     fromSeq < first && first < (toSeq ?? Infinity) ? fromSeq : [],
   );
 
-  /** @param {number[]} added @param {number[]} events in full colour */
-  function withFaint(added, events = step.events) {
-    const own = shownEvents({ events: bug === null ? events : [...events, bug] }, story, count);
-    const faint = new Set([...shownEvents({ events: added }, story, count)].filter((seq) => !own.has(seq)));
-    return { events: new Set([...own, ...faint]), faint, bug, count };
-  }
+  /** @param {number[]} events */
+  const versionOf = (events) => ({
+    events: shownEvents({ events: bug === null ? events : [...events, bug] }, story, count),
+    bug,
+    count,
+    isCloseUp: true,
+  });
 
-  // An author has seen that a caption's events fit. Those of a note give way, the earliest first.
-  const { least = step.events } = step;
-  const spare = step.events.filter((seq) => !least.includes(seq));
-  const spareTicks = [...new Set(spare.map((seq) => trace.events[seq].at))];
-  const fewer = spareTicks.map((tick) => [...least, ...spare.filter((seq) => trace.events[seq].at > tick)]);
-  const before = steps[index - 1]?.count <= count ? [steps[index - 1]] : [];
   const remarks = {
     seq: count - 1,
     harm: [],
@@ -48,21 +41,25 @@ export function closeUpFor({ trace, story, watchEnd }, steps, index) {
     quorums: step.quorums,
   };
   return {
-    versions: [
-      ...[[...others, ...cuts, ...earlier], [...others, ...cuts], others, cuts, []].map((added) => withFaint(added)),
-      ...fewer.map((events) => withFaint([], events)),
-    ],
-    others: [...step.others, ...spare.filter((seq) => trace.events[seq].arrow)],
+    versions: [...(cuts.length > 0 ? [[...cuts, ...step.events]] : []), step.events].map(versionOf),
+    others: step.others,
+    leftOut: leftOut.map(({ name }) => name),
     remarks: isWhole && harm ? { ...harm, quorums: [] } : remarks,
-    steps: (isWhole ? steps : [...before, step]).filter((one) => !one.isWhole),
+    sentences: step.remarks,
+    lifelines: usedLifelines(trace, story, [...steps, step]),
+    steps: isWhole ? steps.filter((one) => !one.whole) : [],
     isWhole,
   };
 }
 
-/** Lists the labels of the last tick of the step before, which tell the reader where this one goes on.
- * @param {Step | undefined} before @param {Step} step @param {import("../types.js").WireEvent[]} events */
-function endOf(before, step, events) {
-  if (!before || step.subject || before.tick >= step.start) return [];
-  const isLabel = (/** @type {number} */ seq) => events[seq].node && !events[seq].arrow && hasWords(events[seq]);
-  return before.events.filter((seq) => events[seq].at === before.tick && isLabel(seq));
+/** Lists the nodes that have a lifeline in all steps of a story.
+ * @param {import("../types.js").Trace} trace @param {import("../types.js").Story} story @param {Step[]} steps */
+function usedLifelines({ header, events }, { partitions, spans }, steps) {
+  const ids = (header?.nodes ?? []).map(({ id }) => id);
+  // The sides of a partition or of a twin are told by all their nodes.
+  const hasSides = partitions.length > 0 || spans.some(({ type }) => type === "twins");
+  if (ids.length <= IDLE_LIFELINES_UP_TO || hasSides) return ids;
+  const drawn = steps.flatMap((step) => step.events.flatMap((seq) => events[seq] ?? []));
+  const used = new Set([...drawn.flatMap(({ node, from, to }) => [node, from, to]), ...spans.map(({ node }) => node)]);
+  return ids.some((id) => used.has(id)) ? ids.filter((id) => used.has(id)) : ids;
 }

@@ -12,7 +12,7 @@ const ROUND_TRIP_TICKS = 2;
 const BY_USER = ["fault", "request"];
 
 /** Watch ends at the playhead, unless the reader would miss a moment: then it ends with the run.
- * @param {{count: number, spoilers: boolean, notes: ReadonlyMap<string, string>, trace: {events: Event[]}}} state
+ * @param {{count: number, spoilers: boolean, notes: ReadonlyMap<string, unknown>, trace: {events: Event[]}}} state
  * @param {readonly Line[]} moments of the whole run */
 export function endOf({ count, spoilers, notes, trace: { events } }, moments) {
   const isMissed = (/** @type {Line} */ moment) =>

@@ -10,9 +10,9 @@ import { scrollToPlayhead } from "../ui/scroll-to-playhead.js";
 import { listCard, momentCard, titleAndEnding } from "./cards.js";
 import { closeUpFor } from "./close-up.js";
 import { createMover } from "./move.js";
-import { showRingedCells } from "./ringed-cells.js";
-import { stepCard, stepList } from "./step-cards.js";
-import { stepsOf } from "./steps.js";
+import { stepCard, stepDots } from "./step-cards.js";
+import { createStepPlayer } from "./step-player.js";
+import { numberAmong, stepsOf } from "./steps.js";
 import { currentIndex, decisiveCount, endOf, stopsOf } from "./stops.js";
 
 /** @typedef {import("./types.js").Parts} Parts */
@@ -22,6 +22,7 @@ import { currentIndex, decisiveCount, endOf, stopsOf } from "./stops.js";
 /** A presenter's remote sends the page keys. */
 const NEXT_KEYS = ["ArrowRight", "PageDown"];
 const BACK_KEYS = ["ArrowLeft", "PageUp"];
+const OUTDATED = "The run has changed since you wrote this step. Check that it still fits.";
 
 /** @param {import("../store.js").State} state @returns {Plan} */
 function planOf(state) {
@@ -36,22 +37,23 @@ function planOf(state) {
     steps,
     moments,
     stops: stopsOf(moments, trace.events, end),
-    end: steps.at(-1)?.count ?? end,
+    end: steps.length > 0 ? Math.max(...steps.map((step) => step.count)) : end,
     origin: playing || count === 0 ? end : count,
   };
 }
 
 /** @param {Plan} plan @param {import("../wire.js").RoomCaptions} sent @returns {Plan} */
 function ledPlan(plan, { steps, end }) {
-  return { ...plan, steps: steps.map((one) => ({ ...one, isWhole: one.number === one.total })), end, isLed: true };
+  return { ...plan, steps, end, isLed: true };
 }
 
-/** @param {Parts} parts @param {() => void} left the card has closed while it had the focus */
-export function createWatch(parts, left) {
+/** @param {Parts} parts @param {() => void} returnFocus the card has closed while it had the focus */
+export function createWatch(parts, returnFocus) {
   const { store, diagram } = parts;
   const card = byId("watch-card");
   const page = card.ownerDocument;
   const mover = createMover(parts);
+  const player = createStepPlayer(parts);
   const text = el("div", {
     class: "watch-text",
     "aria-live": "polite",
@@ -67,9 +69,8 @@ export function createWatch(parts, left) {
     "aria-label": "Stop watching",
     title: "Stop watching (Esc)",
   };
-  card.append(text, buttons, button(close, leave, icon("close", "icon")));
-  const list = el("ol", { class: "step-list", "aria-label": "Steps", hidden: true });
-  page.getElementById("account")?.before(list);
+  const dots = el("ol", { class: "step-dots", "aria-label": "Steps", hidden: true });
+  card.append(text, dots, buttons, button(close, leave, icon("close", "icon")));
 
   /** Null while the card is closed. @type {Plan | null} */
   let plan = null;
@@ -79,6 +80,11 @@ export function createWatch(parts, left) {
   let usualSpoilers = true;
   /** The furthest step that the reader has seen, and the one at which the reader has left. */
   let visited = { scenario: "", furthest: 0, left: 0 };
+  /** The first note that the reader has seen. Its step says who has written the notes. */
+  let firstNote = "";
+  /** @type {ReturnType<typeof import("./step-editor.js").createStepEditor> | undefined} */
+  let editor;
+  let notesAskedFor = 0;
 
   store.watch([...CAPTION_KEYS, "scenario", "playing", "description", "sees"], (state) => {
     if (!plan || !screen) return;
@@ -90,14 +96,55 @@ export function createWatch(parts, left) {
   });
   store.watch(["selection"], ({ selection }) => selection && screen === "list" && closeCard());
   store.watch(["count"], followPlayhead);
+  // On a slow connection, a note's text shows before its picture has come.
+  store.watch(
+    ["noteSteps"],
+    () => plan && screen === "step" && !plan.isLed && !editor?.isOpen() && showAgain(plan.steps[place.index]),
+  );
   page.addEventListener("keydown", pressed, true);
   // The tab remembers whether the future shows.
   page.defaultView?.addEventListener("pagehide", closeCard);
-  page.defaultView?.addEventListener("resize", () => screen === "step" && showCells());
-  return { start, showList, showStep, close: closeCard };
+  return { start, showList, showStep, playStep, addStep, editStep, close: closeCard };
+
+  async function loadEditor() {
+    const { createStepEditor } = await import("./step-editor.js");
+    editor ??= parts.author && createStepEditor({ store, author: parts.author }, card, showNote);
+    return editor;
+  }
+
+  async function addStep() {
+    parts.playback.pause();
+    await (await loadEditor())?.addForSelection();
+  }
+
+  /** Opens the step that is shown, or else the first note. */
+  async function editStep() {
+    const step = plan && screen === "step" ? plan.steps[place.index] : newPlan().steps.find(({ key }) => key);
+    if (step) await (await loadEditor())?.edit(step);
+  }
+
+  /** Shows a note's step once its picture has come. If the note is gone, it shows a step near it. @param {string} key */
+  async function showNote(key) {
+    const turn = ++notesAskedFor;
+    const showIt = () => {
+      const number = newPlan().steps.find((step) => key && step.key === key)?.number ?? place.index + 1;
+      if (!(store.get().notes.size > 0 && showStep(number))) closeCard();
+    };
+    if (screen !== "step" || !editor?.isOpen()) showIt();
+    if (!editor?.isOpen()) mainButtonOf(buttons)?.focus({ preventScroll: true });
+    await parts.session.loadNoteSteps();
+    if (turn === notesAskedFor && editor?.isOpen()) showIt();
+  }
+
+  /** @param {import("./types.js").Step} step */
+  function showAgain(step) {
+    showStep(numberAmong(step, newPlan().steps) || step.number);
+  }
 
   function newPlan() {
-    return planOf(parts.isInClass ? { ...store.get(), notes: new Map() } : store.get());
+    const usual = planOf(parts.isInClass ? { ...store.get(), notes: new Map() } : store.get());
+    const steps = hidesCaptions(store.get()) ? null : parts.classSteps?.();
+    return steps ? { ...usual, steps, end: Math.max(...steps.map((step) => step.count)) } : usual;
   }
 
   /** Begins, or goes on at the step at which the reader has left. Tells whether the run has anything to stop at. */
@@ -105,18 +152,28 @@ export function createWatch(parts, left) {
     plan = newPlan();
     const left = visited.scenario === plan.scenario ? plan.steps[visited.left] : undefined;
     const hasStops = plan.steps.length + plan.moments.length > 0;
-    if (hasStops) go(left && !left.isWhole && left.count === store.get().count ? visited.left : 0);
+    if (hasStops) go(left && left.number < left.total && left.count === store.get().count ? visited.left : 0);
     return hasStops;
   }
 
   /** Shows a step by its number, or the last one if there are fewer. Tells whether the run has steps.
-   * @param {number} number @param {import("../wire.js").RoomCaptions} [sent] to a reader who follows a class */
+   * It is shown finished. @param {number} number
+   * @param {import("../wire.js").RoomCaptions} [sent] to a reader who follows a class */
   function showStep(number, sent) {
     const next = sent ? ledPlan(newPlan(), sent) : newPlan();
     if (next.steps.length === 0) return false;
     plan = next;
-    go(Math.min(Math.max(number, 1), plan.steps.length) - 1);
+    goToStep(plan, Math.min(Math.max(number, 1), plan.steps.length) - 1);
     return true;
+  }
+
+  function playStep() {
+    if (plan && screen === "step") player.play(plan.steps[place.index]);
+  }
+
+  function repeat() {
+    store.set({ stepRepeats: (store.get().stepRepeats ?? 0) + 1 });
+    playStep();
   }
 
   function showList() {
@@ -136,19 +193,20 @@ export function createWatch(parts, left) {
       store.set({ watchEnd: plan?.end ?? null, spoilers: false });
     } else if (next !== "moment" && before === "moment") store.set({ watchEnd: null, spoilers: usualSpoilers });
     if (next !== "step" && before === "step") showCloseUp(null);
+    if (next !== "step") editor?.close();
     if (next && next !== before) parts.closePanel?.();
     if (!parts.isInClass) diagram.update({ controls: next === null });
     set(page.body, { "data-watch": next });
     set(card, { "data-led": Boolean(plan?.isLed) });
     show(card, next !== null);
     show(head, next === "list");
-    show(list, next === "step");
+    show(dots, next === "step");
     draw();
     // The diagram learns its new height in the next frame.
     if (next === "list" || before === "list") frameAfter(() => frameAfter(scrollDiagram, 0), 0);
     // The list comes with the page, and a page that opens takes no focus.
-    if (next && next !== before && next !== "list" && !plan?.isLed) {
-      /** @type {HTMLElement} */ (buttons.querySelector(".button-main") ?? text).focus({ preventScroll: true });
+    if (next && next !== before && next !== "list" && !plan?.isLed && !editor?.isOpen()) {
+      (mainButtonOf(buttons) ?? text).focus({ preventScroll: true });
     }
   }
 
@@ -162,11 +220,17 @@ export function createWatch(parts, left) {
     );
   }
 
-  /** Shows a step, or plays to a moment from the one before it. After the last, the reader gets the stage.
+  /** Plays a step, or plays to a moment from the one before it. After the last moment, the reader gets the stage.
    * @param {number} index */
   function go(index) {
     if (!plan) return;
-    if (plan.steps.length > 0) return index < plan.steps.length ? goToStep(plan, index) : leave();
+    // One press too many on a presenter's remote must not end the steps.
+    if (plan.steps.length > 0 && index >= plan.steps.length) return;
+    if (plan.steps.length > 0) {
+      const isBack = screen === "step" && index < place.index;
+      goToStep(plan, index);
+      return isBack || editor?.isOpen() ? undefined : playStep();
+    }
     const { stops, end } = plan;
     if (index >= stops.length) {
       mover.jump(end);
@@ -182,26 +246,24 @@ export function createWatch(parts, left) {
     place = { index, arrived: true };
     const furthest = visited.scenario === scenario ? visited.furthest : 0;
     visited = { scenario, furthest: Math.max(furthest, index), left: index };
-    // A step needs the diagram, also if the reader has been looking at the map.
-    if (screen !== "step" && byId("diagram").hasAttribute("data-behind")) byId("view-diagram").click();
+    player.finish();
     store.set({ selection: null, watchEnd: end });
     mover.jump(steps[index].count);
-    showCloseUp({ ...steps[index], closeUp: closeUpFor(store.get(), steps, index) });
+    if (editor?.isOpen()) editor.show(steps[index]);
+    const closeUp = closeUpFor(store.get(), steps, index, editor?.withLeftOut(steps[index]));
+    showCloseUp({ ...steps[index], story: steps, closeUp });
     turnTo("step");
-    showCells();
   }
 
   /** @param {import("../store.js").State["step"]} step */
   function showCloseUp(step) {
     set(page.body, { "data-step-view": Boolean(step?.view) });
+    const { trace } = store.get();
+    if (!step) player.finish();
+    diagram.turnForStep?.(step?.picture === "map");
+    diagram.update({ stepMessages: step && new Set(step.events.flatMap((seq) => trace.events[seq].message ?? [])) });
     store.set({ step, ...(!step && { watchEnd: null }) });
     parts.session.noted();
-  }
-
-  /** The state view may be drawn only in the next frame. */
-  function showCells() {
-    showRingedCells(page);
-    frameAfter(() => showRingedCells(page), 0);
   }
 
   function arrive() {
@@ -229,7 +291,7 @@ export function createWatch(parts, left) {
     if (screen === "step") {
       const step = plan.steps.findIndex((one) => one.count === count);
       // The playhead is still on its way, and must arrive before it is moved again.
-      return step < 0 ? closeCard() : queueMicrotask(() => go(step));
+      return step < 0 ? closeCard() : queueMicrotask(() => plan && goToStep(plan, step));
     }
     const index = currentIndex(plan.moments, count);
     place = { index, arrived: count >= plan.stops[index] };
@@ -248,13 +310,30 @@ export function createWatch(parts, left) {
       contents = momentCard(state, plan, place, { back, next });
     } else {
       const step = plan.steps[place.index];
-      const listed = state.tellsFuture ? plan.steps : plan.steps.slice(0, visited.furthest + 1);
+      const listed = state.tellsFuture || state.ownsWords ? plan.steps : plan.steps.slice(0, visited.furthest + 1);
+      card.style.setProperty("--dots", String(listed.length));
       diagram.showLifeline(step.events.findLast((seq) => state.trace.events[seq].node) ?? -1);
-      fill(list, ...stepList(listed, step.number, plan.isLed ? null : go));
-      contents = stepCard(state, step, { back, next, leave, fix: parts.fixOf(), openFreePlay: parts.openFreePlay });
+      fill(dots, ...stepDots(listed, step.number, plan.isLed ? null : go, warningOf));
+      const edit = parts.author && (step.key || step.text) ? editStep : undefined;
+      const hands = { back, next, leave, repeat, edit, fix: parts.fixOf(), openFreePlay: parts.openFreePlay };
+      contents = stepCard(state, step, hands, { author: authorOf(step, plan), warning: warningOf(step) });
     }
+    set(card, { "data-writing": Boolean(editor?.isOpen()) });
     fill(text, ...contents.text);
     fill(buttons, ...(plan.isLed ? [] : contents.buttons));
+  }
+
+  /** A reader must not take a sender's words for Parley's. @param {import("./types.js").Step} step @param {Plan} plan */
+  function authorOf({ key }, { steps }) {
+    if (!key || store.get().ownsWords || parts.isInClass) return "";
+    firstNote ||= key;
+    if (steps.some((one) => one.text && !one.key)) return "The link’s sender wrote this step.";
+    return key === firstNote ? "The link’s sender wrote these steps." : "";
+  }
+
+  /** @param {import("./types.js").Step} step */
+  function warningOf({ key, misfit }) {
+    return misfit || (parts.author?.isOutdated(key) ? OUTDATED : "");
   }
 
   /** A reader of steps goes on from the step, and one of moments from where Watch began. */
@@ -265,21 +344,22 @@ export function createWatch(parts, left) {
   }
 
   function closeCard() {
-    const hadFocus = card.contains(page.activeElement) || list.contains(page.activeElement);
+    const hadFocus = card.contains(page.activeElement);
     mover.stop();
     plan = null;
     turnTo(null);
-    if (hadFocus) left();
+    if (hadFocus) returnFocus();
   }
 
   /** The page's shortcuts leave a key alone once it is handled here. @param {KeyboardEvent} event */
   function pressed(event) {
     const target = /** @type {HTMLElement} */ (event.target);
     const isElsewhere = target.closest("input, textarea, select, dialog, .drop, .drawer, .menu, [role=tab]");
-    if (!screen || plan?.isLed || event.defaultPrevented || isElsewhere) return;
     const key = keyName(event);
+    if (editor?.isOpen()) return key === "Escape" && !target.closest("dialog, .drop") ? endWriting(event) : undefined;
+    if (!screen || plan?.isLed || event.defaultPrevented || isElsewhere) return;
     // Space presses the button that has the focus, also after a click, where it usually plays.
-    if (key === " " && (buttons.contains(target) || list.contains(target))) return event.stopPropagation();
+    if (key === " " && (buttons.contains(target) || dots.contains(target))) return event.stopPropagation();
     if (key === "Escape" && !store.get().selection) leave();
     else if (NEXT_KEYS.includes(key) || (key === " " && screen !== "list" && !target.closest("button, summary"))) {
       if (screen === "list") go(0);
@@ -288,4 +368,13 @@ export function createWatch(parts, left) {
     else return;
     event.preventDefault();
   }
+
+  /** @param {KeyboardEvent} event */
+  function endWriting(event) {
+    event.preventDefault();
+    editor?.done();
+  }
 }
+
+/** @param {HTMLElement} buttons */
+const mainButtonOf = (buttons) => /** @type {HTMLElement | null} */ (buttons.querySelector(".button-main"));

@@ -129,24 +129,27 @@ function stage(remembered) {
     return "c7";
   };
   const session = /** @type {any} */ ({
-    trace, written: {}, ignoresUntil: "", untouched: true, draw: note("draw"), consequence: { abandon: () => undefined, follow: () => undefined }, parts: {
-      store: { get: () => ({ trace, story, count: 4, missingViews: null, whatif: { other: null } }), set: note("set") },
+    trace, written: {}, ignoresUntil: "", untouched: true, draw: note("draw"), consequence: { abandon: () => undefined, follow: () => undefined },
+    sent: [], queue: { isEmpty: () => true },
+    address: { write: () => undefined, writeSoon: () => undefined, outdate: () => undefined, placeAhead: () => ({}) },
+    parts: {
+      store: { get: () => ({ trace, story, count: 4, missingViews: null, missingShort: null, whatif: { other: null } }), set: note("set") },
       memory: { get: () => (remembered ? past : undefined) },
       history: { push: note("push"), write: note("write"), current: () => "", canUndo: () => true,
-        canRedo: () => false },
+        canRedo: () => false, settle: () => undefined },
       playback: { pause: note("pause") },
       socket: { open: note("open"), reopen: note("reopen") },
     },
   });
   session.long = createLongRun(session.parts, () => session);
-  return { session, past, told, words: () => told.map(([word]) => word) };
+  return { session, past, told, words: () => told.map(([word]) => word).filter((word) => word !== "set") };
 }
 
 test("a remembered run is drawn before the server is asked", () => {
   const { session, past, told, words } = stage(true);
   flip(session, A);
-  assert.deepEqual(words(), ["pause", "push", "set", "draw", "set", "open"]);
-  assert.deepEqual(told.at(-1)?.[1],
+  assert.deepEqual(words(), ["pause", "push", "draw", "open"]);
+  assert.deepEqual(told.find(([word]) => word === "open")?.[1],
     { scenario: A, have: past.trace.events.length, digest: past.trace.digest });
   assert.equal(session.ignoresUntil, "c7");
   acknowledged(session, { id: "c6", revision: 3 });
@@ -159,8 +162,8 @@ test("a remembered run is drawn before the server is asked", () => {
 test("a run that is forgotten comes from the server", () => {
   const { session, told, words } = stage(false);
   flip(session, A);
-  assert.deepEqual(words(), ["pause", "set", "open"]);
-  assert.deepEqual(told[1], ["set", { latestActions: null }], "actions in another run share no tick");
+  assert.deepEqual(words(), ["pause", "push", "open"]);
+  assert.ok(told.some(([, patch]) => patch?.latestActions === null), "actions in another run share no tick");
   assert.equal(session.ignoresUntil, "");
 });
 

@@ -185,15 +185,3 @@ test("a long command is no silence while pings are answered, here with a round t
   assert.deepEqual([peers.length, silences], [1, []]);
   socket.close();
 });
-
-test("a worker of an earlier release gets no tick, which it would refuse", () => {
-  const { socket, peers } = stand();
-  peers[0]?.open();
-  const ticks = [{}, { takes_tick: true }].map((hello) => {
-    peers[0]?.say({ hello });
-    socket.open({ scenario: "x/", have: 1, digest: "", tick: 5 });
-    return peers[0]?.heard.at(-1).open.tick;
-  });
-  assert.deepEqual(ticks, [undefined, 5]);
-  socket.close();
-});

@@ -12,15 +12,17 @@ import { readSource } from "../../../static/js/own-protocol/editor-link.js";
 import { strFromU8, strToU8, zipSync } from "../../../static/vendor/fflate/fflate.js";
 
 const main = "library/lock.py";
-const PACKAGE = { "library/lock/__init__.py": "from .rules import A", "library/lock/rules.py": "A = 'größer'" };
-const ORIGINALS = { ...PACKAGE, "services/quorums.py": "n = 1" };
+const INIT = "from .rules import A\nfrom protocols.services import core, log";
+const PACKAGE = { "library/lock/__init__.py": INIT, "library/lock/rules.py": "A = 'größer'" };
+const CORE = { "services/core.py": "from protocols.services.quorums import n" };
+const ORIGINALS = { ...PACKAGE, ...CORE, "services/quorums.py": "n = 1", "services/log.py": "" };
 const SERVICE = { "services/quorums.py": "n = 2" };
 const carried = (texts) => editedSource(main, texts, ORIGINALS).files;
 
-test("a link carries a package whole or not at all, and only the edited services", () => {
+test("a link carries a package whole or not at all, the edited services, and those that import them", () => {
   const rule = { "library/lock/rules.py": "A = 2" };
   assert.deepEqual(carried(ORIGINALS), {});
-  assert.deepEqual(carried({ ...ORIGINALS, ...SERVICE }), SERVICE);
+  assert.deepEqual(carried({ ...ORIGINALS, ...SERVICE }), { ...PACKAGE, ...CORE, ...SERVICE });
   assert.deepEqual(carried({ ...ORIGINALS, ...rule }), { ...PACKAGE, ...rule });
 });
 
@@ -32,27 +34,29 @@ test("a protocol in a link is never completed from the library", () => {
   assert.deepEqual(withProtocolFiles({ main, files: SERVICE }, ORIGINALS), { ...PACKAGE, ...SERVICE });
 });
 
-const IMPORTING = { ...PACKAGE, "library/lock/rules.py": "from .._shared.votes import A" };
-const SHARED = { "library/_shared/votes.py": "from .bonus import A", "library/_shared/bonus.py": "A = 1" };
+const IMPORTING = { ...PACKAGE, "library/lock/rules.py": "from .._shared.poll.votes import A" };
+const SHARED = { "library/_shared/poll/votes.py": "from .bonus import A", "library/_shared/poll/bonus.py": "A = 1" };
 const LIBRARY = { ...IMPORTING, ...SHARED, "library/_shared/other.py": "" };
 
 test("every form of import of a shared file is found, and none in a comment or of the package", () => {
   const texts = {
-    "library/p/rules.py": `from .._shared.a import x
-from .._shared import b, c as other
-from .._shared import (
+    "library/p/rules.py": `from .._shared.k.a import x
+from .._shared.k import b, c as other
+from .._shared.k import (
     d,  # (for x), y
 )
 # from .._shared import z
 from . import narration
 from .z import x
-    from .._shared.e import *`,
-    "library/_shared/a.py": "from . import f\nfrom .g import x\nfrom .._shared.h import x",
-    "library/_shared/f.py": "from . import a",
+    from .._shared.k.e import *
+from .._shared.mine import x`,
+    "library/_shared/k/a.py": "from . import f\nfrom .g import x\nfrom ..k.h import x",
+    "library/_shared/k/f.py": "from . import a",
+    "library/_shared/mine.py": "from .k import i\nimport parley_own._shared.k.j",
   };
   assert.deepEqual(
     importedSharedFiles(["library/p/rules.py"], (path) => texts[path]),
-    [..."abcdefgh"].map((name) => `library/_shared/${name}.py`),
+    "k/a k/b k/c k/d k/e mine k/f k/g k/h k/i k/j".split(" ").map((name) => `library/_shared/${name}.py`),
   );
   assert.deepEqual(
     importedSharedFiles(["library/p.py"], () => "from .._shared.a import x"),
@@ -63,15 +67,16 @@ from .z import x
 test("a package is carried with the shared files that it imports, also if only one of those is edited", () => {
   const carriedOf = (edits) => editedSource(main, { ...LIBRARY, ...edits }, LIBRARY).files;
   assert.deepEqual(carriedOf({}), {});
-  assert.deepEqual(carriedOf(SERVICE), SERVICE);
-  for (const edit of [{ "library/lock/__init__.py": "" }, { "library/_shared/bonus.py": "A = 2" }]) {
+  const unused = { "services/saga.py": "n = 2" };
+  assert.deepEqual(carriedOf(unused), unused);
+  for (const edit of [{ "library/lock/__init__.py": "" }, { "library/_shared/poll/bonus.py": "A = 2" }]) {
     assert.deepEqual(carriedOf(edit), { ...IMPORTING, ...SHARED, ...edit });
   }
   assert.deepEqual(carriedOf(PACKAGE), PACKAGE);
 });
 
 test("the library supplies only the shared files that a download or a dropped .zip lacks", async () => {
-  const own = { ...IMPORTING, "library/_shared/votes.py": "from . import bonus, unknown" };
+  const own = { ...IMPORTING, "library/_shared/poll/votes.py": "from . import bonus, unknown" };
   const complete = { ...SHARED, ...own };
   assert.deepEqual(withProtocolFiles({ main, files: {} }, LIBRARY), { ...IMPORTING, ...SHARED });
   assert.deepEqual(withProtocolFiles({ main, files: own }, LIBRARY), complete);
@@ -90,28 +95,34 @@ test("a link with a package opens at its protocol and at /new/", async () => {
   const source = { main, files: PACKAGE };
   for (const page of [main, null]) assert.deepEqual(await readSource(await encodeSource(source), page), source);
   await assert.rejects(readSource(await encodeSource({ ...source, main: "library/other.py" }), null), /does not/);
-  await assert.rejects(readSource(await encodeSource({ main, files: { "library/../a.py": "" } }), main), /up to 30/);
+  await assert.rejects(readSource(await encodeSource({ main, files: { "library/../a.py": "" } }), main), /up to 60/);
 });
 
 test("the tabs begin with the rules, also those in a service", () => {
   const texts = {
-    "l/p/display.py": "from protocols.services import voter\nfrom .._shared import roles, texts",
-    "l/p/challenges.py": "",
-    "l/p/election.py": "    @upon(Vote)",
-    "l/p/messages.py": "class Vote(Message):",
-    "l/p/rules.py": "",
-    "l/p/__init__.py": "",
+    "library/p/display.py": "from protocols.services import voter\nfrom .._shared import roles, texts",
+    "library/p/challenges.py": "",
+    "library/p/election.py": "    @upon(Vote)",
+    "library/p/messages.py": "class Vote(Message):",
+    "library/p/rules.py": "",
+    "library/p/__init__.py": "",
   };
   const shared = {
     "library/_shared/roles.py": "    @upon(Vote)",
     "library/_shared/texts.py": "from protocols.services import words",
   };
-  const ruleServices = ["services/voter.py", "services/no_longer_imported.py"];
+  const ruleFiles = ["library/_shared/roles.py", "services/voter.py", "services/no_longer_imported.py"];
   assert.deepEqual(
-    fileGroups(Object.keys(texts), ruleServices, (path) => texts[path] ?? shared[path] ?? ""),
+    fileGroups(Object.keys(texts), ruleFiles, (path) => texts[path] ?? shared[path] ?? ""),
     {
-      rules: ["l/p/rules.py", "l/p/election.py", "library/_shared/roles.py", "services/voter.py", "l/p/messages.py"],
-      other: ["l/p/__init__.py", "l/p/display.py", "l/p/challenges.py"],
+      rules: [
+        "library/p/rules.py",
+        "library/p/election.py",
+        "library/_shared/roles.py",
+        "services/voter.py",
+        "library/p/messages.py",
+      ],
+      other: ["library/p/__init__.py", "library/p/display.py", "library/p/challenges.py"],
       shared: ["library/_shared/texts.py"],
       services: ["services/words.py"],
     },
@@ -138,7 +149,7 @@ test("completion knows the parameters in another file of the package", () => {
 const mapped = (object, change) => Object.fromEntries(Object.entries(object).map(change));
 const zipped = (files) => zipSync(mapped(files, ([name, text]) => [name, strToU8(text)]));
 const inFolder = (folder, files) => mapped(files, ([name, text]) => [folder + name, text]);
-const UNPACKED = { "__init__.py": "from .rules import A", "rules.py": "A = 'größer'", ...SERVICE };
+const UNPACKED = { "__init__.py": INIT, "rules.py": "A = 'größer'", ...SERVICE };
 
 function opened(zip) {
   const { folder, files } = packageIn(zip);
@@ -166,12 +177,12 @@ test("a .zip opens as programs write it", () => {
 });
 
 test("a .zip without one small package is refused with the reason", () => {
-  const many = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`m${index}.py`, ""]));
+  const many = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`m${index}.py`, ""]));
   for (const [zip, said] of [
     [zipped({ "lock.py": "" }), /this one has none/],
     [zipped({ ...inFolder("a/", UNPACKED), ...inFolder("b/", UNPACKED) }), /2 packages, such as a\/ and b\//],
     [zipped({ ...UNPACKED, "large.py": " ".repeat(600_000) }), /up to 500 kB .* has 601 kB in 4/],
-    [zipped({ ...UNPACKED, ...many }), /in 30 files\. .* in 33/],
+    [zipped({ ...UNPACKED, ...many }), /in 60 files\. .* in 63/],
     [zipped(UNPACKED).slice(0, -30), /is damaged/],
     [new Uint8Array(), /is damaged/],
   ]) {

@@ -66,9 +66,8 @@ test("other pages count only if they are this server's or carry their file", () 
   assert.deepEqual(paths("https://b.example/learn/paxos/ http://a.example:8000//b.example/"), []);
 });
 
-test("UTF-16 needs no byte order mark", () => {
-  const littleEndian = Buffer.from(LINK, "utf16le");
-  for (const bytes of [littleEndian, Buffer.from(littleEndian).swap16()]) assert.equal(textOfFile(new Uint8Array(bytes)), LINK);
+test("a link is found between the quotes of a code page", () => {
+  assert.deepEqual(linksIn(textOfFile(new Uint8Array(Buffer.from(`J\xf6rg: \x93${LINK}\x94`, "latin1")))), linksIn(LINK));
 });
 
 test("a text file may have a byte order mark, in UTF-8 or UTF-16", () => {

@@ -8,7 +8,7 @@ import { sandboxFiles } from "../../../static/js/share/sandbox-files.js";
 const events = [{ at: 0 }, { at: 1, arrow: { weight: "quiet" } }, { at: 2 }].map((one, seq) => ({ ...one, seq }));
 const captions = [
   { number: 1, total: 2, text: "1. *A* [b](#e=1)", start: 0, tick: 1, count: 2, events: [1], view: "dag:s1" },
-  { number: 2, total: 2, text: "End.", start: 0, tick: 2, count: 3, events: [2], view: "" },
+  { number: 2, total: 2, text: "End.", start: 0, tick: 2, count: 3, events: [2], view: "", whole: true },
 ];
 const account = { tick: 0, title: "", lines: [], captions };
 const state = { trace: { events, accounts: [account], accountedTick: 2 }, notes: new Map() };
@@ -16,7 +16,7 @@ const state = { trace: { events, accounts: [account], accountedTick: 2 }, notes:
 test("a step has its caption as plain text, its playhead, its view and its heartbeats", () => {
   assert.equal(
     tourOf("T", "/raft/?seed=1", tourSteps(state, 3)),
-    "# T\n\n## Ticks 0 to 1\n\n[Tick 1.](/raft/?seed=1#e=2&view=dag&quiet=show)\n\n1\\. \\*A\\* \\[b\\](\\#e=1)\n\n" +
+    "# T\n\n## Ticks 0 to 1\n\n[Tick 1.](/raft/?seed=1#e=2&view=dag&quiet=show)\n\n1\\. \\*A\\* &#91;b&#93;(&#35;e=1)\n\n" +
       "## The whole story\n\n[Tick 2.](/raft/?seed=1#e=3)\n\nEnd.\n",
   );
 });

@@ -8,7 +8,7 @@ const moment = (tick, note = "") => ({ text: "S1 crashes.", tick, count: 2 * tic
 test("each moment is a step, and only the first names the run", () => {
   assert.equal(
     tourOf("A *b* #", "/raft/?seed=1", [moment(1, "- [x] <b>"), moment(2, "1. https://a.example")]),
-    "# A \\*b\\* \\#\n\n## S1 crashes\n\n[Tick 1.](/raft/?seed=1#e=2)\n\n\\- &#91;x\\] \\<b\\>\n\n" +
+    "# A \\*b\\* &#35;\n\n## S1 crashes\n\n[Tick 1.](/raft/?seed=1#e=2)\n\n&#45; &#91;x\\] &#60;b&#62;\n\n" +
       "## S1 crashes\n\n[Tick 2.](#e=4)\n\n1\\. `https://a.example`\n",
   );
 });

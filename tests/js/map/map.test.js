@@ -6,7 +6,7 @@ import { arrange, isInside } from "../../../static/js/map/arrangement.js";
 import { statusSizes, titleInDisc } from "../../../static/js/map/captions.js";
 import { placePlates, spotsOn } from "../../../static/js/map/labels.js";
 import { flightsAt, lineOf } from "../../../static/js/map/messages.js";
-import { shapeFor } from "../../../static/js/map/node-positions.js";
+import { ringOf, shapeFor } from "../../../static/js/map/node-positions.js";
 import { partitionLine, sideAt } from "../../../static/js/map/partitions.js";
 import { readStory } from "../../../static/js/run/messages-and-faults.js";
 import { delivered, dropped, sent, traceOf } from "../runs.js";
@@ -55,6 +55,12 @@ test("who says nothing gets what suits its roles", () => {
   assert.equal(Math.round(at.get("5").x), 440);
   const many = peers(3, (k) => `Role${k}`);
   assert.deepEqual(shapeFor(undefined, many).rows, [["Role0"], ["Role1"], ["Role2"]]);
+});
+
+test("only a declared ring is drawn, around the role in its middle", () => {
+  const hub = peers(4, (k) => (k === 3 ? "Hub" : "Peer"));
+  assert.deepEqual(ringOf({ shape: "ring", rows: [["Hub"]] }, hub), ["1", "2", "3"]);
+  assert.deepEqual(ringOf({ shape: "", rows: [] }, peers(4)), []);
 });
 
 const scene = (events, count, n = 3) => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { scenarioText } from "../../../static/js/own-diagram/scenario-text.js";
+import { namesOf, scenarioText } from "../../../static/js/own-diagram/scenario-text.js";
 import * as edits from "../../../static/js/own-diagram/sketch.js";
 
 const EMPTY = { processes: 3, events: [], messages: [], cut: null, selected: null, options: {} };
@@ -56,6 +56,7 @@ test("deleting a receipt keeps only a send that has another message", () => {
 
 test("a dropped message keeps its send", () => {
   assert.equal(query(message("a1", "b2"), select("b2"), edits.dropSelected), "n=3 drop:a~b.Note a:send:to=b@1");
+  assert.match(query(message("a1", "b2"), select("a1"), edits.dropSelected), / drop:a~b.Note a:send:to=b@1$/);
 });
 
 test("the cut and the selection stay with their events", () => {
@@ -74,4 +75,35 @@ test("removing a process removes its messages and renames the later processes", 
     query(...changes, (sketch) => edits.removeProcess(sketch, 1)),
     "n=2 deliver:b~a.Note@6 b:send:to=a@5",
   );
+});
+
+const crash = (place) => (sketch) => edits.addCrash(sketch, at(place));
+
+test("names and labels stay with their processes, events and messages", () => {
+  const labelled = [
+    message("b2", "c3"),
+    (sketch) => edits.renameProcess(edits.labelMessage(sketch, "1:2", 2, "pay"), 2, "Bank"),
+    (sketch) => edits.labelEvent(sketch, "2:3", "paid"),
+  ];
+  const names = (...changes) => Object.fromEntries(namesOf(drawn(...labelled, ...changes)));
+  assert.deepEqual(names(local("b1")), { c: "Bank", b2c: "pay", c1: "paid" });
+  assert.deepEqual(
+    names((sketch) => edits.removeProcess(sketch, 0)),
+    { b: "Bank", a1b: "pay", b1: "paid" },
+  );
+  assert.deepEqual(names(select("b2"), edits.deleteSelected), { c: "Bank" });
+});
+
+test("a process restarts before its later events, and deleting the crash deletes the restart", () => {
+  const crashed = [local("a6"), crash("a2")];
+  assert.equal(query(...crashed), "n=3 crash:a@2 recover:a@5 a:local@6");
+  assert.equal(query(...crashed, select("a2"), edits.deleteSelected), "n=3 a:local@6");
+  assert.equal(edits.misplacedEvent(drawn(...crashed)), undefined);
+  assert.equal(edits.misplacedEvent(drawn(...crashed, select("a5"), edits.deleteSelected)).row, 6);
+});
+
+test("a message to a process that is down is lost, and can be delivered after the restart", () => {
+  const lost = [crash("b1"), (sketch) => edits.addRestart(sketch, at("b5")), message("a2", "b3")];
+  assert.equal(query(...lost), "n=3 crash:b@1 drop:a~b.Note recover:b@5 a:send:to=b@2");
+  assert.match(query(...lost, select("a2"), edits.deliverSelected), /deliver:a~b.Note@6/);
 });

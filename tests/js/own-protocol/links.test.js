@@ -20,7 +20,7 @@ test("a link carries Python files for its own page, and nothing else", async () 
   await assert.rejects(readSource(await encodeSource(source), null), /the protocol’s file/);
   await assert.rejects(readSource(await encodeSource(null), null), /the protocol’s file/);
   for (const files of [{ "../metrics.py": "" }, { [MAIN]: 3 }, "text"]) {
-    await assert.rejects(readSource(await encodeSource({ main: MAIN, files }), MAIN), /up to 30 Python files/);
+    await assert.rejects(readSource(await encodeSource({ main: MAIN, files }), MAIN), /up to 60 Python files/);
   }
 });
 

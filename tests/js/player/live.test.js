@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { nextRequest } from "../../../static/js/panels/request-button.js";
 import { countAfterAction, hasEffectArrived, tickOf } from "../../../static/js/player/after-change.js";
 import { restarted, sameSettings, untilNeeded } from "../../../static/js/player/live.js";
-import { scenariosBetween, takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
+import { takeArrived, withSent } from "../../../static/js/player/sent-changes.js";
 import { delivered, sent } from "../runs.js";
 
 const EVENTS = [sent("1~2.A", 0), delivered("1~2.A", 1), sent("2~1.B", 1), delivered("2~1.B", 30)];
@@ -58,11 +58,11 @@ test("a frame that ends with the tick of an action decides the playhead's place"
   );
 });
 
-test("sent changes are kept until their run arrives, and each has its own Undo", () => {
+test("sent changes are kept until their run arrives", () => {
   const changes = [2, 3, undefined].map((revision, n) => ({ added: [`heal@${n}`], removed: [], revision }));
   assert.equal(withSent("a/?do=heal@0", changes), "a/?do=heal@0&do=heal@1&do=heal@2");
   assert.deepEqual(takeArrived(changes, 1), []);
-  assert.deepEqual(scenariosBetween("a/?do=heal@0&do=heal@1", takeArrived(changes, 3)), ["a/?do=heal@0"]);
+  assert.equal(takeArrived(changes, 3).length, 2);
   assert.equal(changes.length, 1);
 });
 

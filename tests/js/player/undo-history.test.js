@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { addressOf, createHistory, withChanges } from "../../../static/js/player/undo-history.js";
+import { addressOf, createHistory, rebase, withChanges } from "../../../static/js/player/undo-history.js";
 
 /** A browser's history of one page. */
 function browser() {
@@ -18,7 +18,7 @@ function browser() {
     replaceState(/** @type {any} */ state, /** @type {string} */ _, /** @type {any} */ url) {
       entries[at] = { state, url };
     },
-    back: () => void (at -= 1),
+    go: (/** @type {number} */ by) => void (at += by),
     forward: () => void (at += 1),
   };
 }
@@ -29,6 +29,28 @@ test("a rewritten scenario loses and gains whole interventions only", () => {
   assert.equal(withChanges(text, ["drop:1~2.Order"], "heal@3"),
     "x/?n=4&do=drop:1~2.Order.2&do=heal@3");
   assert.equal(withChanges("x/?do=heal@1", ["heal@1"], null), "x/");
+});
+
+test("a change is made again in a scenario that has changed meanwhile", () => {
+  const [from, onto] = ["x/?n=3&seed=1&live=1&until=9&do=a", "x/?n=3&seed=2&live=1&until=9&do=a&do=b"];
+  assert.equal(rebase("x/?n=5&seed=1&live=1&until=9&do=c", from, onto), "x/?seed=2&n=5&live=1&until=9&do=b&do=c");
+});
+
+test("Undo does not stop at a refused change, and later steps lose it", () => {
+  for (const sameEntry of [true, false]) {
+    const window = browser();
+    const history = createHistory(window, "x/?n=3", (state) => history.moved(state));
+    history.write(null, "");
+    const refused = history.push("x/?n=3&do=a", null, { sameEntry });
+    history.withdraw(refused, (text) => withChanges(text, ["a"], null));
+    assert.deepEqual([window.url, history.canUndo(), history.canRedo()], ["/x/?n=3", false, false]);
+    const again = history.push("x/?n=3&do=a", null, { sameEntry });
+    history.push("x/?n=3&do=a&do=b", null, { sameEntry: true });
+    history.withdraw(again, (text) => withChanges(text, ["a"], null));
+    assert.equal(window.url, "/x/?n=3&do=b");
+    history.undo();
+    assert.equal(history.moved(window.state), "x/?n=3");
+  }
 });
 
 test("an address is the scenario, the playhead and the digest", () => {

@@ -12,6 +12,10 @@ test("a question of the host's own is put away before the lesson goes on", () =>
   assert.deepEqual(nextAction(page(), { number: 5, phase: "reveal" }).command, { step: 2 });
 });
 
+test("the explanation of a withdrawn question is skipped", () => {
+  assert.deepEqual(nextAction(page({}, { has_explanation: true, answer: "abort" }), null).command, { step: 2 });
+});
+
 test("an explanation is shown once, and the lesson closes after the results", () => {
   const teaching = { has_explanation: true };
   assert.deepEqual(nextAction(page({}, teaching), null).command, { disclose: { since: 5, explained: true } });

@@ -120,7 +120,7 @@ test("one's own changes are not news to oneself", () => {
 
 test("equal runs are one line, and a run that everybody knows is nobody's", () => {
   const crowd = {
-    here: 5, exploring: 4, seats: [1, 2], branches: [
+    here: 5, exploring: 4, seats: [1, 2], away: [], branches: [
       { scenario: "x/?n=3&do=drop:1~2.Vote", count: 2 }, { scenario: "x/?n=3", count: 1 },
       { scenario: "x/?n=9", count: 1 },
     ],
@@ -155,8 +155,8 @@ test("a history of one's own goes back only where one may", () => {
   const history = memoryHistory(() => may, (state) => moved.push(state));
   history.replaceState("a");
   history.pushState("b");
-  history.back();
-  history.back();
+  history.go(-1);
+  history.go(-1);
   may = false;
   history.forward();
   assert.deepEqual(moved, ["a"]);

@@ -8,6 +8,8 @@ import { fragmentOf } from "../../../static/js/text/link-text.js";
 const cases = JSON.parse(readFileSync(new URL("../../support/link_notes.json", import.meta.url), "utf8"));
 const opened = (fragment) => fragmentOf(new URL(`https://parley.example/raft/?n=3${fragment}`));
 
+const notesOf = (entries) => new Map(entries.map(([key, text, declared]) => [key, { text, ...declared }]));
+
 const CHANGES = [
   (fields) => `#${fields}`,
   ...[").", ">", "”", "。", "?utm_source=chat"].map((sign) => (fields) => `#${fields}${sign}`),
@@ -20,10 +22,10 @@ const CHANGES = [
 
 test("notes are written in the released form, and survive chat and mail programs", () => {
   for (const { title, notes, fields } of cases.written) {
-    assert.equal(writeNotes({ title, notes: new Map(notes) }), fields);
+    assert.equal(writeNotes({ title, notes: notesOf(notes) }), fields);
     for (const change of CHANGES) {
       const fragment = opened(change(`${fields}&e=5`));
-      assert.deepEqual(readNotes(fragment), { title, notes: new Map(notes), problems: [] }, fragment);
+      assert.deepEqual(readNotes(fragment), { title, notes: notesOf(notes), problems: [] }, fragment);
       assert.equal(withoutNotes(fragment), "#e=5");
     }
   }
@@ -31,15 +33,15 @@ test("notes are written in the released form, and survive chat and mail programs
 
 test("typed and damaged links give what can be read, and say what is left out", () => {
   for (const { fragment, title, notes, problems } of cases.read) {
-    assert.deepEqual(readNotes(opened(fragment)), { title, notes: new Map(notes), problems }, fragment);
+    assert.deepEqual(readNotes(opened(fragment)), { title, notes: notesOf(notes), problems }, fragment);
   }
 });
 
 test("the limits count characters and notes", () => {
   assert.equal(readNotes(`#title=${"😀".repeat(80)}`).title, "😀".repeat(80));
-  assert.deepEqual(readNotes(`#title=${"😀".repeat(81)}&note=1f:${"a".repeat(201)}`).problems, [
+  assert.deepEqual(readNotes(`#title=${"😀".repeat(81)}&note=1f:${"a".repeat(601)}`).problems, [
     "The title has 81 characters; the limit is 80.",
-    "The note at tick 1 has 201 characters; the limit is 200.",
+    "The note at tick 1 has 601 characters; the limit is 600.",
   ]);
   const { notes, problems } = readNotes(Array.from({ length: 30 }, (_, tick) => `note=${tick}`).join("&"));
   assert.deepEqual([notes.size, problems], [NOTES_MAX, ["The link has more than 20 notes."]]);

@@ -45,7 +45,7 @@ def test_a_role_gets_each_method():
 
 
 HEAD = """from protocols.kernel import Message, display_of
-from protocols.services.paxos_acceptors import Prepare
+from protocols.library._shared.paxos.paxos_acceptors import Prepare
 class Vote(Message):
     def in_words(self, name_of): return "yes"
 """

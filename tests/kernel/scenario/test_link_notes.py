@@ -10,7 +10,7 @@ from urllib.parse import quote
 import pytest
 
 from protocols import parse
-from protocols.kernel.scenario.link_notes import NOTES_MAX, Notes, read_notes
+from protocols.kernel.scenario.link_notes import NOTES_MAX, Notes, declared_of, read_notes
 from protocols.teaching.link_fragment import fragment_fields
 
 CASES = json.loads((Path(__file__).parents[2] / "support/link_notes.json").read_text("utf-8"))
@@ -18,7 +18,8 @@ CASES = json.loads((Path(__file__).parents[2] / "support/link_notes.json").read_
 
 @pytest.mark.parametrize("case", CASES["written"])
 def test_notes_have_the_released_form_and_survive_chat_programs(case: dict[str, Any]) -> None:
-    notes = Notes(case["title"], dict(case["notes"]))
+    pictures = {one[0]: declared_of(one[2]) for one in case["notes"] if one[2:]}
+    notes = Notes(case["title"], {one[0]: one[1] for one in case["notes"]}, pictures=pictures)
     assert notes.fields == case["fields"]
     fields = f"{notes.fields}&e=5"
     for changed in (
@@ -43,9 +44,9 @@ def test_typed_and_damaged_links_give_what_can_be_read(case: dict[str, Any]) -> 
 
 def test_the_limits_count_characters_and_notes() -> None:
     assert read_notes(f"#title={quote('😀' * 80)}").title == "😀" * 80
-    assert read_notes(f"#title={'a' * 81}&note=1f:{'a' * 201}").problems == (
+    assert read_notes(f"#title={'a' * 81}&note=1f:{'a' * 601}").problems == (
         "The title has 81 characters; the limit is 80.",
-        "The note at tick 1 has 201 characters; the limit is 200.",
+        "The note at tick 1 has 601 characters; the limit is 600.",
     )
     many = read_notes("#" + "&".join(f"note={tick}" for tick in range(30)))
     assert (len(many.notes), many.problems) == (NOTES_MAX, ("The link has more than 20 notes.",))

@@ -7,7 +7,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from protocols import Refused, catalogue, get, parse, preset
-from protocols.kernel import param
+from protocols.kernel import param, switch
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.scenario.link_text import escape_markup
 from tests.support.changed_links import IN_ADDRESSES, IN_PASTED_TEXT, RENDERERS, rendered, wrapped
@@ -73,6 +73,28 @@ def test_a_protocol_is_found_without_a_query(text):
 def test_what_may_mean_another_run_is_refused(query, cause):
     with pytest.raises(Refused, match=cause):
         parse(f"byzantine-generals/?{query}")
+
+
+@pytest.mark.parametrize("value", "01")
+@pytest.mark.parametrize("link", ["crdt/?distinct", "hotstuff/?backoff", "tendermint/?distinct"])
+def test_a_retired_key_has_no_effect(link, value):
+    assert parse(f"{link}={value}&seed=3").text == parse(f"{link.partition('?')[0]}?seed=3").text
+
+
+def test_a_key_is_retired_only_for_its_protocol():
+    with pytest.raises(Refused, match="is no key of crdt"):
+        parse("crdt/?backoff=1")
+
+
+def test_edited_code_that_declares_a_retired_key_gets_its_value():
+    class Crdt(get("crdt")):
+        distinct: bool = switch(False)
+
+        @classmethod
+        def slug(cls):
+            return "crdt"
+
+    assert parse_scenario("crdt/?distinct=1", lambda _: Crdt).protocol.distinct
 
 
 def test_a_parameter_may_have_the_name_of_a_tracking_key():

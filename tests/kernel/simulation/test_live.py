@@ -11,8 +11,8 @@ from protocols.frontends.browser import stage_commands
 from protocols.kernel import switch
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.kernel.simulation.simulation import simulate
-from protocols.measures import measure
 from protocols.search.find import find
+from protocols.search.measures import measure
 from protocols.teaching.classroom.quiz import questions
 from protocols.views.past import Past
 from tests.support.kernel import toys

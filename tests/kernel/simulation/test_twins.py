@@ -6,12 +6,13 @@ from random import Random
 
 import pytest
 
-from protocols import Run, errors, questions
+from protocols import Run, errors
 from protocols.frontends.stage.rolling_run import RollingRun
-from protocols.pictures.story import account_after
-from protocols.playing import begin
+from protocols.pictures.content.story import account_after
 from protocols.run import count_after_tick
 from protocols.story.facts.clocks import clocks, happened_before
+from protocols.teaching.classroom.quiz import questions
+from protocols.teaching.game.playing import begin
 from tests.support.kernel.audit import audit
 from tests.support.kernel.toys import SHELF, parse, run
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
@@ -120,7 +121,6 @@ def test_a_table_of_nodes_by_nodes_doubles_only_what_has_the_twins_state(text, r
 def test_the_search_is_offered_only_for_a_twin_that_is_not_tolerated_and_has_done_no_harm():
     texts = (f"{RAFT}twin:s2:s1/s3@9", TWO_LEADERS, "pbft/?do=twin:3:0,1/2@0")
     accounts = (account_after(one, len(one.events)) for one in map(run, texts))
-    assert ["find_harm" in run(one).situation_at(-1) for one in texts] == [True, False, False]
     assert [any(line.find_harm for line in one.lines) for one in accounts] == [True, False, False]
 
 

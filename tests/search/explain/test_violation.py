@@ -5,7 +5,8 @@ import re
 import pytest
 
 import protocols
-from protocols import Run, errors, narrate, parse, shrink
+from protocols import Run, errors, parse, shrink
+from protocols.search.explain.violation import narrate
 
 BROKEN = [
     (slug, preset.name)

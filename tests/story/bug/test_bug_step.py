@@ -3,10 +3,11 @@
 import pytest
 
 import protocols
-from protocols import Run, Simulation, narrate
+from protocols import Run, Simulation
 from protocols.kernel.authoring.seat import Places
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.run import count_after_tick, short_version_at
+from protocols.search.explain.violation import narrate
 from protocols.story.bug import bug_step
 from tests.support.library.preset_runs import preset_run
 

@@ -130,3 +130,12 @@ def confirmation(page: Page) -> Locator:
 def confirm(page: Page, action: str) -> None:
     """Press the button that does it."""
     confirmation(page).get_by_role("button", name=re.compile(f"^{action}")).click()
+
+
+def cohost_path(lesson: Class) -> str:
+    """The address that “Copy a co-teacher's link” gives, without the server's name."""
+    page = lesson.host.page
+    lesson.desk().locator("#room-cohost").click()
+    secret = page.wait_for_function("JSON.parse(localStorage['parley.rooms'])[0].cohost")
+    page.keyboard.press("Escape")
+    return f"/room/{lesson.code}/host#k={secret.json_value()}"

@@ -35,6 +35,17 @@ class Drawing:
         box = self.page.wait_for_function(STRIP_BOX, arg=ord(title) - ord("A")).json_value()
         return box["x"] + box["width"] / 2, box["y"] + FIRST_ROW_PX + (row - 1) * ROW_PX
 
+    def between(self, start: Place, end: Place) -> tuple[float, float]:
+        """The middle of an arrow."""
+        (x, y), (x2, y2) = self.point(start), self.point(end)
+        return (x + x2) / 2, (y + y2) / 2
+
+    def middle_of(self, label: str) -> tuple[float, float]:
+        """The middle of a label."""
+        box = self.page.locator(".od-label").get_by_text(label, exact=True).bounding_box()
+        assert box
+        return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+
     def after(self, act: Callable[[], Any]) -> None:
         """Does it, and waits until the diagram is drawn again."""
         self.page.locator(".od-lifeline").first.evaluate("line => line.dataset.old = ''")

@@ -1,6 +1,10 @@
 """Scripts that find the menus, sheets and dialogs of a page, and what a finger reaches in them."""
 
-OPENERS = "[data-menu], [data-opens], [data-drawer], [data-tab], [aria-haspopup=dialog], #share"
+# A skip link is only for keyboards, and comes late: it would change the numbers of the others.
+OPENERS = (
+    "[data-menu], [data-opens], [data-drawer], [data-tab], [aria-haspopup=dialog]:not(.skip),"
+    " #share"
+)
 LAYERS = (
     "dialog[open], .drop-menu:not([hidden]), #setup:not([hidden]),"
     " [data-sheet]:not(.tour) > #side-panel"

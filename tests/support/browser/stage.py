@@ -11,7 +11,7 @@ from urllib.parse import unquote, urlsplit
 
 from playwright.sync_api import Locator, Page, WebSocket, expect
 
-from playground.infrastructure.wire.frames import Down, trace_frame, write
+from playground.runs.wire.frames import Down, trace_frame, write
 from protocols import Run, parse
 from protocols.frontends.stage import RunStream, StartedRun
 from tests.support.published import SUB_PATH

@@ -54,19 +54,28 @@ def first_ten_minutes(reader: Reader) -> None:
     reader.picture("raft-waits", page)
     page.get_by_role("button", name="Restart S1").first.click()
     expect(logs.get_by_label("1d, committed")).to_have_count(3, timeout=PLAYING_MS)
+    page.locator("#play").click()
+    page.locator("#account").get_by_role("button", name="S3 is down").first.click()
+    page.get_by_role("button", name="More", exact=True).click()
+    reader.press(page, "Add a step")
+    texts = ("Two of five are no majority", "Nobody else can store the entry")
+    for number, (text, then) in enumerate(
+        zip(texts, ("Add the next step", "Done"), strict=True), 1
+    ):
+        expect(page.locator(".step-options")).to_contain_text(f"Step {number} of {number}")
+        page.locator("#step-text").fill(reader.quoted(text))
+        if then == "Done":
+            reader.picture("write-step", page)
+        reader.press(page, then)
     reader.press(page, "Share")
-    note = "Two of five are no majority"
-    page.get_by_role("textbox", name="S3 is down").fill(reader.quoted(note))
     reader.press(page, "Copy")
-    expect(page.get_by_alt_text("The picture that a chat shows")).to_be_visible(timeout=PLAYING_MS)
-    reader.picture("share", page)
     link = page.evaluate("navigator.clipboard.readText()")
     page.close()
     page = reader.new_page(viewport=LAPTOP)
     page.goto(link[link.index("/raft/") :])
-    reader.press(page, "Explain step by step")
-    reader.see(page, note)
-    reader.see(page, "Next")
+    reader.see(page, texts[0])
+    reader.press(page, "Next")
+    reader.see(page, texts[1])
 
 
 def class_with_a_question(reader: Reader) -> None:

@@ -59,6 +59,7 @@ class Case(NamedTuple):
     original: Checked | None = None
     is_rolling: bool = False
     checked_by: type[Checked] = Checked
+    is_beyond_budget: bool = False
 
 
 def _drawn(slug, seed, disturb):
@@ -117,13 +118,13 @@ def partition_stories(slug: str, seed: int) -> Iterator[Case]:
             yield Case(scenario.doing([*scenario.do, *added]), original)
 
 
-def _stories(slug, seed, tell):
+def _stories(slug, seed, tell, *arguments):
     small, large = cluster_sizes(slug)
     for number in count():
         rng = Random(f"{slug} {seed} {number} {tell.__name__}")
         size = (large, small)[number % 2]
         with suppress(protocols.errors.LinkFull):
-            yield tell(setting(slug, size, rng.choice(CHANGED_SHARES), rng), rng)
+            yield tell(setting(slug, size, rng.choice(CHANGED_SHARES), rng), rng, *arguments)
 
 
 def _tolerates(slug, fault):
@@ -169,6 +170,13 @@ def nodes_stay_down(slug: str, seed: int) -> Iterator[Case]:
     if _tolerates(slug, Fault.CRASH) and 0 < budget.nodes < len(counted):
         for scenario in _stories(slug, seed, stories.with_nodes_down):
             yield Case(scenario, checked_by=CheckedWithNodesDown)
+
+
+def beyond_budget(slug: str, seed: int) -> Iterator[Case]:
+    """Endless, or empty without a `progress_condition` in the protocol's facts."""
+    if condition := facts_of(slug).progress_condition:
+        for scenario in _stories(slug, seed, stories.with_faults_beyond_budget, condition):
+            yield Case(scenario, checked_by=CheckedWithNodesDown, is_beyond_budget=True)
 
 
 def written_schedules(slug: str, seed: int) -> Iterator[Case]:
@@ -238,6 +246,7 @@ CAMPAIGNS = {
     single_lies: 16,
     steady_requests: 4,
     nodes_stay_down: 6,
+    beyond_budget: 24,
     written_schedules: 100,
 }
 """each with its number of runs for one protocol in `./dev check --all`"""
@@ -255,10 +264,11 @@ def unexplained(case: Case, counts: Counter, *, reads_page: bool = False) -> Fin
     original = case.original
     run = original.run.branch(case.scenario)[0] if original else Run(case.scenario)
     checked = case.checked_by(run, reads_page=reads_page)
-    if not is_tolerated(checked.run, counts_nodes=not case.is_rolling):
+    if not is_tolerated(checked.run, counts_nodes=not (case.is_rolling or case.is_beyond_budget)):
         counts["not tolerated"] += 1
         return None
     counts.update(_effects(case.scenario, checked.run), runs=1, served=int(checked.was_served))
+    counts["beyond budget"] += not is_tolerated(checked.run)
     found, known = checked.finding, original and original.finding
     if found and (reason_for(found) or (known and known.kind == found.kind == "stall")):
         counts["explained"] += 1

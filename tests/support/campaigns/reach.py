@@ -2,8 +2,8 @@
 
     python -m tests.support.campaigns.reach [SLUG …] [--list] [--scale 10]
 
-Branches of deliberate bugs do not count. A missed branch is explained if a comment on or above
-its condition or its first line begins with “Not in tolerated runs:” and gives the reason.
+Branches of deliberate bugs do not count. A missed branch is explained if an `Unreached` entry names
+it. An entry that explains no missed branch is stale, and makes the exit status 1.
 """
 
 import argparse
@@ -16,11 +16,12 @@ from pathlib import Path
 
 import protocols
 from tests.support.campaigns import CAMPAIGNS, findings, sample
-from tests.support.library.branches import ROOT, measured_while, rules_of
+from tests.support.campaigns.unreached import IN_SHARED_CODE, methods_of, places_of
+from tests.support.library.branches import ROOT, measured_while
+from tests.support.protocol_facts import facts_of
 
 DELIBERATE_BUG = r"^\s*(el)?if (?!.* or )(.* and )?self\.mutated\("
 WITHOUT_DELIBERATE_BUG = r"\s*(el)?if not self\.mutated\(\S+\):"
-EXPLANATION = "# Not in tolerated runs:"
 
 
 def branches_of(slug, scale):
@@ -33,7 +34,7 @@ def branches_of(slug, scale):
 
     files = measured_while(run_campaigns, [DELIBERATE_BUG])
     count, missed = 0, []
-    for method in {rule for role in protocols.get(slug).roles for rule in rules_of(role)}:
+    for method in methods_of(slug):
         path = inspect.getfile(method)
         measured = files[path]["functions"][method.__qualname__.replace(".<locals>", "")]
         count += measured["summary"]["num_branches"]
@@ -43,14 +44,6 @@ def branches_of(slug, scale):
             else:
                 missed.append((path, line, to))
     return count, sorted(missed)
-
-
-def has_explanation(path, line):
-    while EXPLANATION not in linecache.getline(path, line):
-        line -= 1
-        if not linecache.getline(path, line).lstrip().startswith("#"):
-            return False
-    return True
 
 
 def summary(counts):
@@ -65,11 +58,18 @@ def main():
     parser.add_argument("--list", action="store_true", help="print each unexplained branch")
     parser.add_argument("--scale", type=int, default=1, help="10 is the size of the soak")
     options, total = parser.parse_args(), Counter()
+    # An entry for shared code may be needed only by a protocol that was not asked for.
+    expected, used = set(() if options.slugs else IN_SHARED_CODE), set()
     for slug in options.slugs or protocols.catalogue():
         count, missed = branches_of(slug, options.scale)
+        own, methods = facts_of(slug).unreached, methods_of(slug)
+        named = {at: one for one in (*own, *IN_SHARED_CODE) for at in places_of(one, methods)}
+        expected.update(own)
         unexplained = []
         for path, line, to in missed:
-            if not (has_explanation(path, line) or has_explanation(path, to)):
+            entries = {named[at] for at in ((path, line), (path, to)) if at in named}
+            used |= entries
+            if not entries:
                 where = f"{Path(path).relative_to(ROOT)}:{line}"
                 goal = f"line {to}" if to > 0 else "the end"
                 source = linecache.getline(path, line).strip()
@@ -78,6 +78,8 @@ def main():
         total.update(counts)
         print(f"{slug}: {summary(counts)}", *unexplained * options.list, sep="\n", flush=True)
     print(f"all: {summary(total)}")
+    stale = (f"Remove the entry for {one.method}: {one.line}" for one in sorted(expected - used))
+    sys.exit("\n".join(stale) or 0)
 
 
 if __name__ == "__main__":

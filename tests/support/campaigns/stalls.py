@@ -4,6 +4,7 @@ Nothing here excuses a violation of safety within the tolerated faults.
 """
 
 from protocols import Fault
+from tests.support.campaigns.buttons import view_of
 from tests.support.campaigns.checks import Finding, is_tolerated
 from tests.support.library.reading import state
 from tests.support.protocol_facts import facts_of
@@ -44,6 +45,21 @@ def _lacks_essential_node_for_ever(run):
     return not may_restart and not budget.essential.isdisjoint(run.world.down)
 
 
+def quorum_runs(role):
+    """The condition for progress with fixed members: the budget counts only those that are down."""
+
+    def holds(view, down):
+        members = list(view.each(role))
+        return sum(one.id in down for one in members) <= members[0].protocol.budget().nodes
+
+    return holds
+
+
+def _lacks_condition_for_progress(run, condition):
+    down = set(run.world.down)
+    return down and condition and not condition(view_of(run._simulation.live), down)
+
+
 def reason_for(finding: Finding) -> str | None:
     """Why the finding is true of the algorithm; None if nothing explains it."""
     run, facts = finding.run, facts_of(finding.run.scenario.slug)
@@ -54,6 +70,8 @@ def reason_for(finding: Finding) -> str | None:
         return None
     elif _lacks_essential_node_for_ever(run):
         return "A node that must never fail is down, and no restart is tolerated."
+    elif _lacks_condition_for_progress(run, facts.progress_condition):
+        return "Too few nodes run for the protocol's own condition for progress."
     for names, reason, applies in known:
         is_named = not names or finding.name in names
         if is_named and applies(run):

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from functools import cache
+from itertools import product
 from random import Random
 
 from protocols import Fault, Scenario
@@ -12,7 +13,7 @@ from protocols.search.guided.allowance import allowance_of
 from protocols.search.guided.message_faults import Lies, MessageFaults, Rule
 from protocols.search.guided.steered_run import Checkpoint, SteeredRun
 from protocols.search.random_walk.random_stream import RandomStream
-from tests.support.campaigns.buttons import buttons_of, requests_of
+from tests.support.campaigns.buttons import buttons_of, requests_of, view_of
 from tests.support.campaigns.random_faults import machine_of, restartable
 from tests.support.campaigns.settings import free_play
 
@@ -50,6 +51,26 @@ def with_nodes_down(start: Scenario, rng: Random) -> Scenario:
     story.ask()
     story.wait(rng.randrange(4))
     story.crash_tolerated_nodes()
+    return story.scenario()
+
+
+def with_faults_beyond_budget(start: Scenario, rng: Random, condition) -> Scenario:
+    """Any nodes restart together, and an old leader misses many requests of all kinds.
+
+    Ends with as many crashed nodes as `condition`, the protocol's condition for progress, allows.
+    """
+    story = _Story(start, rng, may_crash=False)
+    story.wait(1)
+    story.ask()
+    story.wait_for_leader(story.nodes)
+    story.wait(4)
+    active = story.recent_senders()
+    behind = story.leave_leader_behind(rng.choice((3, 6, 10)))
+    if rng.random() < 0.3:
+        story.restart_together(rng.sample(story.nodes, rng.randint(2, len(story.nodes))))
+    # The old leader mostly survives, and the nodes that it has worked with crash first.
+    order = sorted(story.nodes, key=lambda node: (node in behind, node not in active))
+    story.crash_while(condition, order if rng.random() < 0.8 else story.nodes)
     return story.scenario()
 
 
@@ -187,6 +208,50 @@ class _Story:
             if is_counted and self.run.allows(Fault.CRASH, node):
                 self.run.plan(do.Crash(node, self.tick + 1, ""))
 
+    def restart_together(self, nodes):
+        for node in nodes:
+            if node in restartable(self.protocol):
+                self.run.plan(do.Crash(node, self.tick + 1, ""), do.Recover(node, self.tick + 3))
+        self.wait(3)
+
+    def leave_leader_behind(self, requests):
+        """Cuts off a minority, and lets the others serve requests. Returns the minority."""
+        leader = self._leader(self.nodes)
+        minority = [leader] if self.rng.random() < 0.7 else self._minority(leader, [])
+        others = [node for node in self.nodes if node not in minority]
+        # Held messages, or those of an open direction, would tell the leader what it has missed.
+        self.run.plan(do.Cut((tuple(minority), tuple(others)), False, self.tick + 1))
+        self.is_cut = True
+        for _ in range(requests):
+            self.wait_for_leader(others)
+            if _has_leaders(self.run.live.scenario.slug) and not self.leaders(others):
+                break
+            self.wait(4)
+            self._ask_anything(others)
+        self.wait(4)
+        return minority
+
+    def _ask_anything(self, nodes):
+        """Presses any button with any values, such as a change of the members."""
+        run, steps = self.run, self.stream.shuffled(range(len(self.nodes)))
+        buttons = buttons_of(self.protocol)
+        if self.rng.random() < 0.8:
+            buttons = [*self.stream.shuffled(buttons[1:]), *buttons[:1]]
+        for button, step in product(buttons, steps):
+            for request in requests_of(button, run.live, run.spent.requests + step, self.tick + 1):
+                if request.node in nodes and run.has_effect(request):
+                    run.plan(request)
+                    return
+
+    def crash_while(self, condition, nodes):
+        """Crashes, in this order, each node without which the condition still holds."""
+        view, down = view_of(self.run.live), set(self.run.world.down)
+        for node in nodes:
+            is_counted = node not in self.protocol.budget().exempt | down
+            if is_counted and condition(view, down | {node}):
+                down.add(node)
+                self.run.plan(do.Crash(node, self.tick + 1, ""))
+
     def lose_messages_of_one_tick(self):
         self._choose_faults([Rule(Fault.DROP, self.rng.choice((50, 100, 100)), ())])
         for _ in range(ELECTION_DELAYS):
@@ -206,6 +271,9 @@ class _Story:
     def _recent_sends(self):
         events = self.run.live.events[-RECENT_EVENTS:]
         return [event for event in events if event.kind == "message-sent"]
+
+    def recent_senders(self):
+        return {event.sender for event in self._recent_sends()}
 
     def _leader(self, nodes):
         """The node that says that it leads, or else the one that has just sent most."""

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from itertools import combinations, permutations, product
 
-from protocols.tools.history.operations import History, Operation
+from protocols.exams.history.operations import History, Operation
 
 
 def random_history(random, operations_max, clients="ABC"):

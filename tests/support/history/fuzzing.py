@@ -11,9 +11,9 @@ from pathlib import Path
 from random import Random
 from time import monotonic
 
-from protocols.tools.history import limits
-from protocols.tools.history.answer import answer
-from protocols.tools.history.examples import EXAMPLES
+from protocols.exams.history import limits
+from protocols.exams.history.answer import answer
+from protocols.exams.history.examples import EXAMPLES
 from tests.support.history.brute_force import random_history
 from tests.support.history.rewriting import meaning, page_rewriter
 

@@ -35,6 +35,7 @@ def transcript(slug, name):
             verdict = filter(None, (situation["word"], situation["text"]))
             lines.append(f"  verdict: {': '.join(verdict)}")
         lines += drawn_lines(run, step)
+        lines += [f"  remark: {remark.text}" for remark in step.remarks]
         if step.others:
             lines.append(f"  left out: {len(step.others)}")
         if step.view:

@@ -12,7 +12,7 @@ import protocols
 from protocols import Event, Fault, Run, Scenario, errors
 from protocols.kernel.authoring.fault import COUNTED
 from protocols.kernel.authoring.property import Nature
-from protocols.pictures.story import account_after
+from protocols.pictures.content.story import account_after
 from protocols.search.mutation_setting import without_faults
 from tests.support.random_scenarios import Occurring, base, edited, makers
 

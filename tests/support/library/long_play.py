@@ -1,32 +1,21 @@
-"""Long runs of free play, and all that the server computes when a page opens their links."""
+"""Long runs of free play."""
 
 from collections.abc import Iterator
 from typing import Any
 
 import protocols
 from protocols import Refused, Scenario, Simulation
-from protocols.frontends.stage.revisions import Revisions
 from protocols.kernel.execution.state_machine import StateMachine
 from protocols.story.readers.request_button import FurtherButtons, request_button
 from protocols.story.readers.request_trials import RequestTrials
 from protocols.views.past import Past
 
-FRAME_EVENTS = 256
 WAITS_MAX = 20
 """intervals in a row in which a button may be disabled before it is given up"""
 
 
 def free_play(slug: str) -> Scenario:
     return protocols.parse(protocols.describe(slug)["free_play"])
-
-
-def open_link(scenario: Scenario) -> None:
-    """Makes the frames, with their views, situations and buttons."""
-    revisions = Revisions()
-    revisions.open(scenario)
-    while stream := revisions.stream:
-        stream.turn(FRAME_EVENTS)
-        revisions.advanced(stream)
 
 
 def after_each_press(slug: str, button: int, every_ticks: int) -> Iterator[Scenario]:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import protocols
 from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Request
-from protocols.pictures.story import account_after
+from protocols.pictures.content.story import account_after
 from tests.support.library.preset_runs import annotated
 
 

@@ -4,7 +4,7 @@ import re
 from math import cos, radians, sin
 from xml.etree import ElementTree as ET
 
-from protocols.graphics.text_width import text_width
+from protocols.views.graphics.text_width import text_width
 
 ASCENT_EM, DESCENT_EM = 0.8, 0.24  # of the letters of DejaVu Sans
 

@@ -3,9 +3,9 @@
 import optparse  # noqa: F401 (a saved page has this module only for own code)
 
 from protocols.kernel import (
-    FINAL, MISSING, Budget, Cell, Fault, Grid, Message, Moment, Node, Preset, Problem, Protocol,
-    Scene, Seat, View, faults, liveness, param, safety, situation, started, state_view, timeout,
-    try_this, upon,
+    FINAL, MISSING, Budget, Cell, Fault, Grid, Message, NetworkView, Node, Preset, Problem,
+    Protocol, Scene, Seat, View, faults, liveness, param, safety, situation, started, state_view,
+    timeout, try_this, upon,
 )  # fmt: skip
 
 
@@ -86,7 +86,7 @@ class Counter(Protocol):
         return f"{waiting[0]} has no answer." if waiting else None
 
     @situation
-    def how_things_stand(self, view: Moment) -> str | Problem:
+    def how_things_stand(self, view: NetworkView) -> str | Problem:
         """The big sentence. `blocked` returns a Problem if a needed node is out of reach."""
         waiting = [client for client in view.up(Client) if not client.done]
         if waiting:
@@ -95,7 +95,7 @@ class Counter(Protocol):
         return "No client waits for an answer."
 
     @try_this("The server crashes", "situation=Stuck")
-    def server_crashes(self, view: Moment) -> list[str]:
+    def server_crashes(self, view: NetworkView) -> list[str]:
         """A button in free play. It replays the run with these faults."""
         return ["crash:server@1"]
 

@@ -18,8 +18,7 @@ from playground.features.rooms.session.change_subscription import ChangeSubscrip
 from playground.features.rooms.session.member import Member
 from playground.features.rooms.storage import store, votes
 from playground.features.rooms.storage.store import Appended, Outcome
-from playground.infrastructure.transport import guarded_socket
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import guarded_socket, socket_limits
 
 LATE_S = 0.3
 NEVER_S = 3_600.0

@@ -266,11 +266,13 @@ async def answer_from(wire: ClientConnection) -> dict[str, Any]:
             return frame
 
 
-async def upload(person: Person, file: bytes, token: str | None = None) -> dict[str, Any]:
+async def upload(
+    person: Person, file: bytes, token: str | None = None, kind: str = "lesson"
+) -> dict[str, Any]:
     url = person.urls[0]
     headers = {"Parley-Seat": person.token if token is None else token, "Origin": url.rstrip("/")}
     try:
-        request = Request(f"{url}room/{person.code}/lesson", file, headers)
+        request = Request(f"{url}room/{person.code}/{kind}", file, headers)
         answer = await asyncio.to_thread(urlopen, request)
     except HTTPError as error:
         answer = error

@@ -8,8 +8,7 @@ import os
 
 from playground import server
 from playground.features.rooms.model import room_limits
-from playground.infrastructure.transport import guarded_socket
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import guarded_socket, socket_limits
 
 socket_limits.room_unread_bytes_max = int(os.environ["NARROW_BYTES"])
 guarded_socket.STUCK_S = float(os.environ["NARROW_SECONDS"])

@@ -1,7 +1,7 @@
 """Workflows and a server in memory, for the tests of the workflow engine."""
 
-from protocols.services import workflow_history
-from protocols.services.workflow_history import Activity, HistoryEvent, Kind, Timer
+from protocols.library._shared.workflow import workflow_history
+from protocols.library._shared.workflow.workflow_history import Activity, HistoryEvent, Kind, Timer
 
 STEPS = ("pay", "reserve", "ship", "tell")
 

@@ -1,12 +1,13 @@
 """The questions that a teacher is offered, and their answers and reasons."""
 
+from cProfile import Profile
 from functools import cache
 from itertools import pairwise
 from random import Random
 
 import pytest
 
-from protocols import Question, Run, catalogue, get, parse, questions
+from protocols import Run, catalogue, get, parse
 from protocols.kernel.authoring.try_this import tries_of
 from protocols.kernel.common.values import text
 from protocols.kernel.scenario.validation import MENU
@@ -18,10 +19,13 @@ from protocols.teaching.classroom.quiz import (
     QUESTIONS_MAX,
     TEXT_MAX,
     Offer,
+    Question,
     offering,
+    questions,
 )
-from protocols.teaching.classroom.turns import completed
+from protocols.teaching.classroom.turns import PIECE_EVENTS, completed
 from tests.library.test_recovery import random_fault
+from tests.support.call_counts import calls_of
 from tests.support.kernel.campaign import harsh_scenario
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
@@ -53,6 +57,26 @@ def after_try_this(slug: str, number: int) -> list[Question]:
 
 def right(question: Question) -> str:
     return question.options[question.answer]
+
+
+@pytest.mark.parametrize(
+    ("link", "asked"),
+    [
+        ("coffee-shop/?do=crash:payment@3", "Does the Barista finish the coffee?"),
+        ("durable-execution/?do=crash:payment@3", "Does Shipping Service ship the parcel?"),
+        ("nakamoto/?do=crash:shop@3", "Does Miner b find a block?"),
+    ],
+)
+def test_a_class_is_asked_about_the_purpose_of_a_run(link, asked):
+    run = Run(parse(f"{link}&live=1&until=70")).finish()
+    assert offers(run, count_after_tick(run, 3))[0].question.text.endswith(asked)
+
+
+def test_a_mark_with_several_parts_is_not_reworded_into_a_question():
+    run = Run(parse("hotstuff/?live=1&until=70&do=crash:2@3")).finish()
+    texts = [one.question.text for one in offers(run, count_after_tick(run, 3))]
+    assert texts
+    assert not [one for one in texts if "the correct value" in one]
 
 
 def test_a_class_is_asked_what_a_loyal_lieutenant_decides():
@@ -371,3 +395,34 @@ def test_the_run_itself_answers(slug: str, scale: int):
                 assert_events_agree(run, count, one)
             asked += len(found)
     assert asked
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        "two-phase-commit/?live=1&until=130&do=crash:p1@1",
+        "two-phase-commit/?do=crash:c@3&do=recover:c@25",
+        "three-phase-commit/?do=crash:c@2",
+    ],
+)
+def test_nothing_is_asked_about_an_ending_that_the_class_has_seen(link: str):
+    run = Run(parse(link)).finish()
+    states = ((one.at, dict(one.state).get("state")) for one in run.events)
+    decided = max(tick for tick, state in states if state in ("aborted", "committed"))
+    assert offers(run, count_after_tick(run, 1))
+    later = offers(run, count_after_tick(run, decided))
+    about_same_run = [one.question.text for one in later if one.run.scenario == run.scenario]
+    assert about_same_run == []
+    assert not any(one.question.text.endswith("Sites 2 and 3 commit?") for one in later)
+
+
+def test_all_questions_share_one_run_without_an_early_fault():
+    def pieces_simulated(until: int) -> int:
+        link = f"raft/?n=3&seed=1&live=1&until={until + AHEAD_TICKS}&do=crash:s1@5"
+        run, profile = Run(parse(link)).finish(), Profile(builtins=False)
+        assert len(profile.runcall(offers, run, count_after_tick(run, until))) > 1
+        return calls_of(profile, Run.extend)
+
+    without_fault = Run(parse("raft/?n=3&seed=1&live=1&until=1000")).finish()
+    more = pieces_simulated(1_200) - pieces_simulated(200)
+    assert 0 < more < 1.5 * len(without_fault.events) / PIECE_EVENTS

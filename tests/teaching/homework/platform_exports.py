@@ -31,6 +31,10 @@ EXPORTS = {
         "Nachname|E-Mail-Adresse|Bewertung/100,00|Frage 1|Antwort 1|Richtige Antwort 1",
         MOODLE_QUIZ,
     ),
+    "Blackboard": (
+        "Username|Question ID 1|Question 1|Answer 1|Possible Points 1|Feedback",
+        [NUMBER, "Question ID 1", "Lose one message.", ANSWER, "10", FEEDBACK],
+    ),
     "Canvas": ("name|id|submitted|attempt|101: Your link|1.0|comments", CANVAS),
     "Canvas, German": ("Name|ID|abgegeben|Versuch|101: Ihr Link|1.0|Kommentare", CANVAS),
     "Google Forms": (

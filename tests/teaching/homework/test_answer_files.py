@@ -2,6 +2,7 @@
 
 import html
 import io
+import subprocess
 import sys
 from urllib.parse import quote
 
@@ -18,9 +19,6 @@ RIGHT = f"{START}&do=drop:a%7Eb.Ack{RULES}&e=9"
 WRONG = f"{START}&do=drop:b%7Ea.Ack{RULES}&e=9"
 OTHER = "https://a.example/raft/?n=3&seed=1#goal=split_vote"
 SHORT = "https://a.example/s/ab12cd34"
-PROOFPOINT_2 = "https://urldefense.proofpoint.com/v2/url?u={}&d=DwM&c=x".format(
-    quote(RIGHT, safe="/").replace("-", "%2D").translate(str.maketrans("%/", "-_"))
-)
 ADDED = ["solved", "why", "faults", "run"]
 TABLE = [
     ["Name", "Notes", "Notes", "Answer"],
@@ -38,19 +36,12 @@ IN_CELLS = {
     "Outlook": f"https://safelinks.example/?url={quote(RIGHT, safe='')}&data=05%7C&reserved=0",
     "Google": f"https://www.google.example/url?q={quote(RIGHT)}&sa=D&ust=1",
     "Google Docs": f"https://google.example/url?q={quote(RIGHT, safe=':/')}&sa=D",
-    "Proofpoint 1": f"https://urldefense.proofpoint.com/v1/url?u={quote(RIGHT, safe=':/?')}&k=x",
-    "Proofpoint 2": PROOFPOINT_2,
-    "Proofpoint 2, wrapped": wrapped(PROOFPOINT_2, 72),
-    "Proofpoint 2 in Outlook": f"https://safelinks.example/?url={quote(PROOFPOINT_2, safe='')}&a=1",
-    "Proofpoint 3": f"https://urldefense.com/v3/__{START}&do=drop:a*7Eb.Ack*e=9__;JSM!!Ab!c-d$",
-    "Proofpoint 3, a run": f"https://urldefense.us/v3/__{START}&do=drop:a**Bb.Ack__;JTdF!!Ab!c$",
     "encoded": quote(RIGHT, safe=""),
     "wrapped": wrapped(RIGHT, 72),
     "text below": f"{START}&do=drop:a~b.Ack\nThanks",
     "no scheme": RIGHT.removeprefix("https://"),
     "after the question": f"{CHALLENGE}\n{RIGHT}",
     "pasted twice": RIGHT + RIGHT,
-    "two attempts": f"{RIGHT}, or {WRONG}",
     "long": f"{'x' * 200_000} {'<a ' * 20_000} {'a,' * 50_000} {RIGHT}",
 } | {name: change(RIGHT) for name, change in IN_ADDRESSES.items()}
 
@@ -74,23 +65,57 @@ def solved(outcome):
         (";", "\r\n", "cp1252", "cp1252"),
         (";", "\r", "mac-roman", "mac-roman"),
         ("\t", "\r\n", "utf-16", "utf-16"),
-        ("\t", "\n", "utf-16-be", "utf-16"),
     ],
 )
 def test_the_result_has_the_form_of_the_input(check, separator, end, encoding, written):
-    outcome = check(CHALLENGE, saved(TABLE, separator, end).encode(encoding))
+    outcome = check(CHALLENGE, saved(TABLE, separator, end).encode(encoding), "--column", "4")
     rows = outcome.rows(written, separator)
     assert [row[:4] for row in rows] == TABLE and rows[0][4:] == ADDED
     assert [row[4] for row in rows[1:]] == ["yes", "no", "no"]
     assert outcome.content.startswith((b"\xef\xbb", b"\xff", b"\xfe")) == ("utf" in written)
     assert outcome.said == (
-        "protocols: 1 of 3 solved, 1 not solved, 1 without a link. "
+        "protocols: 1 of 2 solved, 1 not solved. 1 row has no link. "
         "The answers are from column 4 “Answer”.\n"
     )
 
 
+@pytest.mark.parametrize(
+    ("encoding", "name", "heading"),
+    [
+        ("cp1252", "Jörg Weiß", "Lösung"),
+        ("cp1250", "Łukasz", "Odpowiedź"),
+        ("cp1251", "Иван", "Ссылка"),
+        ("cp932", "山田 表", "Link"),
+        ("gbk", "张伟", "Link"),
+    ],
+)
+def test_a_code_page_passes_through(check, encoding, name, heading):
+    table = [["Wer", heading], [name, f"“{RIGHT}”"], ["Bo", WRONG]]
+    outcome = check(CHALLENGE, saved(table, ";").encode(encoding), "--column", heading)
+    rows = outcome.rows(encoding, ";")
+    assert [row[:2] for row in rows] == table
+    assert [row[2] for row in rows] == ["solved", "yes", "no"]
+
+
+@pytest.mark.parametrize("platform", EXPORTS)
+def test_an_export_in_a_code_page_gets_the_same_marks(check, platform):
+    text = saved(export(platform, [(RIGHT, "Schön"), ("no idea", f"See {RIGHT}")])[0])
+    assert check(CHALLENGE, text.encode("cp1252")).rows("cp1252") == check(CHALLENGE, text).rows()
+
+
+@pytest.mark.parametrize("heading", ["Musterlösung", "Rückmeldung", "Bonne réponse"])
+def test_the_teachers_column_is_recognised_in_a_code_page(check, heading):
+    assert check(CHALLENGE, f"Name;{heading}\nAnn;{RIGHT}".encode("cp1252")).status == 2
+
+
+def test_without_packages_the_command_names_the_one_it_needs():
+    command = [sys.executable, "-S", "-m", "protocols", "check", CHALLENGE, "-"]
+    done = subprocess.run(command, input="", capture_output=True, text=True, check=False)
+    assert done.returncode == 2 and "pip install webencodings" in done.stderr
+
+
 def test_the_line_that_names_the_separator_stays(check):
-    outcome = check(CHALLENGE, "sep=;\r\n" + saved(TABLE, ";"))
+    outcome = check(CHALLENGE, "sep=;\r\n" + saved(TABLE, ";"), "--column", "Answer")
     assert outcome.content.startswith(b"sep=;\r\nName;Notes;Notes;Answer;solved;")
 
 
@@ -99,7 +124,6 @@ def test_a_link_is_found_in_any_answer(check):
     marks = check(CHALLENGE, list(IN_CELLS.values())).marks()
     found = dict(zip(IN_CELLS, marks, strict=True))
     assert {name: one["why"] for name, one in found.items() if one["solved"] != "yes"} == {}
-    assert "best of 2 links" in found["two attempts"]["why"]
 
 
 @pytest.mark.parametrize(
@@ -112,11 +136,10 @@ def test_a_link_is_found_in_any_answer(check):
         (f"Ada,{RIGHT}\nBo,{WRONG}", ["column 1", "column 2"], ["yes", "no"]),
         (f"Ada,\nBo,{RIGHT}", ["column 1", "column 2"], ["no", "yes"]),
         (f"a@b.example,no idea\nc@d.example,{RIGHT}", ["column 1", "column 2"], ["no", "yes"]),
-        (f"Name,Link\nAda\nBo,{RIGHT},late\nCy", ["Name", "Link", ""], ["no", "yes", "no"]),
+        (f"Name,Link\nAda\nBo,{RIGHT},\nCy", ["Name", "Link", ""], ["no", "yes", "no"]),
         (f'Name,Link\n"Ada,no idea\nBo,"{RIGHT}"', ["Name", "Link"], ["no", "yes"]),
         (f'Name,"Solve {CHALLENGE}"\nAda,{RIGHT}', ["Name", f"Solve {CHALLENGE}"], ["yes"]),
-        (f"Q,Do {OTHER},100\n{RIGHT},,0", ["Q", f"Do {OTHER}", "100"], ["yes"]),
-        (f"Q,A\nDo {CHALLENGE},{RIGHT}\nDo {CHALLENGE},-", ["Q", "A"], ["yes", "no"]),
+        (f"ID,1: Do {OTHER},1.0\n7,{RIGHT},0", ["ID", f"1: Do {OTHER}", "1.0"], ["yes"]),
         (f"Email,Solve {SHORT} now\na@b.example,{RIGHT}", ["Email", f"Solve {SHORT} now"], ["yes"]),
         (f"Wer,Wie {WRONG}\n12345,{RIGHT}", ["Wer", f"Wie {WRONG}"], ["yes"]),
         (f"name,Such as {WRONG}\nAda,{RIGHT}", ["name", f"Such as {WRONG}"], ["yes"]),
@@ -138,7 +161,7 @@ def test_a_comma_in_an_unquoted_link_does_not_end_its_cell(check):
 
 
 def test_a_title_above_the_header_is_not_marked(check):
-    rows = check(CHALLENGE, f"Week 3,,\n\nName,Link,solved\nAda,{RIGHT},").rows()
+    rows = check(CHALLENGE, f"Week 3,,\n\nName,Link,solved\nAda,{RIGHT},", "--column", "2").rows()
     assert [row[3] for row in rows] == ["", "", "solved 2", "yes"]
 
 
@@ -154,7 +177,8 @@ def test_a_title_above_the_header_is_not_marked(check):
     ],
 )
 def test_no_student_is_taken_for_the_header(check, first):
-    outcome = check(CHALLENGE, f"{first}\nBob,{RIGHT}")
+    options = ("--column", "2") if first.endswith(",late") else ()
+    outcome = check(CHALLENGE, f"{first}\nBob,{RIGHT}", *options)
     assert outcome.marks()[0]["column 1"] == "Ann"
     assert solved(outcome) == ["no"] * len(first.splitlines()) + ["yes"]
 
@@ -180,9 +204,9 @@ def test_plain_numbers_stay_numbers(check):
 def test_cells_stay_text(check):
     cells = ["007", "1234567890123456789", "=1+1", "+1", "@SUM(A1)", "-2+3", " =1", "\t=1", "1/3"]
     cells += ["-1.5+A1", "-1,5,=1", "07.5", "1.2.2027", "1e3", "\t7.5", "0.12345678901234567"]
-    once = check(CHALLENGE, [[RIGHT, *cells, "\0=1", "12"]])
+    once = check(CHALLENGE, [[RIGHT, *cells, "\0=1", "12"]], "--column", "2")
     assert once.rows()[1][2:-4] == [*(f"'{one}" for one in cells), "'=1", "12"]
-    assert check(CHALLENGE, once.content).rows()[1][:-8] == once.rows()[1][:-4]
+    assert check(CHALLENGE, once.content, "--column", "2").rows()[1][:-8] == once.rows()[1][:-4]
 
 
 def test_a_column_with_the_teachers_solution_needs_a_choice(check):
@@ -217,24 +241,24 @@ def test_no_student_passes_for_a_link_that_may_be_the_teachers(check, rows):
 
 
 @pytest.mark.parametrize(
-    ("rows", "marks", "source"),
+    ("first", "second", "mark"),
     [
-        ([["Ann", RIGHT, RIGHT], ["Bo", WRONG, "-"]], ["yes", "no"], "columns 2 “A”, 3 “B”"),
-        ([["Ann", OTHER, RIGHT], ["Bo", OTHER, WRONG]], ["yes", "no"], "column 3 “B”"),
-        ([["Ann", SHORT, WRONG], ["Bo", SHORT, "-"]], ["no", "no"], "column 3 “B”"),
-        ([["Ann", "-", SHORT], ["Bo", "-", SHORT]], ["unknown", "unknown"], "column 3 “B”"),
-        ([["Ann", "https://code.example/ann99", WRONG]], ["no"], "column 3 “B”"),
-        ([["Ann", "", f"{WRONG} https://github.com/ann99"]], ["no"], "column 3 “B”"),
-        (
-            [["Ann", "", "https://bit.example/3xYz"], ["Bo", "", WRONG]],
-            ["unknown", "no"],
-            "column 3 “B”",
-        ),
+        (OTHER, RIGHT, "yes"),
+        ("-", SHORT, "unknown"),
+        ("https://code.example/ann99", WRONG, "no"),
+        ("", f"{WRONG} https://github.com/ann99", "no"),
+        ("", "https://bit.example/3xYz", "unknown"),
     ],
 )
-def test_the_summary_names_the_columns_of_the_answers(check, rows, marks, source):
-    outcome = check(CHALLENGE, saved([["Name", "A", "B"], *rows]))
-    assert solved(outcome) == marks and f"The answers are from {source}." in outcome.said
+def test_the_summary_names_the_question_that_has_runs(check, first, second, mark):
+    header = ["Name", "Grade/10.00", "Response 1", "Response 2"]
+    outcome = check(CHALLENGE, saved([header, ["Ann", "-", first, second]]))
+    assert solved(outcome) == [mark] and "from column 4 “Response 2”." in outcome.said
+
+
+def test_two_questions_with_runs_need_a_choice(check):
+    refused = check(CHALLENGE, f"Name,Grade/10.00,Response 1,Response 2\nAnn,-,{WRONG},{RIGHT}")
+    assert refused.status == 2 and "--column: 3 “Response 1”, 4 “Response 2”." in refused.said
 
 
 @pytest.mark.parametrize("platform", EXPORTS)
@@ -252,12 +276,9 @@ def test_the_summary_names_the_columns_of_the_answers(check, rows, marks, source
 )
 def test_feedback_earns_no_mark(check, platform, students):
     rows, number = export(platform, students)
-    expected = ["yes" if answer == RIGHT else "no" for answer, _ in students]
     outcome = check(CHALLENGE, saved(rows))
-    if outcome.status == 2:
-        assert f"{number} “{rows[0][number - 1]}”" in outcome.said.partition("--column: ")[2]
-        outcome = check(CHALLENGE, saved(rows), "--column", str(number))
-    assert solved(outcome) == expected
+    assert solved(outcome) == ["yes" if answer == RIGHT else "no" for answer, _ in students]
+    assert f"from column {number} " in outcome.said
 
 
 @pytest.mark.parametrize("platform", EXPORTS)
@@ -266,25 +287,30 @@ def test_an_export_without_links_in_its_feedback_needs_no_choice(check, platform
     assert solved(check(CHALLENGE, saved(rows))) == ["no", "yes", "yes"]
 
 
-@pytest.mark.parametrize("platform", ["Moodle assignment", "Google Forms", "Microsoft Forms"])
-def test_a_platforms_column_for_feedback_is_left_out(check, platform):
-    rows, number = export(platform, [(RIGHT, ""), ("no idea", f"See {RIGHT}")])
-    outcome = check(CHALLENGE, saved(rows))
-    assert solved(outcome) == ["yes", "no"] and f"from column {number} " in outcome.said
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Timestamp,Email Address,Your link\n1/3/2027 10:00:00,a@a.example,{}",
+        "ID,Start time,Email,Name,Last modified time,Your link\n1,1/3/27 10:00:00,anonymous,,,{}",
+    ],
+    ids=["Google Forms", "Microsoft Forms"],
+)
+def test_a_form_with_one_question_needs_no_choice(check, text):
+    assert solved(check(CHALLENGE, text.format(RIGHT))) == ["yes"]
 
 
 def test_a_table_of_names_and_feedback_has_no_answers(check):
     assert check(CHALLENGE, f"Name,Feedback\nAnn,See {RIGHT}").status == 2
 
 
-def test_a_question_that_each_section_of_a_form_repeats_counts_in_all(check):
-    outcome = check(CHALLENGE, f"Name,Link,Link\nAnn,{RIGHT},\nBo,,{WRONG}")
+def test_a_question_that_each_section_of_a_form_repeats_can_count_in_all(check):
+    outcome = check(CHALLENGE, f"Name,Link,Link\nAnn,{RIGHT},\nBo,,{WRONG}", "--column", "2,3")
     assert solved(outcome) == ["yes", "no"] and "columns 2 “Link”, 3 “Link”" in outcome.said
 
 
 @pytest.mark.parametrize("link", [SHORT, CHALLENGE])
 def test_the_link_in_a_question_is_no_answer(check, link):
-    rows = [["Name", "Question 1", "Response 1"], ["Ann", f"Solve {link}", "-"]]
+    rows = [["Grade/1.00", "Question 1", "Response 1"], ["-", f"Solve {link}", "-"]]
     assert check(CHALLENGE, saved(rows)).marks()[0]["why"] == "There is no link to a run."
 
 
@@ -300,7 +326,11 @@ def test_the_name_of_a_column_shows_which_row_is_the_header(check):
         (f'[[{{"name":"Ann","a":"{RIGHT}"}},{{"name":"Bo","a":"{WRONG}"}}]]', "a JSON file"),
         (f"<!DOCTYPE html><table><tr><td>{RIGHT}<tr><td>{WRONG}</table>", "an HTML or XML file"),
         (b"PK\x03\x04\x14\x00", "save it as CSV"),
-        (b"\xd0\xcf\x11\xe0\xa1", "save it as CSV"),
+        (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0", "save it as CSV"),
+        (b"%PDF-1.7", "a PDF or RTF file"),
+        ("Name,Link".encode("utf-16-be"), "CSV in UTF-8"),
+        ("Name,Link".encode("utf-16")[:-1], "a damaged letter"),
+        ("Name,Link".encode("utf-16") + b"\xe4", "a damaged letter"),
         (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
         (b"\xef\xbb\xbf\r\n", "is empty"),
     ],

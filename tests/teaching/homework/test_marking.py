@@ -142,7 +142,7 @@ def test_a_live_run_may_have_any_length_and_a_long_one_does_not_stop_the_rest(ch
     ],
 )
 def test_the_ways_to_name_a_challenge(check, challenge):
-    marks = check(challenge, [SOLVED, GENERALS, f"{SOLVED}&do=copy:a~b.Attack"]).marks()
+    marks = check(challenge, [f"{SOLVED}#locked", GENERALS, f"{SOLVED}&do=copy:a~b.Attack"]).marks()
     assert [one["solved"] for one in marks] == ["yes", "no", "no"]
 
 
@@ -239,3 +239,21 @@ def test_the_page_and_the_tasks_of_lessons_accept_the_same_links(check):
     on_page = output_of_module(script)
     assert by_command == json.loads(on_page) == by_task
     assert 20 < sum(by_command) < len(cases) - 20
+
+
+def test_a_solution_among_guesses_earns_no_mark(check):
+    wrong, other = f"{GENERALS}&do=drop:b~a.Ack", "https://a.example/raft/?n=3&seed=1"
+    cells = [f"{wrong} {SOLVED} {GENERALS}&do=drop:a~b.Attack", f"{SOLVED} {wrong}"]
+    cells += [f"{wrong} {wrong}&seed=2", f"{CHALLENGE} {SOLVED} {SOLVED}&seed=1 as in {other}"]
+    outcome = check(CHALLENGE, cells)
+    assert [one["solved"] for one in outcome.marks()] == ["unknown", "unknown", "no", "yes"]
+    assert outcome.status == 3 and "3 different links" in outcome.marks()[0]["why"]
+
+
+@pytest.mark.parametrize("faults", ["drop.1", "drop.2"], ids=["of the library", "own"])
+def test_a_solution_of_a_locked_challenge_must_be_locked(check, faults):
+    rules = f"#goal=agreement&with={faults}"
+    links = [f"{SOLVED}{rules}&locked&e=9", SOLVED + rules, SOLVED, GENERALS + rules]
+    marks = check(f"{GENERALS}{rules}&locked", links).marks()
+    assert [one["solved"] for one in marks] == ["yes", "unknown", "unknown", "no"]
+    assert "&locked" in marks[1]["why"]

@@ -16,10 +16,7 @@ ROOT = Path(__file__).parents[3]
 EXAMPLE = (ROOT / "tests/released/lesson.md").read_text("utf-8")
 HEAD = "# Title\n## Step\n[Tonight](/two-generals/?r=3#e=5)\n\n"  # what follows is in line 5
 SAVED = {
-    **{
-        name: EXAMPLE.encode(name)
-        for name in ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
-    },
+    **{name: EXAMPLE.encode(name) for name in ("utf-8-sig", "utf-16")},
     **{
         repr(new): EXAMPLE.replace(old, new).encode()
         for old, new in [
@@ -39,6 +36,22 @@ SAVED = {
         ]
     },
 }
+
+
+@pytest.mark.parametrize(
+    ("content", "line"),
+    [
+        (f"{HEAD}Zähler".encode("cp1252"), 5),
+        (f"{HEAD}Два".encode("cp1251"), 5),
+        (f"{HEAD}cut".encode("utf-16")[:-1], 5),
+        (HEAD.encode("utf-16-le"), 1),
+    ],
+)
+def test_another_encoding_is_refused_at_its_line(content, line):
+    with pytest.raises(BadLesson) as bad:
+        read_lesson(decode(content))
+    [error] = bad.value.errors
+    assert error["line"] == line and "Save it as UTF-8" in error["sentence"]
 
 
 def step_with(text):

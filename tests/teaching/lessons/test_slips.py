@@ -184,7 +184,7 @@ def test_options_below_a_numbered_question():
         (with_text("| a |\n|---|\n| 1 | 2 |"), 9, "more cells"),
         (with_text("\n".join(f"{'  ' * depth}- x" for depth in range(40))), 26, "too deeply"),
         (f"---\n## Lost\n---\n{PLAIN}", 1, "front matter"),
-        (decode(changed("Two generals", "Два генерала").encode("cp1251")), 1, "UTF-8"),
+        (changed("Two generals", "Zwei GenerÃ¤le"), 1, "UTF-8"),
     ],
     ids=lambda value: str(value)[-20:],
 )
@@ -202,11 +202,6 @@ def test_a_correction_that_would_be_a_mistake_is_left_out():
     assert any(
         one["line"] == 9 and "No option is right" in one["sentence"] for one in file["warnings"]
     )
-
-
-def test_a_stray_byte_spoils_no_other_letter():
-    file = read_lesson(decode(changed("generals\n", "Generäle\n").encode() + b"\xff"))
-    assert (file["lesson"]["title"], warned_lines(file)) == ("Two Generäle", [25])
 
 
 def test_a_picture_that_makes_the_file_too_long_is_named():

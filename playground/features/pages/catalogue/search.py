@@ -3,6 +3,10 @@
 A few keywords find the entries that have them all. A question, or keywords that no entry has
 together, find the scenarios with the highest sum of weights.
 static/js/published/search.js does the same for a published folder, and a test compares the two.
+
+The ranking is BM25F, with a whole-number weight for each term in each entry. A published folder
+gets the weights as `search.json`; only the server corrects misspellings. SQLite's FTS5 has BM25
+too, but a browser could not use its index.
 """
 
 from __future__ import annotations

@@ -18,7 +18,7 @@ from playground.features.pages.catalogue.search_terms import (
 )
 from playground.features.pages.catalogue.stemming import words
 from playground.features.pages.tour_list import TourCard
-from protocols import glossary
+from protocols.story import glossary
 
 Kind = Literal["protocol", "essay", "tour", "scenario"]
 

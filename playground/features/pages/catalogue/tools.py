@@ -25,10 +25,11 @@ TOOLS: Final = (
         "Your own diagram",
         "/diagram/",
         "Draw messages and events. See their Lamport and vector clocks, which events are "
-        "concurrent, and whether a cut is consistent.",
-        subjects="diagram draw lamport vector clock timestamp cut concurrent happened before",
+        "concurrent, and whether a cut is consistent. Or tell an incident in steps.",
+        subjects="diagram draw lamport vector clock timestamp cut concurrent happened before "
+        "incident outage postmortem",
         other_words="your own logical time space sequence event message consistent inconsistent "
-        "global state pair count relation causality frontier",
+        "global state pair count relation causality frontier my tell explain story",
     ),
     Tool(
         "Your own history",

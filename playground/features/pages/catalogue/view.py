@@ -36,8 +36,9 @@ from playground.features.pages.protocol_list import (
     families,
 )
 from playground.features.pages.tour_list import tour_cards
-from protocols import __version__, glossary
-from protocols.comparison.rows import rows
+from protocols import __version__
+from protocols.search.comparison.rows import rows
+from protocols.story import glossary
 
 DEMO_SLUG: Final = "byzantine-generals"
 QUERY_MAX: Final = 100

@@ -22,6 +22,7 @@ from playground.features.rooms.storage import store
 from playground.features.rooms.storage.store import Outcome
 from playground.infrastructure.database.refusals import busy
 from playground.infrastructure.monitoring import metrics
+from playground.infrastructure.transport.close_codes import CloseCode
 from protocols import errors
 
 NOBODY: Final = 0
@@ -101,4 +102,7 @@ async def _write(
         case Outcome.GONE:
             hub.lost(room)
             raise no_room()
+        case Outcome.RESTORED:
+            hub.lost(room, CloseCode.RESTART)
+            raise busy()
     return written.revision

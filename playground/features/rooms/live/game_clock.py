@@ -1,4 +1,4 @@
-"""Acts for players in a room's game who have not acted in time.
+"""Keeps a room's game going: acts for late players, and passes on the turns of absent ones.
 
 Every process with somebody in the room does this. The first to append the change wins; the others
 then find that the game has gone on.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from collections.abc import Collection
 from time import time
 
 from playground.features.rooms.live.change_log import append_due
@@ -16,6 +17,7 @@ from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.game import moves as game_moves
+from playground.features.rooms.model.game.node_assignment import stand_ins
 from protocols import errors
 
 logger = logging.getLogger("parley.rooms")
@@ -33,6 +35,18 @@ async def keep_time(hub: Hub) -> None:
                 pass
             except Exception:
                 logger.exception("an error in the clock of the games")
+
+
+async def pass_turns(
+    hub: Hub, room: LiveRoom, absent: Collection[int], connected: Collection[int]
+) -> None:
+    """Give each turn of an absent seat to a connected one that shares its node. Raises Refused."""
+
+    def decided() -> Decision | None:
+        seats = stand_ins(room.play, absent, connected) if room.play else None
+        return Decision("standin", {"seats": seats}) if seats else None
+
+    await append_due(hub, room, f"standin:{room.state.revision}", decided)
 
 
 async def _late(hub: Hub, room: LiveRoom) -> None:

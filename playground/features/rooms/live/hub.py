@@ -24,7 +24,7 @@ from playground.features.rooms.storage import store
 from playground.infrastructure.database.database_threads import Database
 from playground.infrastructure.database.refusals import Busy
 from playground.infrastructure.monitoring import metrics
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport.close_codes import CloseCode
 
 logger = logging.getLogger("parley.rooms")
 BATCH: Final = 100

@@ -18,12 +18,13 @@ from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.frames import changes_text, write
 from playground.features.rooms.model.game.state import GameState, fold_game, public_change
 from playground.features.rooms.model.lessons import StoredLesson
+from playground.features.rooms.model.own_steps import OwnSteps
 from playground.features.rooms.model.poll_shapes import RoomPoll
 from playground.features.rooms.model.presence import RoomCrowd, count_viewers
 from playground.features.rooms.model.state import Kind, RoomChange, RoomState, fold
 from playground.features.rooms.storage.store import RoomRow
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport.close_codes import CloseCode
 
 
 class Watcher(Protocol):
@@ -57,7 +58,10 @@ class LiveRoom:
         self.state = RoomState(row.scenario)
         self.play: GameState | None = None
         self.lesson: StoredLesson | None = None  # the one that was last read from the database
+        self.own_steps: dict[str, OwnSteps | None] = {}  # likewise, by their key
+        self.reading_steps = asyncio.Lock()
         self.ring: deque[bytes] = deque(maxlen=room_limits.ring_changes)
+        self.written = [0]  # for each revision, the `at` of its change
         self.texts: dict[tuple[int, int], str] = {}
         self.wakers: set[Waker] = set()
         self.members: set[Watcher] = set()
@@ -80,10 +84,17 @@ class LiveRoom:
             if change.revision > self.state.revision:
                 self.state = fold(self.state, change)
                 self.play = fold_game(self.play, change)
+                self.written.append(change.at)
                 self.ring.append(msgspec.json.encode(public_change(change)))
         if self.state.revision > before:
             self.texts.clear()
         return self.state.revision > before
+
+    def has_change(self, revision: int, written: int) -> bool:
+        """Whether the log has this revision, written at this time; 0 is any time. After a restore
+        of the database, a revision is given out a second time.
+        """
+        return revision < len(self.written) and written in (0, self.written[revision])
 
     def follows(self, revision: int) -> bool:
         """Whether the changes after this revision are still in memory, and not too many to be sent

@@ -1,7 +1,7 @@
 """Counts the viewers of a room over all processes, their votes and solutions, for its hosts.
 
-Each process writes the number of its own viewers to the database. Processes with a host add them
-up, and read from the stored seats who else has joined. The numbers may be a second old.
+Each process writes the number of its own viewers to the database. Processes with a host or a game
+add them up, and read from the stored seats who else has joined. The numbers may be a second old.
 """
 
 from __future__ import annotations
@@ -9,10 +9,14 @@ from __future__ import annotations
 import asyncio
 import logging
 import secrets
+from collections import deque
+from contextlib import suppress
 from time import monotonic, time
+from typing import Final
 
 import msgspec
 
+from playground.features.rooms.live.game_clock import pass_turns
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.live_room import LiveRoom
 from playground.features.rooms.model import room_limits
@@ -21,8 +25,11 @@ from playground.features.rooms.model.presence import NOBODY, RoomCrowd, add_up, 
 from playground.features.rooms.model.state import Seated
 from playground.features.rooms.storage import lessons, store, votes
 from playground.infrastructure.database.refusals import Busy
+from protocols import errors
 
 logger = logging.getLogger("parley.rooms")
+ABSENT_COUNTS: Final = 3
+"""counts in a row that must miss a player before the turn passes on; a reload takes fewer"""
 
 
 class PresenceCounter:
@@ -32,7 +39,8 @@ class PresenceCounter:
         self.hub = hub
         self.worker = secrets.token_hex(8)
         self.written: dict[int, tuple[RoomCrowd, float]] = {}
-        self.seats: dict[store.RoomRow, list[Seated]] = {}  # of the rooms with a host here
+        self.seats: dict[store.RoomRow, list[Seated]] = {}  # of the rooms that are added up here
+        self.away: dict[store.RoomRow, deque[set[int]]] = {}  # at the latest counts of each game
 
     async def keep(self) -> None:
         """Count every second, for as long as the process lives."""
@@ -41,9 +49,9 @@ class PresenceCounter:
             try:
                 rooms = list(self.hub.rooms.values())
                 await self._write(rooms)
-                led = [room for room in rooms if room.has_host]
-                await self._read(led)
-                await self._count_votes(led)
+                await self._read([room for room in rooms if room.has_host or room.state.game])
+                await self._count_votes([room for room in rooms if room.has_host])
+                await self._pass_turns([room for room in rooms if room.state.game])
             except Busy:
                 pass
             except Exception:
@@ -89,6 +97,17 @@ class PresenceCounter:
         for row, seats in self.seats.items():
             seats.extend(found[row.id])
 
+    async def _pass_turns(self, rooms: list[LiveRoom]) -> None:
+        self.away = {
+            room.row: self.away.get(room.row, deque(maxlen=ABSENT_COUNTS)) for room in rooms
+        }
+        for room in rooms:
+            crowd, counts = room.seen_crowd or NOBODY, self.away[room.row]
+            counts.append(set(crowd.away))
+            if len(counts) == ABSENT_COUNTS and (absent := set.intersection(*counts)):
+                with suppress(errors.Refused):  # the next count tries again
+                    await pass_turns(self.hub, room, absent, set(crowd.seats))
+
     async def _count_votes(self, rooms: list[LiveRoom]) -> None:
         """Once a second at most, however many people vote in it."""
         for room in rooms:
@@ -97,7 +116,16 @@ class PresenceCounter:
             if question and now:
                 about = (room.row.id, question.number, now, room.state.removed)
                 voted = await self.hub.database.run(votes.count_votes, *about)
-                room.polled(RoomPoll(question.number, now, voted))
+                away = 0
+                if room.state.game and room.seen_crowd and room.seen_crowd.away:
+                    gone = [*room.state.removed, *room.seen_crowd.away]
+                    about = (room.row.id, question.number, now, gone)
+                    away = max(0, voted - await self.hub.database.run(votes.count_votes, *about))
+                room.polled(RoomPoll(question.number, now, voted, away))
+            elif (play := room.play) and room.state.game:
+                absent = set((room.seen_crowd or NOBODY).away)
+                away = sum(absent.issuperset(play.cast[node]) for node in play.accusations)
+                room.polled(RoomPoll(play.number, 0, len(play.accusations), away))
             elif (at := room.state.lesson) and not question:
                 task = (room.row.id, at, room.state.removed)
                 solved = await self.hub.database.run(lessons.count_solved, *task)

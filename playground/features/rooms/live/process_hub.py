@@ -9,7 +9,6 @@ from playground.features.rooms.live.game_clock import keep_time
 from playground.features.rooms.live.hub import Hub
 from playground.features.rooms.live.presence_counter import PresenceCounter
 from playground.features.rooms.live.wake_ups import wake_ups
-from playground.features.rooms.storage.expiry import delete_expired_rooms
 from playground.infrastructure.database.database_threads import the_database
 
 _hubs: WeakKeyDictionary[asyncio.AbstractEventLoop, Hub] = WeakKeyDictionary()
@@ -21,7 +20,6 @@ def the_hub() -> Hub:
     """
     loop = asyncio.get_running_loop()
     if loop not in _hubs:
-        database = the_database()
-        hub = _hubs[loop] = Hub(database, wake_ups())
-        hub.start(PresenceCounter(hub).keep(), delete_expired_rooms(database), keep_time(hub))
+        hub = _hubs[loop] = Hub(the_database(), wake_ups())
+        hub.start(PresenceCounter(hub).keep(), keep_time(hub))
     return _hubs[loop]

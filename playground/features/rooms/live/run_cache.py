@@ -10,21 +10,21 @@ from __future__ import annotations
 
 import asyncio
 from collections import OrderedDict
-from functools import lru_cache, partial
+from functools import cached_property, lru_cache, partial
 from typing import Final, NamedTuple
 
 from playground.features.rooms.live.live_room import Waker
 from playground.features.rooms.live.run_frames import FrameWriter, Progress, RunFrame
 from playground.features.rooms.model import room_limits
-from playground.features.rooms.model.game.masked_run import masked_run
+from playground.features.rooms.model.game.masked_run import GAME, masked_run
 from playground.features.rooms.model.live_text import continues, live_until
-from playground.infrastructure.simulator.shared_runs import (
+from playground.runs.simulator.shared_runs import (
     report_broken,
     start_class_run,
     start_run,
 )
-from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
-from protocols import Run, parse
+from playground.runs.simulator.simulation_thread import Pace, perform_on, simulate
+from protocols import Run, Scenario, parse
 from protocols.frontends.stage import Held, PrefixDigests, ShortPast, is_tick_whole
 
 DIGESTS_MAX: Final = 1_000
@@ -113,7 +113,10 @@ class SharedRun:
         digests, self.wanted_digests = self.wanted_digests, set()
         pace, text = self.cache.pace, self.text
         try:
-            turn, seconds = await perform(self._work, text, frames, digests, pace.count)
+            scenarios = self._scenarios_of_turn(frames)
+            turn, seconds = await perform_on(
+                scenarios, self._work, text, frames, digests, pace.count
+            )
             pace.took(seconds)
             if text != self.text:  # lengthened meanwhile
                 turn = turn._replace(done=False, frames={}, digests={})
@@ -126,6 +129,17 @@ class SharedRun:
         waiting, self.waiting = self.waiting, set()
         for waker in waiting:
             waker()
+
+    @cached_property
+    def scenario(self) -> Scenario | None:
+        """With its first `until`. The run of a game has none."""
+        return None if self.text.startswith(GAME) else parse(self.text)
+
+    def _scenarios_of_turn(self, frames: set[tuple[Start, Progress]]) -> list[Scenario]:
+        """None, if one is unknown."""
+        runs = [one for one in (self, self._near, *(start.base for start, _ in frames)) if one]
+        known = [one.scenario for one in runs if not one.broken and one.scenario]
+        return known if len(known) == len(runs) else []
 
     def _keep(self, turn: Turn) -> None:
         """Keep what the turn wrote. Frames can be written again, so all of them are dropped when

@@ -9,12 +9,11 @@ No frame has captions: a class gets those one by one, as its host reaches them.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import asdict
 from typing import Any, Final, NamedTuple, cast
 
 from playground.features.rooms.model.frames import write
-from playground.infrastructure.wire.frames import trace_frame
-from playground.infrastructure.wire.view_shapes import CaptionStep
+from playground.runs.wire.frames import trace_frame
+from playground.runs.wire.view_shapes import CaptionStep
 from protocols import Run, header
 from protocols.frontends.stage import (
     Entry,
@@ -28,6 +27,7 @@ from protocols.frontends.stage import (
     fault_rows,
     final_report,
     is_tick_whole,
+    step_json,
 )
 
 SKIPPED_MIN_EVENTS: Final = 1_024
@@ -117,7 +117,7 @@ class FrameWriter:
             explaining=explaining,
         )
         steps = caption_steps(self.run) if done and not explaining else []
-        captions = tuple(cast(CaptionStep, asdict(step)) for step in steps)
+        captions = tuple(cast(CaptionStep, step_json(step)) for step in steps)
         text = write(trace=trace_frame(frame))
         return RunFrame(text, upto, done, explained, explaining, captions=captions)
 

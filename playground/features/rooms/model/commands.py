@@ -12,7 +12,7 @@ from typing import Any, Final, NamedTuple
 import msgspec
 from msgspec import UNSET
 
-from playground.features.rooms.model import extensions, lessons, polls, room_limits
+from playground.features.rooms.model import extensions, lessons, own_steps, polls, room_limits
 from playground.features.rooms.model.frames import PlayheadSet, RoomCommand
 from playground.features.rooms.model.game import commands as game_commands
 from playground.features.rooms.model.game import start_and_end
@@ -42,6 +42,7 @@ class Request(NamedTuple):
     bits for commands that need them. `creators`: the seats of the person who created the room, for
     commands that need them. `lesson`: the one that the command opens, else the open one.
     `now_ms`: the server's clock. `events_sent`: how many events the socket has been sent.
+    `steps`: the teacher's own that the command shows.
     """
 
     seat: Seated
@@ -53,6 +54,7 @@ class Request(NamedTuple):
     lesson: lessons.StoredLesson | None = None
     now_ms: int = 0
     events_sent: int = 0
+    steps: own_steps.OwnSteps | None = None
 
     @property
     def wanted(self) -> Any:
@@ -171,7 +173,7 @@ def _handover(state: RoomState, asked: Request) -> Decision:
 
 
 def _takeback(state: RoomState, asked: Request) -> Decision:
-    """Written as a hand-over, which workers of an earlier version understand."""
+    """A hand-over to all seats of the person who created the room."""
     if state.kind_of(asked.seat) == "host":
         raise errors.NotEnabled("You are the teacher already.")
     number = asked.seat.number
@@ -207,6 +209,10 @@ def _disclose(state: RoomState, asked: Request) -> Decision:
     return Decision("disclose", lessons.disclose(state, asked.lesson, asked.wanted))
 
 
+def _own_steps(state: RoomState, asked: Request) -> Decision:
+    return Decision("own_steps", own_steps.showing(state, asked.wanted, asked.steps))
+
+
 def _somebody_else(state: RoomState, asked: Request) -> Seated:
     other = asked.other
     if other is None or other.number in state.removed:
@@ -235,6 +241,7 @@ _deciders: Final[dict[str, Callable[[RoomState, Request], Decision]]] = {
     "lesson": _lesson,
     "step": _step,
     "disclose": _disclose,
+    "own_steps": _own_steps,
 }
 GAME: Final = frozenset({"play", "act", "cast", "nudge", "accuse", "suspects", "unmask", "endgame"})
 CHANGING: Final = frozenset(_deciders) | GAME

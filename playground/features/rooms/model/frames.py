@@ -27,6 +27,7 @@ from playground.features.rooms.model.lesson_shapes import (
     RoomSolve,
     RoomVerdict,
 )
+from playground.features.rooms.model.own_steps import RoomOwnSteps, StepsKey
 from playground.features.rooms.model.poll_shapes import (
     RoomAsk,
     RoomBallot,
@@ -40,7 +41,7 @@ from playground.features.rooms.model.poll_shapes import (
 from playground.features.rooms.model.presence import RoomCrowd
 from playground.features.rooms.model.state import Kind, Mode, RoomChange, RoomHold, RoomState
 from playground.infrastructure.monitoring import metrics
-from playground.infrastructure.wire.frames import (
+from playground.runs.wire.frames import (
     Ack,
     Count,
     FrameTrace,
@@ -53,7 +54,7 @@ from playground.infrastructure.wire.frames import (
     encode,
     id_of,
 )
-from playground.infrastructure.wire.view_shapes import CaptionStep
+from playground.runs.wire.view_shapes import CaptionStep
 from protocols import errors
 
 __all__ = ["ROOM_COMMANDS", "RoomCommand", "RoomDown", "id_of"]
@@ -69,10 +70,11 @@ Token = Annotated[str, Meta(max_length=300)]
 class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
     """Join a room, or come back: with a seat's token, a link's secret, or just the code.
 
-    `epoch` and `revision`: the state that the client has already; 0 is none. `run`: the events that
-    it has. `screen`: send only what a projector shows, even to a host's seat. The projector's
-    secret implies it; the projector links of earlier releases have a co-host's secret. `present`:
-    the server may skip the far past of a live run; see WireEvent.
+    `epoch` and `revision`: the state that the client has already; 0 is none. `written`: the `at` of
+    that revision's change; a restored database may have another change there. `run`: the events
+    that it has. `screen`: send only what a projector shows, even to a host's seat. The
+    projector's secret implies it; the projector links of earlier releases have a co-host's secret.
+    `present`: the server may skip the far past of a live run; see WireEvent.
     """
 
     code: Code
@@ -80,6 +82,7 @@ class RoomJoin(Struct, forbid_unknown_fields=True, frozen=True):
     secret: Secret = ""
     epoch: Revision = 0
     revision: Revision = 0
+    written: Revision = 0
     run: Opening | UnsetType = UNSET
     screen: bool = False
     present: bool = False
@@ -133,6 +136,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     `lesson`: open the uploaded lesson with this key; if empty, close the open one. `step`: go to
     this step of it. `page`: ask for the texts of the current step. `holds`: whether the run
     halts at the host's faults. `offer`: ask whether the host's run can be played as a game.
+    `own_steps`: show the uploaded steps with this key; if empty, show none any more.
 
     `seen` needs no id and gets no answer: it acknowledges the changes up to this revision, and so
     many `frames` of the run. `explore` names the scenario that a viewer looks at alone; `follow`
@@ -174,6 +178,7 @@ class RoomCommand(Struct, forbid_unknown_fields=True, frozen=True):
     lesson: LessonKey | UnsetType = UNSET
     step: Index | UnsetType = UNSET
     disclose: RoomDisclose | UnsetType = UNSET
+    own_steps: StepsKey | UnsetType = UNSET
     page: bool | UnsetType = UNSET
     solve: RoomSolve | UnsetType = UNSET
     unseat: SeatNumber | UnsetType = UNSET
@@ -210,7 +215,9 @@ class RoomWelcome(Struct, frozen=True):
     in ms. `creator`: you created this room, and may take the host's role back at any time.
     `projector`: for hosts, the secret of the projector's link.
 
-    Without a `state` you have it already: the changes since your revision follow.
+    Without a `state` you have it already: the changes since your revision follow. `written`: the
+    `at` of the change `revision`. `restored`: the room lacks changes that you have, so drop your
+    state and the commands that you made in it.
     """
 
     id: str
@@ -225,6 +232,8 @@ class RoomWelcome(Struct, frozen=True):
     now: int
     limits: dict[str, int]
     creator: bool
+    written: int
+    restored: bool
     projector: str | UnsetType = UNSET
     state: RoomState | UnsetType = UNSET
 
@@ -242,6 +251,7 @@ class RoomResync(Struct, frozen=True):
     epoch: int
     now: int
     state: RoomState
+    written: int
 
 
 class RoomRole(Struct, frozen=True):
@@ -291,12 +301,14 @@ class RoomLater(Struct, frozen=True):
 class RoomCaptions(Struct, frozen=True):
     """The first steps of a scenario, as far as the class may know them. The run's frames have none.
 
-    `end`: the playhead of the last step, whether or not it is among them.
+    `end`: the playhead of the last step, whether or not it is among them. `own`: the key of the
+    teacher's own steps; empty for the captions of the scenario's author.
     """
 
     scenario: str
     steps: list[CaptionStep]
     end: int
+    own: str = ""
 
 
 class RoomDown(Struct, frozen=True):
@@ -325,6 +337,7 @@ class RoomDown(Struct, frozen=True):
     game: RoomGame | UnsetType | None = UNSET
     trace: FrameTrace | UnsetType = UNSET
     captions: RoomCaptions | UnsetType = UNSET
+    own_steps: RoomOwnSteps | UnsetType = UNSET
     error: ServerFault | UnsetType = UNSET
 
 

@@ -13,8 +13,6 @@ from playground.features.rooms.model.lesson_shapes import (
     RoomTeaching,
 )
 from playground.features.rooms.model.lessons import StoredLesson, room_moment
-from protocols import parse
-from protocols.teaching.lessons.setting_texts import button_label
 from protocols.teaching.lessons.shapes import LessonSpan, LessonStep, LessonTask
 from protocols.teaching.lessons.spans import plain_text
 
@@ -39,16 +37,15 @@ def public_page(command_id: str, lesson: StoredLesson, position: LessonPosition)
         explanation=_without_runs(step["explanation"] if position.explained else []),
         versus={moment["scenario"]: moment["versus"]} if moment["versus"] and not hidden else {},
         sees={moment["scenario"]: moment["sees"]} if "sees" in moment else {},
-        view=step.get("view", ""),  # lessons that an earlier release has stored lack the key
+        view=step["view"],
+        picture={moment["scenario"]: step["picture"]} if "picture" in step else {},
         task=_room_task(task) if task else None,
         exercise=step["exercise"],
     )
 
 
 def _room_task(task: LessonTask) -> RoomTask:
-    """Lessons that an earlier release has stored lack the button."""
-    start, parameters = task["start"]["scenario"], task["parameters"]
-    button = task.get("button") or button_label(parse(start), parameters)
+    start, parameters, button = task["start"]["scenario"], task["parameters"], task["button"]
     if button and not parameters:  # the button makes a request
         parameters = {"do": task["interventions"][0]}
     return RoomTask(task["label"], start, task["allowed"], parameters, button)

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from msgspec import Meta, Struct
 
-from playground.infrastructure.wire.frames import Count, Text
+from playground.runs.wire.frames import Count, Text
 from protocols.teaching.lessons.shapes import LessonExercise, LessonSpan
 
 Index = Annotated[int, Meta(ge=0)]
@@ -76,7 +76,8 @@ class RoomTask(Struct, frozen=True):
 
 class RoomResult(Struct, frozen=True):
     """A row of the table of results. A question has its `answer` (empty if it has none) and, for
-    both rounds, the `right` and all `votes`. A task has the number who `solved` it.
+    both rounds, the `right` and all `votes`. A task has the number who `solved` it. A
+    `withdrawn` question has neither an answer nor right votes.
     """
 
     text: str
@@ -84,6 +85,7 @@ class RoomResult(Struct, frozen=True):
     right: list[int] = []
     votes: list[int] = []
     solved: int | None = None
+    withdrawn: bool = False
 
 
 class RoomTeaching(Struct, frozen=True):
@@ -107,7 +109,8 @@ class RoomPage(Struct, frozen=True):
     """The lesson's current step, as far as you may see it. `solved`: you have solved its task.
 
     `versus`: for the step's run, the run to compare it with. `view`: the state view that the step
-    names, if any. `sees`: for the step's run, the node whose view is shown.
+    names, if any. `sees`: for the step's run, the node whose view is shown. `picture`: for the
+    step's run, its close-up as in LessonStep.
     """
 
     id: str
@@ -119,6 +122,7 @@ class RoomPage(Struct, frozen=True):
     versus: dict[str, str] = {}
     sees: dict[str, str] = {}
     view: str = ""
+    picture: dict[str, dict[str, Any]] = {}
     task: RoomTask | None = None
     exercise: LessonExercise | None = None
     solved: bool = False

@@ -88,6 +88,8 @@ def disclose(state: RoomState, lesson: StoredLesson | None, wanted: RoomDisclose
         raise MOVED_ON
     if polls.is_open(state) and (wanted.explained or wanted.moment):
         raise errors.NotEnabled(polls.OPEN, polls.WAIT)
+    if step["question"] and wanted.explained and not position.explained:
+        raise errors.NotEnabled("This question was withdrawn.", "Go on to the next step.")
     hints = min(max(wanted.hints, position.hints), len(step["hints"]))
     position = replace(position, hints=hints, explained=wanted.explained or position.explained)
     return {"position": asdict(position), **(_shown(wanted.moment) if wanted.moment else {})}

@@ -49,6 +49,7 @@ ALLOWED: Final[dict[str, frozenset[Power]]] = {
     "lesson": HOSTS,
     "step": HOSTS,
     "disclose": HOSTS,
+    "own_steps": HOSTS,
     "page": ALL,
     "solve": VIEWER,
     "vote": VIEWER,

@@ -10,7 +10,7 @@ from typing import Annotated, Final, Literal
 from msgspec import UNSET, Meta, Struct, UnsetType
 
 from playground.features.rooms.model import room_limits
-from playground.infrastructure.wire.frames import Count, Text
+from playground.runs.wire.frames import Count, Text
 from protocols import limits
 
 Phase = Literal["vote1", "discuss", "vote2", "reveal"]
@@ -133,12 +133,15 @@ class RoomTally(Struct, frozen=True):
 
 class RoomPoll(Struct, frozen=True):
     """How many have voted in this round, but not what. Round 0: how many have solved the task of
-    the lesson's step that began at the revision `question`.
+    the lesson's step that began at the revision `question`. During the accusations of a game,
+    `question` is its number, and nodes are counted. `away`: in a game, how many of those are not
+    connected.
     """
 
     question: int
     round: int
     voted: int
+    away: int = 0
 
 
 class RoomResults(Struct, frozen=True):

@@ -15,6 +15,10 @@ seats_max: Final = 1_000
 """seats ever given out in one room"""
 rooms_max: Final = 5_000
 """rooms there may be at once"""
+kept_results_max: Final = 20_000
+"""expired rooms whose results are kept; beyond that, the oldest results are deleted"""
+teacher_keys_max: Final = 1_000
+"""secrets in one request for the list of a teacher's results"""
 sockets_max: Final = 1_000
 """sockets in rooms in this process"""
 rooms_per_hour: Final = 20
@@ -114,5 +118,9 @@ lessons_max: Final = 10
 """different lessons opened in one room"""
 lesson_max_bytes: Final = 300_000
 """bytes of a lesson as JSON, in which each link is written out"""
+step_lists_max: Final = 30
+"""different lists of own steps shown in one room"""
+own_steps_max_bytes: Final = 128_000
+"""bytes of such a list as JSON, with the notes that made it"""
 solution_max_chars: Final = 3_500
 """characters of a student's solution: it must fit into a change, to be shown to the class"""

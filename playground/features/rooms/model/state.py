@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from playground.features.rooms.model.lesson_shapes import LessonPosition
 from playground.features.rooms.model.live_text import reaching
 from playground.features.rooms.model.poll_shapes import RoomEvidence, RoomQuestion
-from playground.infrastructure.wire.frames import Count, Text
+from playground.runs.wire.frames import Count, Text
 
 Kind = Literal["host", "cohost", "viewer", "screen"]
 Power = Literal["creator", "host", "cohost", "viewer", "screen"]
@@ -62,6 +62,13 @@ class RoomHold(Struct, forbid_unknown_fields=True, frozen=True):
     changes: list[Text]
 
 
+class ShownSteps(Struct, frozen=True):
+    """The key of the teacher's own steps, which are stored outside the log, and their run."""
+
+    key: str
+    scenario: str
+
+
 class RoomChange(Struct, frozen=True):
     """An entry of the log: its revision, what was done, the seat that did it, and when (ms)."""
 
@@ -95,6 +102,7 @@ class RoomState(Struct, frozen=True):
     found the scenario. `future`: followers see the events after the playhead faintly. `map`: they
     see the map instead of the diagram. `rules`: a game is about to start, and its rules are shown.
     `held`: the curtain is at the host's faults. `holds`: the host wants that after each fault.
+    `own_steps`: while the class has their run, they replace its captions.
     """
 
     scenario: str
@@ -119,6 +127,7 @@ class RoomState(Struct, frozen=True):
     rules: bool = False
     held: RoomHold | None = None
     holds: bool = True
+    own_steps: ShownSteps | None = None
 
     def kind_of(self, seat: Seated) -> Kind:
         """What this seat is by now. A host's seat becomes co-host after a hand-over."""
@@ -188,6 +197,12 @@ def _switch(state: RoomState, change: RoomChange) -> dict[str, Any]:
 def _countdown(state: RoomState, change: RoomChange) -> dict[str, Any]:
     seconds = int(change.body["seconds"])
     return {"deadline": change.at + 1_000 * seconds if seconds else 0}
+
+
+def _own_steps(state: RoomState, change: RoomChange) -> dict[str, Any]:
+    """The number of the shown step was one of other steps."""
+    shown = convert(change.body["shown"], ShownSteps | None)
+    return {"own_steps": shown, "playhead": replace(state.playhead, caption=UNSET)}
 
 
 def _unseat(state: RoomState, change: RoomChange) -> dict[str, Any]:
@@ -288,6 +303,7 @@ _steps = {
     "gather": _gather,
     **dict.fromkeys(SWITCHES, _switch),
     "countdown": _countdown,
+    "own_steps": _own_steps,
     "unseat": _unseat,
     "handover": _handover,
     "close": _close,

@@ -35,7 +35,7 @@ class ChangeSubscription:
         self.sent = room.state.revision
         self.acknowledged = self.sent - 1  # one thing is unacknowledged: the state
         stamp = int(time.time() * 1000)
-        return write(resync=RoomResync(room.row.epoch, stamp, room.state))
+        return write(resync=RoomResync(room.row.epoch, stamp, room.state, room.written[-1]))
 
     def acknowledge(self, revision: int, now: float) -> None:
         """The client has everything up to here. Raises Malformed for what it was never sent."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from playground.infrastructure.simulator.shared_runs import start_unseen_run
-from playground.infrastructure.simulator.simulation_thread import Pace, perform, simulate
+from playground.runs.simulator.shared_runs import start_unseen_run
+from playground.runs.simulator.simulation_thread import Pace, perform_on, simulate
 from protocols import Run, Scenario, parse
 
 TURN_EVENTS: Final = 500
@@ -15,7 +15,7 @@ TURN_EVENTS: Final = 500
 async def finished_run(scenario: str) -> Run:
     """The whole run. Raises errors.Refused for a bad scenario."""
     run = Run(parse(scenario))
-    while (await perform(simulate, run, TURN_EVENTS))[0]:
+    while (await perform_on([run.scenario], simulate, run, TURN_EVENTS))[0]:
         pass
     return run
 
@@ -24,10 +24,10 @@ async def branch_of_class(scenario: Scenario) -> Run:
     """The whole run, for questions about it. What a class's run already has is not simulated
     again, and no state view is laid out. The caller may branch from it, but not send it to a page.
     """
-    run, _ = await perform(start_unseen_run, scenario)
+    run, _ = await perform_on([scenario], start_unseen_run, scenario)
     pace = Pace()
     while not run.done:
-        _, seconds = await perform(simulate, run, pace.count)
+        _, seconds = await perform_on([scenario], simulate, run, pace.count)
         pace.took(seconds)
     return run
 

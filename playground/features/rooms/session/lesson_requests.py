@@ -12,10 +12,10 @@ from playground.features.rooms.model.lesson_shapes import RoomPage, RoomSolve, R
 from playground.features.rooms.model.lessons import MOVED_ON, StoredLesson, current
 from playground.features.rooms.session.finished_run import finished_run, result_count
 from playground.features.rooms.storage import lessons
-from playground.features.rooms.storage.results import all_results, summary
-from playground.infrastructure.simulator.simulation_thread import perform
+from playground.features.rooms.storage.results import lesson_results
+from playground.runs.simulator.simulation_thread import perform_on
 from protocols import errors
-from protocols.teaching.lessons.tasks import solves
+from protocols.teaching.lessons.tasks import is_solution
 
 
 async def stored_lesson(hub: Hub, room: LiveRoom, key: str | None = None) -> StoredLesson | None:
@@ -43,9 +43,8 @@ async def host_page(hub: Hub, room: LiveRoom, command_id: str, *, screen: bool) 
     at, lesson = current(room.state, await stored_lesson(hub, room))
     page, removed = public_page(command_id, lesson, at), room.state.removed
     if at.step > at.steps:
-        results = await hub.database.run(all_results, room.row.id, removed)
-        # A question that is asked after the table may still be open.
-        page = replace(page, results=[summary(one) for one in results if one.number < at.since])
+        results = await hub.database.run(lesson_results, room.row.id, removed, at)
+        page = replace(page, results=results)
     if screen:
         return page
     found = await hub.database.run(lessons.shortest_solution, room.row.id, at, removed)
@@ -70,9 +69,8 @@ async def judge(
             most = f"At most {room_limits.solution_max_chars} are allowed. Undo some changes."
             raise errors.LimitReached(f"This run has {len(attempt.scenario)} characters.", most)
         run = await finished_run(attempt.scenario)
-        report, _ = await perform(run.report)
         scenario, count = run.scenario.text, result_count(run)
-        solved, _ = await perform(solves, step["task"], run.scenario, report)
+        solved, _ = await perform_on([run.scenario], is_solution, step["task"], run)
     if solved:
         await hub.database.run(lessons.save_solution, room.row.id, at, seat, scenario, count)
     return RoomVerdict(command_id, at.since, attempt.scenario, solved)

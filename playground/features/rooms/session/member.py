@@ -35,13 +35,17 @@ from playground.features.rooms.model.refusals import REMOVED
 from playground.features.rooms.model.state import Kind
 from playground.features.rooms.session import lesson_requests, poll_requests
 from playground.features.rooms.session.change_subscription import ChangeSubscription
+from playground.features.rooms.session.own_steps_subscription import (
+    OwnStepsSubscription,
+    stored_steps,
+)
 from playground.features.rooms.session.rate_limits import TOO_FAST
 from playground.features.rooms.session.rights_on_join import TakenSeat
 from playground.features.rooms.session.run_subscription import RunSubscription
 from playground.features.rooms.storage import store
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.simulator.simulation_thread import perform
-from playground.infrastructure.wire.frames import WIRE_VERSION, Ack
+from playground.runs.simulator.simulation_thread import perform_on
+from playground.runs.wire.frames import WIRE_VERSION, Ack
 from protocols import errors, parse
 
 SELDOM: Final = frozenset({"explore", "follow", "questions", "solve", "extend"})
@@ -79,6 +83,7 @@ class Member:
         self.screen = join.screen or self.kind == "screen"
         claim = None if join.run is UNSET else join.run
         self.run = RunSubscription(hub.run_cache, claim, waker, skips=join.present)
+        self.own_steps = OwnStepsSubscription()
 
     @property
     def number(self) -> int:
@@ -114,7 +119,8 @@ class Member:
         continued.
         """
         row, state = self.room.row, self.room.state
-        resumes = join.epoch == row.epoch and self.room.follows(join.revision)
+        same_past = join.epoch == row.epoch and self.room.has_change(join.revision, join.written)
+        resumes = same_past and self.room.follows(join.revision)
         self.changes = ChangeSubscription(join.revision if resumes else state.revision, monotonic())
         return write(
             welcome=RoomWelcome(
@@ -130,6 +136,8 @@ class Member:
                 now=milliseconds(),
                 limits=LIMITS,
                 creator=self.seat.creator,
+                written=self.room.written[-1],
+                restored=bool(join.epoch) and not same_past,
                 projector=projector_secret(row.id, row.epoch) if self.on_host_page else UNSET,
                 state=UNSET if resumes else state,
             )
@@ -176,7 +184,7 @@ class Member:
     def news(self) -> str | None:
         """The next frame to send, if there is one."""
         # A caption comes before the change that shows it, so that a page draws its step only once.
-        frame = self.run.next_captions(self.room.state) or self.changes.next(self.room, monotonic())
+        frame = self._steps() or self.changes.next(self.room, monotonic())
         if (
             frame is None
             and self.changes.sent == self.room.state.revision
@@ -190,6 +198,13 @@ class Member:
         if frame is None and self.role != "viewer" and self.polled is not self.room.poll_text:
             self.polled = frame = self.room.poll_text
         return frame or self._game() or self._run()
+
+    def _steps(self) -> str | None:
+        """What this seat may know by now of the run's captions, or of the teacher's own steps."""
+        own = self.own_steps
+        steps = own.stored.steps if own.stored and own.is_current(self.room) else []
+        about = own.next(self.room, is_host=self.on_host_page)
+        return about or self.run.next_captions(self.room.state, steps)
 
     def _game(self) -> str | None:
         """The game that the class plays as this seat may see it, if that has changed."""
@@ -264,7 +279,7 @@ class Member:
 
     async def _offer(self, command: RoomCommand) -> str:
         run = run_to_play(self.room.state, self.room.play)
-        offer, _ = await perform(offer_of, run, command.id)
+        offer, _ = await perform_on([run], offer_of, run, command.id)
         return write(offer=offer)
 
     async def _change(self, name: str, command: RoomCommand) -> int:
@@ -281,8 +296,9 @@ class Member:
             creators = await self.hub.database.run(store.creators, self.room.row.id)
         key = None if command.lesson is UNSET else command.lesson
         lesson = await lesson_requests.stored_lesson(self.hub, self.room, key)
+        steps = await stored_steps(self.hub, self.room, command.own_steps or "")
         asked = Request(self.seat, name, command, other, randbits(64), creators, lesson)
-        asked = asked._replace(now_ms=milliseconds(), events_sent=self.run.has)
+        asked = asked._replace(now_ms=milliseconds(), events_sent=self.run.has, steps=steps)
         return await append(self.hub, self.room, asked)
 
     async def _relink(self, command: RoomCommand) -> str:

@@ -26,8 +26,8 @@ from playground.features.rooms.session.finished_run import branch_of_class
 from playground.features.rooms.storage import votes
 from playground.features.rooms.storage.results import all_results
 from playground.features.rooms.storage.votes_csv import csv_file_name, csv_table
-from playground.infrastructure.simulator.simulation_thread import perform
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
+from playground.runs.simulator.simulation_thread import perform_on
 from protocols import Run, errors, limits, parse
 from protocols.teaching.classroom.outlook import AHEAD_TICKS
 from protocols.teaching.classroom.quiz import Offer, offering
@@ -63,8 +63,18 @@ async def _ideas(room: LiveRoom, command_id: str, count: int) -> RoomIdeas:
     count = _after_start(run, min(count, len(run.events)))
     work, found = offering(run, count), None
     while found is None:
-        found, _ = await perform(_take_turn, work)
-    return RoomIdeas(command_id, text, count, [_idea(run, one) for one in found])
+        found, _ = await perform_on([scenario], _take_turn, work)
+    ideas = [_idea(run, one) for one in found]
+    return RoomIdeas(command_id, text, count, [o for o in ideas if not _is_revealed(room, o)])
+
+
+def _is_revealed(room: LiveRoom, idea: RoomIdea) -> bool:
+    """Whether the class is looking at the answer. A reveal may stop before all nodes have acted."""
+    shown = room.state.question
+    if shown is None or idea.adds or shown.answer is None:
+        return False
+    asks = idea.text.removeprefix(idea.premise).strip()
+    return shown.text.endswith(asks) and shown.options[shown.answer] == idea.options[idea.answer]
 
 
 def _take_turn(work: Work[list[Offer]]) -> list[Offer] | None:

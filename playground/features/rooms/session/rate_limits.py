@@ -21,7 +21,7 @@ from playground.infrastructure.config.redis_client import RedisError, redis_clie
 from playground.infrastructure.security.address_limits import AddressLimits
 from playground.infrastructure.security.frame_limits import FrameLimits
 from playground.infrastructure.security.token_bucket import TokenBucket
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 from protocols import errors
 
 if TYPE_CHECKING:

@@ -7,6 +7,7 @@ reads, so no more bytes than a window are unacknowledged; the client's acknowled
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Sequence
 from typing import Final
 
 from playground.features.rooms.live.live_room import Waker
@@ -16,10 +17,11 @@ from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.frames import RoomCaptions, write
 from playground.features.rooms.model.game.masked_run import public_scenario
 from playground.features.rooms.model.live_text import live_until, same_run
+from playground.features.rooms.model.own_steps import key_in_force
 from playground.features.rooms.model.state import RoomState
-from playground.infrastructure.simulator.shared_runs import BROKEN
-from playground.infrastructure.wire.frames import Opening, ServerFault
-from playground.infrastructure.wire.view_shapes import CaptionStep
+from playground.runs.simulator.shared_runs import BROKEN
+from playground.runs.wire.frames import Opening, ServerFault
+from playground.runs.wire.view_shapes import CaptionStep
 from protocols import errors
 
 NOTHING = Start(None, 0)
@@ -49,7 +51,7 @@ class RunSubscription:
         self.held_since: int | None = None  # as in Start
         self.explained, self.explaining = 0, False  # as in RunFrame
         self.captions: tuple[CaptionStep, ...] = ()  # as in RunFrame
-        self.told_captions = ("", 0)  # of which run it was sent steps last, and how many
+        self.told_captions = ("", 0)  # the run or key of the steps last sent, and how many
         self.told_broken = ""  # the broken run that it was told of
         self.frames = 0
         self.unacknowledged: deque[tuple[int, int, float]] = deque()  # frame, bytes, when
@@ -87,23 +89,27 @@ class RunSubscription:
         frame = run.frame(start, progress, self.waker)
         return self._sent(run, start, frame, now) if frame else None
 
-    def next_captions(self, state: RoomState) -> str | None:
+    def next_captions(self, state: RoomState, own: Sequence[CaptionStep]) -> str | None:
         """The steps up to the one that the host shows, or all if the future shows too.
 
         None if the client has them, and while a question, a game or a hold hides anything.
+        While the teacher's `own` steps are in force, they replace the captions. They may hold
+        answers, so they never come ahead.
         """
-        steps, number = self.captions, state.playhead.caption or 0
+        key = key_in_force(state)
+        steps, number = own if key else self.captions, state.playhead.caption or 0
         if state.curtain is not None or state.game or self.text != state.scenario:
             return None
         # The playhead may be left over from another run.
         if not 0 < number <= len(steps) or steps[number - 1]["count"] != state.playhead.count:
             return None
-        allowed = len(steps) if state.future else number
+        allowed = len(steps) if state.future and not key else number
         told_text, told = self.told_captions
-        if told_text == self.text and told >= allowed:
+        if told_text == (key or self.text) and told >= allowed:
             return None
-        self.told_captions = (self.text, allowed)
-        return write(captions=RoomCaptions(self.text, list(steps[:allowed]), steps[-1]["count"]))
+        self.told_captions = (key or self.text, allowed)
+        end = max(step["count"] for step in steps)
+        return write(captions=RoomCaptions(self.text, list(steps[:allowed]), end, key))
 
     def begin_again(self, *, skips: bool) -> None:
         """The client needs events that were skipped, and drops those that it has."""

@@ -73,14 +73,19 @@ def shortest_solution(room: int, at: LessonPosition, removed: Iterable[int]) -> 
     return RoomMoment(row.scenario, row.count, found=True) if row else None
 
 
+def positions(room: int) -> list[LessonPosition]:
+    """Every step of a lesson that the class was shown, in order."""
+    steps = Change.objects.filter(room_id=room, kind="step").order_by("revision")
+    found = (json.loads(body)["position"] for body in steps.values_list("body", flat=True))
+    return [convert(position, LessonPosition) for position in found if position]
+
+
 def task_results(room: int, removed: list[int]) -> list[TaskResult]:
     """The results of all tasks and exercises that the class was shown."""
     stored = {row.key: _stored(row) for row in Lesson.objects.filter(room_id=room)}
     first_shown: dict[tuple[str, int], LessonPosition] = {}
-    for change in Change.objects.filter(room_id=room, kind="step").order_by("revision"):
-        if position := json.loads(change.body)["position"]:
-            at = convert(position, LessonPosition)
-            first_shown.setdefault((at.key, at.step), at)
+    for at in positions(room):
+        first_shown.setdefault((at.key, at.step), at)
     return [
         TaskResult(at.since, task["label"], count_solved(room, at, removed))
         for at in first_shown.values()

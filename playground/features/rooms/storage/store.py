@@ -24,7 +24,7 @@ from playground.features.rooms.model.pseudonyms import pseudonym
 from playground.features.rooms.model.refusals import Full, no_room
 from playground.features.rooms.model.state import Kind, Power, RoomChange, RoomState, Seated
 from playground.features.rooms.storage import votes
-from playground.models import Change, Crowd, Lesson, Poll, Room, Seat, Solution, Vote
+from playground.models import Change, Crowd, Lesson, Poll, Room, Seat, Solution, StepList, Vote
 
 
 class RoomRow(NamedTuple):
@@ -34,6 +34,7 @@ class RoomRow(NamedTuple):
     code: str
     epoch: int
     scenario: str
+    keeps_results: bool = False
 
 
 class StoredSeat(NamedTuple):
@@ -59,6 +60,7 @@ class Outcome(Enum):
     DOUBLE = "double"  # this change id stands in the log already
     TAKEN = "taken"  # another change has this revision
     GONE = "gone"  # there is no such room any more
+    RESTORED = "restored"  # the log lacks the revision before this one
 
 
 class Appended(NamedTuple):
@@ -88,7 +90,9 @@ def create(scenario: str) -> NewRoom:
         }
         hashes["creator_hash"] = hashes["host_hash"]
         try:
-            room = Room.objects.create(**about, **hashes, created=now, touched=now)
+            room = Room.objects.create(
+                **about, **hashes, created=now, touched=now, keeps_results=True
+            )
         except IntegrityError:
             continue
         return NewRoom(_row(room), host, cohost)
@@ -106,6 +110,8 @@ def insert(room: int, revision: int, change_id: str, actor: int, decided: Decisi
     about = {"revision": revision, "change_id": change_id, "actor": actor, "at": at}
     try:
         with transaction.atomic():
+            if revision > 1 and not Change.objects.filter(pk=(room, revision - 1)).exists():
+                return Appended(Outcome.RESTORED if _exists(room) else Outcome.GONE)
             decided = votes.withhold_answer(room, revision, decided)
             if decided.kind == "handover":
                 _hand_over(room, to_creator="hosts" in decided.body)
@@ -123,18 +129,7 @@ def _hand_over(room: int, *, to_creator: bool) -> None:
     """Void the host's link for everybody but the person who created the room. Their secret gives
     the host's rights, or the co-host's while somebody else is host.
     """
-    found = Room.objects.filter(id=room).first()
-    if found:
-        found.creator_hash = _creator_hash(found)
-        found.host_hash = found.creator_hash if to_creator else ""
-        found.save(update_fields=["creator_hash", "host_hash"])
-
-
-def _creator_hash(room: Room) -> str:
-    """The hash of the creator's secret; empty if an earlier version has voided it."""
-    if room.creator_hash or _handovers(room.id):
-        return room.creator_hash
-    return room.host_hash
+    Room.objects.filter(id=room).update(host_hash=F("creator_hash") if to_creator else "")
 
 
 def _handovers(room: int) -> list[tuple[int, bool]]:
@@ -156,9 +151,13 @@ def _why_not(room: int, revision: int, change_id: str) -> Appended:
     if earlier:
         return Appended(Outcome.DOUBLE, earlier)
     missed = since({room: revision - 1})[room]
-    if missed or Room.objects.filter(id=room).exists():
+    if missed or _exists(room):
         return Appended(Outcome.TAKEN, news=tuple(missed))
     return Appended(Outcome.GONE)
+
+
+def _exists(room: int) -> bool:
+    return Room.objects.filter(id=room).exists()
 
 
 def revision_of(room: int, change_id: str) -> int | None:
@@ -240,6 +239,12 @@ def creators(room: int) -> tuple[int, ...]:
     return tuple(number for number, since in found if not _deputised(handovers, since))
 
 
+def removed_seats(room: int) -> list[int]:
+    """The numbers of the seats that a host has removed."""
+    bodies = Change.objects.filter(room_id=room, kind="unseat").values_list("body", flat=True)
+    return [json.loads(body)["seat"] for body in bodies]
+
+
 def people_of(room: int, state: RoomState) -> list[RoomPerson]:
     """All seats that were not removed, with their names and roles."""
     columns = ("number", "name", "kind", "since")
@@ -256,8 +261,7 @@ def hashes(room: int) -> dict[str, str]:
     found = Room.objects.filter(id=room).first()
     if not found:
         return {}
-    kept = {"host": found.host_hash, "cohost": found.cohost_hash}
-    return {"creator": _creator_hash(found), **kept}
+    return {"creator": found.creator_hash, "host": found.host_hash, "cohost": found.cohost_hash}
 
 
 def record_creator(room: int, secret: str) -> None:
@@ -310,18 +314,11 @@ def touch(rooms: Iterable[int], now: int) -> None:
 
 def delete(room: int) -> None:
     """Delete the room with everything that belongs to it."""
-    delete_rooms(Q(id=room))
-
-
-def delete_rooms(which: Q) -> int:
-    """Delete at most 500 of these rooms with all that belongs to them; how many there were."""
     with transaction.atomic():
-        rooms = list(Room.objects.filter(which).values_list("id", flat=True)[:500])
-        for table in (Change, Seat, Crowd, Poll, Vote, Lesson, Solution):
-            table.objects.filter(room_id__in=rooms)._raw_delete(table.objects.db)
-        Room.objects.filter(id__in=rooms)._raw_delete(Room.objects.db)
-    return len(rooms)
+        for table in (Change, Seat, Crowd, Poll, Vote, Lesson, Solution, StepList):
+            table.objects.filter(room_id=room)._raw_delete(table.objects.db)
+        Room.objects.filter(id=room)._raw_delete(Room.objects.db)
 
 
 def _row(room: Room) -> RoomRow:
-    return RoomRow(room.id, room.code, room.epoch, room.scenario)
+    return RoomRow(room.id, room.code, room.epoch, room.scenario, room.keeps_results)

@@ -17,7 +17,7 @@ from django.db import transaction
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.poll_shapes import ROUNDS, RoomVote
-from playground.models import Poll, Vote
+from playground.models import Change, Poll, Vote
 from protocols import errors
 
 SECRETS = ("answer", "because", "evidence", "verdict")
@@ -26,13 +26,15 @@ SECRETS = ("answer", "because", "evidence", "verdict")
 class Result(NamedTuple):
     """A question of a room, and what was voted: for each round, how many chose each option.
 
-    `moves[i][j]`: how many chose i at first and then j.
+    `moves[i][j]`: how many chose i at first and then j. The body of a `withdrawn` question has
+    no answer.
     """
 
     number: int
     body: dict[str, Any]
     rounds: list[list[int]]
     moves: list[list[int]]
+    withdrawn: bool = False
 
 
 def withhold_answer(room: int, revision: int, decided: Decision) -> Decision:
@@ -116,12 +118,24 @@ def results(room: int, removed: Iterable[int], number: int | None = None) -> lis
     """The results of all questions of the room in order, or of the one with this number."""
     polls = Poll.objects.filter(room_id=room).order_by("number")
     some = polls if number is None else polls.filter(number=number)
+    withdrawn = _withdrawn(room)
     found = []
     for asked, text in some.values_list("number", "body"):
         body = json.loads(text)
+        if asked in withdrawn:
+            body = {key: said for key, said in body.items() if key not in SECRETS}
+            body["answer"] = None
         counted = _counted(_votes(room, asked, removed), len(body["options"]))
-        found.append(Result(asked, body, *counted))
+        found.append(Result(asked, body, *counted, withdrawn=asked in withdrawn))
     return found
+
+
+def _withdrawn(room: int) -> set[int]:
+    """The numbers of the questions that a host has put away without revealing them."""
+    rows = Change.objects.filter(room_id=room, kind__in=("phase", "reveal", "unmask"))
+    bodies = [(kind, json.loads(body)) for kind, body in rows.values_list("kind", "body")]
+    put_away = {body["question"] for kind, body in bodies if body.get("to") == "done"}
+    return put_away - {body.get("question") for kind, body in bodies if kind != "phase"}
 
 
 Rows = list[tuple[int, int, int]]

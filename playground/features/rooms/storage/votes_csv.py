@@ -30,9 +30,10 @@ def csv_table(results: Iterable[Result | TaskResult]) -> str:
     text = StringIO()
     writer = csv.writer(text)
     header = [*HEAD, *moved]
-    writer.writerow(header)
+    writer.writerow([*header, "withdrawn"])
     for one in some:
-        writer.writerows(row + [""] * (len(header) - len(row)) for row in _rows(one))
+        mark = "yes" if isinstance(one, Result) and one.withdrawn else ""
+        writer.writerows([*row, *[""] * (len(header) - len(row)), mark] for row in _rows(one))
     return text.getvalue()
 
 

@@ -19,12 +19,12 @@
 
 import { sameValue } from "./align.js";
 import { identity } from "../../run/twins.js";
-import { readName } from "../../text/message-names.js";
+import { readName, readOccurrence } from "../../text/message-names.js";
 
 /** @typedef {(event: WireEvent) => any[]} Eye */
 
 /** A timer, a coin, without whose and which setting it is. @param {string | undefined} name */
-const own = (name = "") => name.split(".")[1] ?? name;
+const own = (name = "") => readOccurrence(name).name || name;
 
 /** @type {Eye} */
 const said = ({ message, to = "", honest, body }) => [readName(message ?? "").kind, identity(to), honest ?? body];

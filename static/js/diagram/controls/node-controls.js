@@ -30,7 +30,7 @@ export function createNodeControls(nodes, view, onChange) {
   /** @param {{id: string}} node */
   function makeOverlay({ id }) {
     const buttons = CONTROLS.map(({ name, actionOf }) => {
-      const button = html("button", { type: "button", class: name, "data-node": id });
+      const button = html("button", { type: "button", class: name, "data-node": id, "data-once": true });
       button.addEventListener("click", (event) => {
         event.stopPropagation();
         const now = actionView(view);

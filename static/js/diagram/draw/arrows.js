@@ -11,6 +11,7 @@
 import { HARDWARE_SHAPES } from "./hardware-shapes.js";
 import { TAG_PX } from "../layout/arrow-labels.js";
 import { piecesOf, restOf, showsRest } from "../layout/arrows.js";
+import { makeFact } from "./facts.js";
 import { CELL_PX } from "../layout/cells.js";
 import { PAD, TEXT_LINE_PX } from "../layout/label-placement.js";
 import { chipHeight } from "../layout/lifeline-marks.js";
@@ -60,7 +61,7 @@ const CROSS = "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5";
 const BAR = "M0 -7V7";
 
 /** @param {Arrow} arrow */
-const inkOf = ({ hue, weight, message }) => ({ "data-hue": hue, "data-weight": weight, "data-lie": message.lie });
+export const inkOf = ({ hue, weight, message }) => ({ "data-hue": hue, "data-weight": weight, "data-lie": message.lie });
 
 /** @param {Arrow} arrow */
 export function makeArrow(arrow) {
@@ -99,8 +100,16 @@ export function makeCross({ way, message, weight }) {
 }
 
 /** @param {import("../layout/visible-labels.js").ShownLabel} shown */
-export function makeLabel({ arrow, label: { text, word, w, replies, margin } }) {
+export function makeLabel({ arrow, label: { text, word, w, replies, margin, fields } }) {
   const { lie, name, fate } = arrow.message;
+  if (fields) {
+    const height = (fields.length + 1) * TEXT_LINE_PX + 2;
+    return svg("g", { class: "dg-label dg-fields", ...inkOf(arrow), "data-message": name }, [
+      svg("rect", { x: px(-w / 2), y: -height / 2, width: px(w), height, rx: 4 }),
+      svg("g", { transform: `translate(0 ${(-fields.length / 2) * TEXT_LINE_PX})` }, [labelText(text, word, null),
+        ...fields.map((line, index) => svg("text", { class: "dg-field", y: (index + 1) * TEXT_LINE_PX, dy: "0.34em" }, [line]))]),
+    ]);
+  }
   if (margin) {
     const lines = [...margin.lines, margin.detail].filter(Boolean);
     return svg("g", { class: "dg-label dg-exchange", "data-hue": margin.mixed ? null : arrow.hue, "data-weight": "request", "data-message": name },
@@ -169,6 +178,7 @@ const SHAPES = {
 /** @param {Mark} mark */
 export function makeMark(mark) {
   if (mark.withheld) return makeWithheld(mark, mark.withheld);
+  if (mark.kind === "fact") return makeFact(mark);
   return svg("g", {
     class: "dg-mark", "data-kind": mark.kind, "data-empty": mark.empty, "data-event": mark.seq,
     "data-hue": mark.cell?.hue, "data-state": mark.cell?.state, "data-broken": mark.cell?.broken,

@@ -53,7 +53,7 @@ export function drawView(frame, marks, view, range, eyes) {
   if (!isDrawn(frame.layers.lanes, marks.lanes, laneEnd(marks))) paintLanes(frame, marks);
   paintCrowd(frame, crowd, beyond);
   view.ghostCode?.drawGhosts(frame, marks, view, range.from, to);
-  paintArrows(frame, arrows, view, eyes, marks.scale.only?.faint);
+  paintArrows(frame, arrows, view, eyes);
   drawWalls(frame, marks, view, arrows, eyes);
   // While the paper moves, labels at its edge would jump from place to place.
   const sight = view.rate > 0 || eyes.jumping ? { ...eyes.sight, from: range.from - BEYOND_PX, to: range.to + BEYOND_PX } : eyes.sight;
@@ -62,7 +62,7 @@ export function drawView(frame, marks, view, range, eyes) {
     .map((label) => countedAt(marks, label, view.count));
   paintLabels(frame, labels, view, eyes);
   const captioned = small.map((mark) => [sight.from, sight.to].reduce(withoutCutCaption, mark));
-  paintMarks(frame, captioned, view, marks.scale.only?.faint);
+  paintMarks(frame, captioned, view);
   const captions = captioned.flatMap(({ caption, withheld }) => (withheld?.label ? boxOf(withheld.label) : caption?.box ?? []));
   const remarks = remarksIn(marks, view, labels, sight, eyes.now, taken, arrows);
   drawRemarks(frame, marks, view.short, remarks, captions);
@@ -124,7 +124,7 @@ function paintLanes({ layers, veil }, marks) {
   const { column: x, splitOf } = marks.lanes;
   const endOf = (/** @type {string} */ id) =>
     (splitOf(id) === 0 ? 0 : Math.min((marks.scale.y[splitOf(id)] ?? Infinity) - FORK_PX, laneEnd(marks)));
-  const ids = realNodes(marks).map(({ id }) => id); // the band of a twin draws its two lifelines
+  const ids = realNodes(marks).map(({ id }) => id).filter((id) => x.has(id)); // the band of a twin draws its two lifelines
   reconcile(layers.lanes, ids, (id) => id, (id) => svg("path", { class: "dg-lane", "data-lane": id }),
     (line, id) => setAttributes(line, { d: `M${x.get(id)} 0V${endOf(id)}` }));
   // During a question of a class, each node that is up has a question mark.
@@ -145,9 +145,8 @@ function paintCrowd({ layers, more }, crowd, beyond) {
 /** @param {Arrow} arrow */
 const keyOf = (arrow) => arrow.key;
 
-/** @param {Frame} frame @param {Arrow[]} arrows @param {View} view @param {Eyes} eyes
- * @param {ReadonlySet<number>} [faint] events */
-function paintArrows({ layers }, arrows, view, eyes, faint) {
+/** @param {Frame} frame @param {Arrow[]} arrows @param {View} view @param {Eyes} eyes */
+function paintArrows({ layers }, arrows, view, eyes) {
   const { count } = view;
   const tabbed = tabStop(arrows, view, eyes);
   const quiet = arrows.filter(({ weight, y0, y1 }) => weight === "quiet" && y1 >= eyes.sight.from && y0 <= eyes.sight.to);
@@ -158,9 +157,9 @@ function paintArrows({ layers }, arrows, view, eyes, faint) {
     const isShaped = isDrawn(group.children[0], message, message.fate, message.end, thin, inBand, arrow.weight,
       way.x0, way.y0, way.x1, way.y1, showsRest(arrow), way.rest?.x, way.rest?.y, way.bends);
     if (!isShaped) shapeArrow(group, arrow);
-    const look = { ...lookOf(arrow, count, eyes), "data-faint": faint?.has(arrow.seq) };
+    const look = lookOf(arrow, view, eyes);
     if (isDrawn(group, arrow === tabbed, view.spoilers, ...Object.values(look)) && isShaped) return;
-    const name = messageName(arrow.message, view);
+    const name = messageName(arrow.message, view) + (look["data-left-out"] ? ", left out of the step" : "");
     setAttributes(group, { ...look, tabindex: arrow === tabbed ? 0 : -1, "aria-label": name, "aria-current": look["data-chosen"] });
     const colour = arrow.hue !== null && arrow.message.look?.colour;
     write(group.children[0].children[0], colour ? `${name}\nColour: ${colour}` : name);
@@ -174,19 +173,20 @@ function paintArrows({ layers }, arrows, view, eyes, faint) {
 
 /** @param {Frame} frame @param {import("../layout/visible-labels.js").ShownLabel[]} labels
  * @param {View} view @param {Eyes} eyes */
-const paintLabels = ({ layers }, labels, { count }, eyes) =>
+const paintLabels = ({ layers }, labels, view, eyes) =>
   reconcile(layers.labels, labels, ({ arrow, label }) => (label.margin ? `margin ${arrow.key}` : arrow.key), makeLabel, (group, { arrow, label, seq }) => {
-    const look = lookOf({ ...arrow, seq }, count, eyes);
+    const look = lookOf({ ...arrow, seq }, view, eyes);
     if (isDrawn(group, label.x, label.y, label.angle, label.tight, ...Object.values(look))) return;
     shapeLabel(group, label);
     setAttributes(group, look);
-  }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word} ${JSON.stringify(label.margin)}`);
+  }, ({ arrow, label }) => `${toneOf(arrow)} ${label.text} ${label.word} ${JSON.stringify(label.margin ?? label.fields)}`);
 
 /** A changed run may have other words under the same name. @param {Arrow} arrow */
 const toneOf = ({ hue, weight, message }) => `${hue} ${weight} ${message.lie}`;
 
-/** @param {Arrow} arrow @param {number} count @param {Eyes} eyes */
-const lookOf = (arrow, count, eyes) => ({
+/** @param {Arrow} arrow @param {View} view @param {Eyes} eyes */
+const lookOf = (arrow, { count, closeUp }, eyes) => ({
+  "data-left-out": closeUp?.leftOut.includes(arrow.message.name),
   "data-stage": stageOf(arrow, count),
   "data-chosen": arrow.message.name === eyes.pinned,
   "data-hover": arrow.message.name === eyes.hovered,
@@ -200,13 +200,12 @@ const tabStop = (arrows, view, eyes) =>
   arrows.find(({ message }) => message.name === eyes.pinned)
   ?? arrows.findLast(({ seq }) => seq < view.count) ?? arrows[0];
 
-/** @param {Frame} frame @param {Mark[]} small @param {View} view @param {ReadonlySet<number>} [faint] events */
-const paintMarks = ({ layers }, small, view, faint) =>
+/** @param {Frame} frame @param {Mark[]} small @param {View} view */
+const paintMarks = ({ layers }, small, view) =>
   reconcile(layers.marks, small, ({ key }) => key, makeMark,
     (element, mark) => setAttributes(element, {
       "data-stage": stageOf(mark, view.count),
       "data-traitor": mark.traitor,
-      "data-faint": faint?.has(mark.seq),
       "data-chosen": view.selection?.type === "event" && view.selection.seq === mark.seq,
     }), ({ kind, x, y, w, text, title, cell, caption, withheld }) =>
       `${kind} ${x} ${y} ${w} ${text} ${title} ${JSON.stringify([cell, caption, withheld])}`);

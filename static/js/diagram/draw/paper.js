@@ -40,7 +40,8 @@ export function sizePaper({ root, paper, sheet, heads, axis, ticks }, marks, vie
 /** @param {Frame} frame @param {Marks} marks @param {View} view @param {State} state */
 function paintHeads(frame, marks, view, state) {
   const chosen = view.selection?.type === "node" ? view.selection.id : null;
-  drawHeads(frame, headsOf(nodesAt(view.trace.header, state), state), marks.lanes, chosen);
+  const heads = headsOf(nodesAt(view.trace.header, state), state).filter(({ id }) => marks.lanes.x.has(id));
+  drawHeads(frame, heads, marks.lanes, chosen);
 }
 
 /** The original run may be the longer one. @param {Marks} marks @param {View} view */

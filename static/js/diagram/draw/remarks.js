@@ -92,7 +92,7 @@ function sideRings(marks, short) {
     const cell = byKey.get(`cell ${seq}`);
     const x = xAt(lanes, events[seq].node, seq);
     // In a close-up, a reader would look in the caption for the meaning of a ring around nothing.
-    if (x === undefined || !isPlaced(marks, seq) || (scale.only?.faint && !cell)) continue;
+    if (x === undefined || !isPlaced(marks, seq) || (scale.only?.isCloseUp && !cell)) continue;
     const [y, w, h] = cell?.type === "mark" ? [cell.y, cell.w, cell.y1 - cell.y0] : [scale.y[seq], DOT_PX, DOT_PX];
     rings.push(box(x, y, w + 2 * RING_PX, h + 2 * RING_PX));
   }

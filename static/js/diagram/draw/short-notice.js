@@ -1,5 +1,5 @@
 // Says that the diagram shows the short version, offers the other version, and lists the shown events for screen readers.
-// Of a close-up, it says what is faint or left out.
+// Of a close-up, it says what is left out.
 import { sentBefore } from "../../run/messages-and-faults.js";
 import { wholeFrom } from "../../run/trace.js";
 import { plural } from "../../text/format.js";
@@ -15,7 +15,7 @@ export const makeShortNotice = () =>
 
 /** Words each shown event. Of an arrival, only one with a label or a remark has more to say than its send.
  * @param {import("../layout/view.js").View} view @param {number[]} shown */
-function listed({ trace: { events }, short }, shown) {
+function listed({ trace: { events }, short, closeUp }, shown) {
   const lines = [];
   for (const seq of [...shown].sort((a, b) => a - b)) {
     const { at, kind, text, marks, instead, quorum } = events[seq];
@@ -27,14 +27,14 @@ function listed({ trace: { events }, short }, shown) {
     if (kind === "message-delivered" && !(marks || remarks.length > 0 || short?.sides.includes(seq))) continue;
     lines.push({ seq, text: [`Tick ${at}: ${text}`, ...remarks].join(" ") });
   }
-  return lines;
+  const sentences = closeUp?.sentences ?? [];
+  return [...lines, ...sentences].sort((a, b) => a.seq - b.seq);
 }
 
 /** @param {import("../layout/view.js").CloseUp} closeUp @param {import("../layout/scale-types.js").Only} only */
-function omission({ others }, { events, faint }) {
+function omission({ others }, { events }) {
   const leftOut = others.filter((seq) => !events.has(seq)).length;
-  const number = leftOut || others.filter((seq) => faint?.has(seq)).length;
-  return number === 0 ? "" : `${plural(number, "other message")} ${leftOut ? "left out" : "in grey"}`;
+  return leftOut === 0 ? "" : `${plural(leftOut, "other message")} left out`;
 }
 
 /** @param {HTMLElement} notice @param {import("../layout/layout-types.js").Marks} marks
@@ -43,7 +43,11 @@ export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffe
   const closeUp = only && view.closeUp;
   const shown = only?.events ?? new Set();
   const isWorded = closeUp ? closeUp.isWhole || omission(closeUp, only) !== "" : Boolean(only);
-  setAttributes(notice, { hidden: !(isOffered || closeUp), "data-in-margin": lanes.margin, "data-short": isWorded });
+  setAttributes(notice, {
+    hidden: !(isOffered || closeUp),
+    "data-in-margin": lanes.margin && !closeUp,
+    "data-short": isWorded,
+  });
   if (!(isOffered || closeUp)) return;
   const [sentence, button, list] = notice.children;
   const arrows = [...shown].filter((seq) => view.trace.events[seq].arrow).length;
@@ -57,11 +61,8 @@ export function drawShortNotice(notice, { scale: { only }, lanes }, view, isOffe
   setAttributes(list, { hidden: !only, "aria-label": closeUp ? "The events of this step" : "The short version" });
   reconcile(
     list,
-    listed(
-      view,
-      [...shown].filter((seq) => !only?.faint?.has(seq)),
-    ),
-    ({ seq }) => String(seq),
+    listed(view, [...shown]),
+    ({ seq, text }) => `${seq} ${text}`,
     () => html("li"),
     (item, { text }) => write(item, text),
   );

@@ -10,6 +10,8 @@ import { watchPlainClicks } from "../../ui/plain-click.js";
 import { html } from "../../ui/svg.js";
 
 const REST_MS = 250;
+/** No pointer moves away after a tap, so the button goes by itself. */
+const AFTER_TAP_MS = 4_000;
 /** From the middle of a gap. */
 const POINTED_PX = 40;
 /** A pointer that moves further up or down is not on its way to the button. */
@@ -23,6 +25,7 @@ export function showPointedGap({ root, paper, heads, gaps, layers, now: nowLine 
   let shown = /** @type {{button: HTMLElement, y: number} | null} */ (null);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let resting;
+  let isTouched = false;
   const wall = html("div", { class: "dg-wall-preview", "aria-hidden": "true" });
 
   /** @param {MouseEvent} event */
@@ -66,16 +69,24 @@ export function showPointedGap({ root, paper, heads, gaps, layers, now: nowLine 
     if (!event.buttons) resting = setTimeout(rest, REST_MS, event);
   }
 
+  /** @param {PointerEvent} event */
+  function press({ pointerType }) {
+    clearTimeout(resting);
+    isTouched = pointerType === "touch";
+  }
+
   /** @param {MouseEvent} event */
   function click(event) {
     const button = isPlainClick(event) && buttonAt(event);
     const again = button === shown?.button;
     hide();
     if (button && !again) show(button, event);
+    if (isTouched) resting = setTimeout(hide, AFTER_TAP_MS);
   }
 
   root.addEventListener("pointermove", follow, { signal });
-  root.addEventListener("pointerdown", () => clearTimeout(resting), { signal });
+  root.addEventListener("pointerdown", press, { signal });
+  root.addEventListener("pointercancel", hide, { signal }); // the finger scrolls
   root.addEventListener("pointerleave", ({ pointerType }) => pointerType === "touch" || hide(), { signal });
   root.ownerDocument.addEventListener("keydown", ({ key }) => key === "Escape" && hide(), { signal });
   root.ownerDocument.addEventListener("click", click, { signal });

@@ -11,7 +11,8 @@
 import { movingPieces, piecesOf, readableWay } from "./arrows.js";
 import { box } from "./boxes.js";
 import { exchangesAmong, labelInMargin, summaryOf } from "./exchanges.js";
-import { isRepeated, middleOf, occupy, PAD, placeAtSender, placeLabel, placeOnLine, sendersSide, SMALLER } from "./label-placement.js";
+import { fieldLines, placePlate, plateWidth } from "./field-labels.js";
+import { isRepeated, middleOf, occupy, PAD, placeAcrossArrows, placeAtSender, placeLabel, placeOnLine, sendersSide, SMALLER } from "./label-placement.js";
 import { isNamedByBand } from "./phases.js";
 import { groupBy, repliesLabels } from "./shared-labels.js";
 import { fateWord, labelOf } from "../../text/format.js";
@@ -48,6 +49,7 @@ export function addLabels(marks, done) {
   const ready = marks.unlabelled.filter(isReady);
   marks.unlabelled = marks.unlabelled.filter((arrow) => !isReady(arrow));
   ready.sort((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity) || a.seq - b.seq);
+  if (marks.settings.rawFields) return addPlates(marks, ready);
   const loud = ready.filter(({ weight }) => weight !== "quiet");
   const exchanges = marks.settings.printed ? [] : exchangesAmong(loud.filter(({ message }) => message.fate !== "withheld"));
   for (const arrow of exchanges.flat()) arrow.inExchange = true;
@@ -67,9 +69,29 @@ export function addLabels(marks, done) {
   for (const equal of [...sharingGroups(marks, others)].sort((a, b) => rank(a) - rank(b))) labelOnArrow(marks, equal);
 }
 
+/** Equal messages of one tick share a plate. Where it has no room, they get their usual label.
+ * @param {Marks} marks @param {Arrow[]} arrows */
+function addPlates(marks, arrows) {
+  for (const arrow of arrows) {
+    const { kind, lie } = arrow.message;
+    const [text, word, fields] = [lie ? `${kind} (lie)` : kind, wordOf(marks, arrow), fieldLines(marks, arrow)];
+    const w = plateWidth(marks, marks.settings.measure(word ? `${text} · ${word}` : text), fields);
+    arrow.label = { text, word, fields, w, ...middleOf(piecesOf(arrow.way)[0]), angle: 0, tight: true };
+  }
+  const groups = groupBy(arrows, (arrow) => `${arrow.message.sentAt} ${contentOf(arrow)} ${arrow.label?.fields}`);
+  for (const equal of groups.values()) {
+    const put = (/** @type {Arrow} */ arrow) =>
+      arrow.label && share(equal, arrow, placePlate(marks, arrow.label, linesOf(arrow)[0]));
+    if (![...equal].sort((a, b) => spanOf(b) - spanOf(a)).slice(0, TRIED_ARROWS).some(put)) labelOnArrow(marks, equal);
+  }
+}
+
+/** @param {Arrow} arrow */
+const spanOf = ({ way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
+
 /** The first quiet message explains the later ones. @param {Marks} marks @param {Arrow} arrow */
-const needsLabel = ({ firstQuiet, delayed, scale }, { weight, inBand, seq, message: { name, by } }) =>
-  (weight === "quiet" && !scale.only ? name === firstQuiet || by === "you" || delayed.has(name) : !inBand && !scale.only?.faint?.has(seq));
+const needsLabel = ({ firstQuiet, delayed, scale }, { weight, inBand, message: { name, by } }) =>
+  (weight === "quiet" && !scale.only ? name === firstQuiet || by === "you" || delayed.has(name) : !inBand);
 
 /** @param {Marks} marks @param {Arrow[]} exchange @param {Arrow[][]} all
  * @returns {Arrow[]} those that need no other label */
@@ -141,9 +163,8 @@ function share(equal, carrier, label) {
  * because no other arrow of the fan passes outside it. @param {Marks} marks @param {Arrow[]} equal */
 function labelOnArrow(marks, equal) {
   const wish = marks.open.has(equal[0]) || equal[0].message.lie ? WISH.nearSender : equal.length > 1 ? WISH.fan : WISH.middle;
-  const span = (/** @type {Arrow} */ { way }) => Math.abs((way.rest?.x ?? way.x1) - way.x0);
   const isLost = (/** @type {Arrow} */ { message }) => Number(message.by === "crash");
-  const tried = [...equal].sort((a, b) => isLost(a) - isLost(b) || span(b) - span(a)).slice(0, TRIED_ARROWS);
+  const tried = [...equal].sort((a, b) => isLost(a) - isLost(b) || spanOf(b) - spanOf(a)).slice(0, TRIED_ARROWS);
   const isFan = (equal.length > 1 || equal[0].message.lie || equal[0].way.atWall) && equal.every(({ message }) => message.from === equal[0].message.from);
   const forms = formsOf(marks, equal);
   for (const { form, crossed } of attemptsOf(marks, equal[0], forms)) {
@@ -158,25 +179,38 @@ function labelOnArrow(marks, equal) {
     const mayBeBehind = !equal[0].message.lie || crossed > 1;
     const putAtSender = () =>
       put(tried[0], placeAtSender(tried[0].way, form.text, width, sendersSide(marks.ground, tried[0].way), mayBeBehind));
-    if (tried.some(putAlong) || ((crossed === 0 || equal[0].message.lie) && isFan && !form.word && !form.isBare && putAtSender())) {
+    // A lie's label interrupts its own arrow rather than cover another.
+    const putOnLie = (/** @type {Arrow} */ arrow) => crossed === 1 && arrow.message.lie && !marks.settings.printed
+      && linesOf(arrow).some((line) => put(arrow, placeOnLine(line, form.text, width, marks.ground, 0)));
+    if (tried.some(putOnLie) || tried.some(putAlong) || ((crossed === 0 || equal[0].message.lie) && isFan && !form.word && !form.isBare && putAtSender())) {
       // The label of a delayed or lost message does not explain its retry.
       if (!form.word) marks.written.set(`${equal[0].hue} ${textOf(marks, equal[0])}`, equal[0].y0);
       return;
     }
   }
+  if (marks.ground.isCloseUp) labelAcrossArrows(marks, equal, tried, forms);
 }
+
+/** @param {Marks} marks @param {Arrow[]} equal @param {Arrow[]} tried @param {Form[]} forms */
+const labelAcrossArrows = (marks, equal, tried, forms) => forms.some((form) => form.text && tried.some((arrow) => {
+  const label = placeAcrossArrows(linesOf(arrow)[0], form.text, widthOf(marks, arrow, form), marks.ground);
+  return share(equal, arrow, { ...label, ...form, isAcross: true });
+}));
 
 /** A label prefers a shorter form in a free place, but paper keeps every label whole. A text that already
  * stands nearby is repeated only in a free place. The bare word, or the bare tag of a lie, comes last.
  * @param {Marks} marks @param {Arrow} arrow @param {Form[]} forms */
 function attemptsOf(marks, arrow, forms) {
   if (marks.settings.printed) return forms.flatMap((form) => CROSSINGS.map((crossed) => ({ form, crossed })));
+  // A caption may rely on any word of a close-up.
+  const isShortened = (/** @type {Form} */ { text, replies }) =>
+    Number(Boolean(marks.ground.isCloseUp) && !replies && text !== textOf(marks, arrow));
   const isOptional = arrow.weight === "quiet" || isRepeated(marks.written, `${arrow.hue} ${textOf(marks, arrow)}`, arrow.y0);
   const crossings = arrow.message.fate === "withheld" ? [0]
-    : isFault(marks, arrow) ? CROSSINGS : isOptional ? [0] : arrow.thin ? [0, 1] : CROSSINGS;
+    : isFault(marks, arrow) || marks.ground.isCloseUp ? CROSSINGS : isOptional ? [0] : arrow.thin ? [0, 1] : CROSSINGS;
   return crossings.flatMap((crossed) => forms.map((form) => ({ form, crossed })))
     .filter(({ form, crossed }) => form.text || crossed > 1)
-    .sort((a, b) => Number(a.form.isBare ?? 0) - Number(b.form.isBare ?? 0));
+    .sort((a, b) => Number(a.form.isBare ?? 0) - Number(b.form.isBare ?? 0) || isShortened(a.form) - isShortened(b.form));
 }
 
 /** @param {Marks} marks @param {Arrow} arrow */

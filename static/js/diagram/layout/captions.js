@@ -8,6 +8,7 @@
  */
 
 import { box, meet } from "./boxes.js";
+import { placeFactLabels } from "./facts.js";
 import { avoiding, cheapest, isRepeated, occupy, SMALLER, TEXT_LINE_PX, without } from "./label-placement.js";
 import { lifelinesBetween } from "./lifelines.js";
 import { groupBy, marksLabels } from "./shared-labels.js";
@@ -143,11 +144,12 @@ function sharedPlace(marks, beside, equal, ground, mostCrossed) {
 /** @param {Marks} marks @param {Mark[]} added in the order of their events */
 export function placeCellCaptions(marks, added) {
   const { ground, events, byKey } = marks;
+  placeFactLabels(marks, added);
   const contentOf = (/** @type {Mark} */ { seq, cell, twin, x }) =>
     [events[seq].at, twin && x, cell?.broken && cell.known, cell?.label, cell?.text, cell?.hue, cell?.state].join("\n");
   // Where room is short, honest nodes come first.
   for (const equal of groupBy(
-    added.filter(({ cell, traitor }) => cell && !traitor).sort((a, b) => Number(a.twin) - Number(b.twin)),
+    added.filter(({ kind, traitor }) => kind === "cell" && !traitor).sort((a, b) => Number(a.twin) - Number(b.twin)),
     contentOf,
   ).values()) {
     const inOrder = [...equal].sort((a, b) => a.x - b.x);
@@ -157,7 +159,7 @@ export function placeCellCaptions(marks, added) {
     const old = plain?.type === "mark" && !plain.equal ? plain.caption : undefined;
     const [{ cell, y }] = equal;
     const said = `${cell?.hue} ${cell?.label}`;
-    const mayBeLeftOut = !cell?.broken && !marks.settings.printed;
+    const mayBeLeftOut = !cell?.broken && !marks.settings.printed && !ground.isCloseUp;
     const usual = mayBeLeftOut && equal.length > 1 && !cell?.text ? MOST_CROSSED_BY_DOTS : Infinity;
     const mostCrossed = mayBeLeftOut && isRepeated(marks.written, said, y) ? 0 : usual;
     const found = sharedPlace(marks, ends, equal, old ? without(ground, old.box) : ground, mostCrossed);
@@ -180,7 +182,8 @@ export function captionsAt(marks, shown, count, spoilers) {
     const happened = equal?.filter(({ seq, until = Infinity }) => seq < count && count <= until) ?? [];
     if (!equal || happened.length === equal.length || (spoilers && happened.length === 0)) return mark;
     const carrier = equal.find(({ caption }) => caption);
-    if (!carrier?.caption || mark !== (happened.includes(carrier) ? carrier : happened[0]))
+    // The texts of a close-up have one place each, so this one waits until it is true.
+    if (marks.ground.isCloseUp || !carrier?.caption || mark !== (happened.includes(carrier) ? carrier : happened[0]))
       return { ...mark, caption: undefined };
     const ground = avoiding(without(marks.ground, carrier.caption.box), moved);
     const caption = sharedPlace(marks, [mark], happened, ground)?.caption;

@@ -18,7 +18,7 @@ export const BELOW_PX = 21;
 /** The cells of an event: its last decisive moment, and the first violation, which replaces it.
  * @param {Marks} marks @param {number} seq @param {number} x @param {number} line @returns {Mark[]} */
 export function cellMarks({ events, settings: { measure, only }, lanes, ground, cellWidths }, seq, x, line) {
-  const all = cellsAt(events, seq);
+  const all = cellsAt(events, seq).filter((cell) => !cell.is_fact);
   if (all.length === 0) return [];
   const plain = all.filter((cell) => !cell.broken);
   const broken = all.find((cell) => cell.broken && cell.known < (only?.count ?? Infinity));

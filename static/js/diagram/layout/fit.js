@@ -26,7 +26,8 @@ export const UNFITTED = { spread: 1, paces: null };
 export function fitOf({ events, header }, settings, height) {
   const { ruler, printed, steps, rows, width, hideQuiet = false, unfolded = new Set() } = settings;
   const isShort = events.at(-1)?.kind === "run-ended" && events.length <= MOST_EVENTS;
-  if (!isShort || ruler || printed || steps || rows === "events" || width < LEAST_WIDTH_PX) return UNFITTED;
+  if (!isShort || ruler || printed || steps || settings.rawFields || rows === "events" || width < LEAST_WIDTH_PX)
+    return UNFITTED;
   const fields = shownChips(settings.description, header, settings.rawFields);
   const scale = extendScale(
     { ...emptyScale(events, null, partsOf(events, unfolded, null).parts), hideQuiet },

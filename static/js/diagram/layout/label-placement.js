@@ -10,12 +10,13 @@
  * @typedef {import("./arrows.js").Way} Way
  * @typedef {import("./lifelines.js").Lanes} Lanes
  * @typedef {{text: string, x: number, y: number, angle: number, w: number, tight: boolean,
- *   word: string, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]},
- *   margin?: {lines: string[], detail: string, mixed: boolean}}} Label `margin`: its lines there, for arrows of one or `mixed` hues;
+ *   word: string, isAcross?: boolean, shared?: string, replies?: {text: string, messages: import("../../types.js").StoryMessage[]},
+ *   fields?: string[], margin?: {lines: string[], detail: string, mixed: boolean}}} Label `margin`: its lines there, for arrows of one or `mixed` hues;
+ *   `fields`: the lines under the text, on a plate; `isAcross`: it has no place that is clearly its arrow's;
  *   `shared`: the key of the equal arrow whose label stands for it; `replies`: those that its text counts
  * @typedef {{box: Box, cost: number, isFurther?: boolean}} Place `isFurther`: another arrow fits between it and its own
  * @typedef {{boxes: Pick<import("./height-index.js").Shelves<Box>, "add"|"some">,
- *   lines: (y: number) => Way[], lanes: Lanes, keepsLabels?: boolean}} Ground `keepsLabels`: paper has no pointer to show them
+ *   lines: (y: number) => Way[], lanes: Lanes, keepsLabels?: boolean, isCloseUp?: boolean}} Ground `keepsLabels`: paper has no pointer to show them
  */
 
 import { box, crosses, height, meet } from "./boxes.js";
@@ -30,7 +31,7 @@ const OFF = 9;
 /** So many times as far from its arrow, a long label passes the symbols at both ends. */
 const FURTHER = 2.1;
 /** Steeper arrows carry their label upright, on the line. */
-const STEEP = 1;
+const STEEP = { usual: 1, closeUp: Math.PI / 6 };
 const COST = { line: 60, lane: 8, below: 1.2, away: 4, further: 12, upright: 20, touching: 120 };
 const GOOD = 1.3;
 /** Across more lines than these a label says nothing. */
@@ -39,6 +40,8 @@ const MOST_CROSSED = 3;
 const ALONG = 0.3;
 /** The shares of an arrow at which a label may interrupt it, the best first. */
 const ON_LINE = [0.3, 0.2, 0.4, 0.12, 0.5, 0.65, 0.8];
+/** Where a close-up's label may stand at last: the shares of its arrow, and how far aside, in its own widths, and down. */
+const ACROSS = { shares: [0.5, 0.35, 0.65, 0.2, 0.8], aside: [0, -0.25, 0.25, -0.5, 0.5], downPx: [0, -8, 8, -15, 15] };
 /** So much of each end of an interrupted arrow stays visible. */
 const END_PX = 12;
 /** Among very many lines a label looks at so many, no more. */
@@ -66,12 +69,15 @@ export const lettersOf = ({ x, y, w, h, angle }) => box(x, y, w - EMPTY_PX.w, h 
 export const addLine = (ways, line) => ways.add(line, line.y0 - REACH_PX, line.y1 + REACH_PX);
 
 /** @param {Label} label */
-export const boxOf = ({ x, y, w, angle, margin }) =>
-  box(x, y, w, TEXT_LINE_PX * ((margin?.lines.length ?? 1) + (margin?.detail ? 1 : 0)), angle);
+export const boxOf = ({ x, y, w, angle, margin, fields }) =>
+  box(x, y, w, TEXT_LINE_PX * ((margin?.lines.length ?? 1) + (margin?.detail ? 1 : 0) + (fields?.length ?? 0)), angle);
 
 /** @param {Way} way */
 const slope = (way) => Math.atan2(way.y1 - way.y0, Math.abs(way.x1 - way.x0))
   * Math.sign(way.x1 - way.x0 || 1);
+
+/** @param {Way} way @param {Ground} ground */
+const isSteep = (way, { isCloseUp }) => Math.abs(slope(way)) > (isCloseUp ? STEEP.closeUp : STEEP.usual);
 
 /** @param {Way} line @param {Box} b */
 export const runsAlong = (line, b) => Math.abs(slope(line) - b.angle) < ALONG;
@@ -108,16 +114,16 @@ function spots(way, lanes, w, wish) {
 }
 
 /** The boxes worth trying, with what each costs by itself; the wished share of the way first.
- * @param {Way} way @param {Lanes} lanes @param {number} w @param {number} wish
+ * @param {Way} way @param {Ground} ground @param {number} w @param {number} wish
  * @param {boolean} close whether only places right beside the arrow will do
  * @returns {Place[]} */
-function places(way, lanes, w, wish, close) {
+function places(way, ground, w, wish, close) {
   const angle = slope(way);
-  const steep = Math.abs(angle) > STEEP;
+  const steep = isSteep(way, ground);
   const run = way.x1 - way.x0;
   const sides = steep ? [0] : close ? [-1, 1] : [-1, 1, -FURTHER, FURTHER];
   const all = [];
-  for (const x of spots(way, lanes, steep ? w : w * Math.cos(angle), wish)) {
+  for (const x of spots(way, ground.lanes, steep ? w : w * Math.cos(angle), wish)) {
     const t = run ? (x - way.x0) / run : 0.5;
     for (const side of sides) {
       const isFurther = Math.abs(side) > 1;
@@ -218,18 +224,32 @@ export function placeLabel(way, text, width, wish, ground, mostCrossed = MOST_CR
   // An arrow to a wall is short, so a label away from it would stand at the sender's other arrows.
   const close = mostCrossed <= 1 || Boolean(way.atWall && !ground.keepsLabels);
   const all = wish > 1 ? beyond(way, w)
-    : [...places(way, ground.lanes, w, wish, close), ...close ? [] : upright(way, w)];
+    : [...places(way, ground, w, wish, close), ...close ? [] : upright(way, w)];
   return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);
 }
 
 /** In the line itself. Among many arrows, only there it is clear whose label it is.
- * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */
-export function placeOnLine(way, text, width, ground) {
+ * @param {Way} way @param {string} text @param {number} width @param {Ground} ground @param {number} [mostCrossed] */
+export function placeOnLine(way, text, width, ground, mostCrossed) {
   const [w, angle] = [width + PAD, slope(way)];
-  const least = (w / 2 + END_PX) / Math.hypot(way.x1 - way.x0, way.y1 - way.y0);
+  const isUpright = Boolean(ground.isCloseUp) && isSteep(way, ground);
+  const least = ((isUpright ? TEXT_LINE_PX : w / 2) + END_PX) / Math.hypot(way.x1 - way.x0, way.y1 - way.y0);
   const all = ON_LINE.map((t, rank) =>
-    ({ box: beside(way, Math.min(Math.max(t, least), 1 - least), angle, 0, w, false), cost: least > 0.5 ? Infinity : rank }));
-  return labelAt(cheapest(ground, all, way), text, ground);
+    ({ box: beside(way, Math.min(Math.max(t, least), 1 - least), angle, 0, w, isUpright), cost: least > 0.5 ? Infinity : rank }));
+  return labelAt(cheapest(ground, all, way, mostCrossed), text, ground);
+}
+
+/** Upright on an arrow or touching it, however many others pass there. A close-up has no pointer to show a label.
+ * @param {Way} way @param {string} text @param {number} width @param {Ground} ground */
+export function placeAcrossArrows({ x0, y0, x1, y1 }, text, width, ground) {
+  const w = width + PAD;
+  const [left, right] = [ground.lanes.axis + w / 2 + 1, ground.lanes.width - w / 2 - 1];
+  const all = ACROSS.shares.flatMap((t) => ACROSS.aside.flatMap((aside) => ACROSS.downPx.map((down) => {
+    const x = Math.min(Math.max(x0 + t * (x1 - x0) + aside * w, left), right);
+    const cost = COST.upright * (Math.abs(t - 0.5) + Math.abs(aside)) + COST.away * Math.abs(down);
+    return { box: box(x, y0 + t * (y1 - y0) + down, w, TEXT_LINE_PX), cost };
+  })));
+  return labelAt(cheapest(ground, all.sort((a, b) => a.cost - b.cost), null, Infinity), text, ground);
 }
 
 /** The ground on the sender's side of the wall at which a message ends. @param {Ground} ground @param {Way} way
@@ -257,7 +277,7 @@ export function labelAt({ box: b, cost }, text, ground) {
 
 /** Where a tight label shows: above the middle of its arrow. @param {Way} way */
 export function middleOf(way) {
-  const { x, y, angle } = beside(way, 0.5, slope(way), -1, 0, Math.abs(slope(way)) > STEEP);
+  const { x, y, angle } = beside(way, 0.5, slope(way), -1, 0, Math.abs(slope(way)) > STEEP.usual);
   return { x, y, angle };
 }
 

@@ -36,6 +36,7 @@
  * @property {import("./label-placement.js").Ground} ground
  * @property {Map<string, number>} cellWidths by the x and y of each cell
  * @property {Map<number, PhaseName|null>} phaseNames by the first event of each band
+ * @property {{kind: "sentence", seq: number, lines: string[], box: import("./boxes.js").Box}[]} sentences of a close-up
  * @property {string} hiddenLabel the shortest label of the quiet messages that are left out
  * @property {Set<string>} delayed the names of the messages that the user has delayed
  * @property {string} [firstQuiet] the name of the one quiet message that has a label
@@ -62,6 +63,9 @@
  * @property {boolean|null} [rawFields]
  * @property {boolean} [hideQuiet]
  * @property {import("./scale-types.js").Only} [only]
+ * @property {string[]} [lifelines] the nodes that have one, if not all do
+ * @property {boolean} [lowHeads] a close-up needs the room of their third line
+ * @property {number} [floor] the height at which a close-up's window ends
  * @property {boolean} [recorded] nobody can change the run
  * @property {boolean} [printed] on paper nothing is folded, left out or labelled together
  * @property {number} [first] earlier events need a height, but no arrows or marks

@@ -26,11 +26,14 @@ import { addLine, MOST_LINES, occupy, REACH_PX } from "./label-placement.js";
 import { lifelineMarks, placeNotes } from "./lifeline-marks.js";
 import { placeLanes } from "./lifelines.js";
 import { placePhaseNames } from "./phases.js";
+import { placeSentences } from "./sentences.js";
 import { BAND_PX, bottom, branchScale, emptyScale, extendScale, SETTLE } from "./time-scale.js";
 import { labelWithheld } from "./withheld.js";
+import { plateRoom } from "./field-labels.js";
 import { chipTexts, shownChips } from "../../node-state/chips.js";
 import { markedCells } from "../../run/marked-cells.js";
 import { sentBefore, settledBefore } from "../../run/messages-and-faults.js";
+import { phasesOf } from "../../run/phases.js";
 import { isBackground } from "../../run/quiet-messages.js";
 import { originOf } from "../../run/trace.js";
 import { identity, realNodes } from "../../run/twins.js";
@@ -43,7 +46,7 @@ export { nowAt } from "./time-scale.js";
 const SHORT_RUN = 2_000;
 const FOLD_BUTTON_PX = 68;
 /** The margin for the names of phases. */
-const NAME_ROOM_PX = 168;
+const NAME_ROOM_PX = { usual: 168, closeUp: 120 };
 
 /** Whole runs that may come back: a person flips between two. @type {WeakMap<WireEvent[], Marks>} */
 const wholes = new WeakMap();
@@ -84,12 +87,14 @@ export function layout(trace, story, view, previous) {
   const last = opening?.hidesRest && opening.round.to < opening.fold.to ? opening.round.to : Infinity;
   const start = marks.marked;
   reserveFoldButtons(marks);
+  reserveFloor(marks);
   const added = addMarks(marks, story, fields, Math.min(whole, last));
   settle(marks, story, ended);
   addArrowsFromBands(marks, story, start, ended);
   addArrows(marks, story, last, ended);
   if (stopped && marks.marked > start) addLineAtCurtain(marks);
   marks.ground = withOpenArrows(marks);
+  marks.sentences = placeSentences(marks);
   placePhaseNames(marks);
   placeCellCaptions(marks, added);
   // Where room is short, a message needs its label more than a timeout, which has its symbol.
@@ -130,11 +135,15 @@ const sameHeights = (one, other) => one.description === other.description && one
 const idsOf = (trace) => (trace.header?.nodes ?? []).map(({ id }) => id);
 
 /** @param {Trace} trace @param {Settings} settings */
-export function lanesOf(trace, { measure, width, narrowest, description }) {
-  const word = Math.max(0, ...realNodes(trace.header).flatMap(({ title = "" }) => title.split(" ")).map(measure));
+export function lanesOf(trace, { measure, width, narrowest, description, lifelines, lowHeads }) {
+  const ids = lifelines ?? idsOf(trace);
+  const nodes = realNodes(trace.header).filter(({ id }) => ids.includes(id));
+  const word = Math.max(0, ...nodes.flatMap(({ title = "" }) => title.split(" ")).map(measure));
   // The room does not depend on the events, or a fault that starts a new phase would move the lifelines.
-  const nameRoom = description?.drawn ? 0 : NAME_ROOM_PX;
-  return placeLanes(idsOf(trace), width, { narrowest, word, nameRoom, events: trace.events });
+  // A close-up's run does not change.
+  const closeUpRoom = lifelines && (phasesOf(trace.events).bands.length > 0 ? NAME_ROOM_PX.closeUp : 0);
+  const nameRoom = description?.drawn ? 0 : closeUpRoom ?? NAME_ROOM_PX.usual;
+  return placeLanes(ids, width, { narrowest, word, nameRoom, isLow: lowHeads, events: trace.events });
 }
 
 /** @param {Trace} trace @param {Settings} settings @param {import("./folds.js").Folds} folds
@@ -150,13 +159,14 @@ function blank(trace, settings, folds, previous) {
       ...emptyScale(trace.events, settings.ruler),
       steps: settings.steps && !settings.ruler ? lanes.ids : null, rows: settings.rows ?? "ticks",
       hideQuiet: settings.hideQuiet ?? false, only: settings.only, spread: settings.spread ?? 1,
+      plateRoom: settings.rawFields ? plateRoom(lanes) : 0,
     },
     height: 0, done: false, folds, lateCells: markedCells(trace.events).late,
-    phaseNames: new Map(), cellWidths: new Map(), hiddenLabel: "", delayed: new Set(), written: new Map(),
+    phaseNames: new Map(), cellWidths: new Map(), sentences: [], hiddenLabel: "", delayed: new Set(), written: new Map(),
     byKey: new Map(), shelves, open: new Set(), unlabelled: [], read: 0, settings,
     marked: tickStart(trace.events, settings.first ?? 0),
     live: Boolean(trace.header?.live), rounds: trace.header?.rounds ?? 0, nodes: trace.header?.nodes ?? [],
-    ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at, keepsLabels: settings.printed },
+    ways, ground: { boxes: createHeightIndex(64), lanes, lines: ways.at, keepsLabels: settings.printed, isCloseUp: settings.only?.isCloseUp },
   };
 }
 
@@ -188,6 +198,11 @@ function reserveFoldButtons({ folds, settings, marked, ground, lanes, scale }) {
   }
 }
 
+/** Keeps texts inside the window of a close-up. @param {Marks} marks */
+function reserveFloor({ settings: { floor }, height, ground, lanes: { width } }) {
+  if (floor !== undefined) occupy(ground, box(width / 2, Math.max(floor, height) + REACH_PX, width, 2 * REACH_PX));
+}
+
 /** Whether the node of an event is such a traitor by then. One with a named lie is not, because its steps are true.
  * @param {Story} story @param {number} seq @param {"traitor"|"twins"} kind */
 const isTraitorAt = ({ spans, events }, seq, kind) =>
@@ -207,7 +222,7 @@ function addMarks(marks, story, fields, count) {
     } else if (marks.scale.only?.events.has(marks.marked) ?? true) added.push(...lifelineMarks(marks, marks.marked, fields));
   }
   for (const mark of added) {
-    mark.traitor = (mark.cell ? !mark.cell.broken : mark.kind === "chip") && isTraitorAt(story, mark.seq, "traitor");
+    mark.traitor = (mark.kind === "cell" ? !mark.cell?.broken : mark.kind === "chip") && isTraitorAt(story, mark.seq, "traitor");
     mark.twin = isTraitorAt(story, mark.seq, "twins");
     add(marks, mark);
   }
@@ -261,8 +276,8 @@ function addArrow(marks, story, message, done) {
 function arrowOf(marks, story, message, done) {
   const shown = done ? untilPlayhead(marks, message) : { ...message, fate: arriving(message) };
   const way = wayOf(shown, marks.lanes, marks.scale, story.partitions, laneEnd(marks), marks.cellWidths);
-  const isFaint = marks.scale.only?.faint?.has(message.sent);
-  const { hue = null, weight = "request" } = isFaint ? { weight: /** @type {const} */ ("quiet") } : message.look ?? {};
+  const { hue = null, weight: usual = "request" } = message.look ?? {};
+  const weight = usual === "quiet" && marks.scale.only?.isCloseUp ? "reply" : usual;
   return {
     type: "arrow", key: `message ${message.name}`,
     seq: message.sent, end: message.end, message, way, label: null,

@@ -11,6 +11,7 @@ import { FAULT_WORDS } from "../../text/fault-words.js";
 import { box } from "./boxes.js";
 import { placeCaption } from "./captions.js";
 import { BELOW_PX, cellMarks } from "./cells.js";
+import { factMarks } from "./facts.js";
 import { isRepeated, occupy, SMALLER } from "./label-placement.js";
 import { roomAt, xAt } from "./lifelines.js";
 import { hasSymbol } from "./line-per-tick.js";
@@ -81,7 +82,7 @@ export function lifelineMarks(marks, seq, fields) {
   const made = [...(noted ? [noteMark(marks, seq, x, y)] : []), ...cellMarks(marks, seq, x, y)];
   const chip = chipTexts(event, fields);
   if (chip.length > 0 && made.every((mark) => mark.y === y)) made.push(chipMark(marks, seq, x, y, chip, chipTitle(event, fields)));
-  return [...withheldMarks(marks, seq, x, y), ...made];
+  return [...withheldMarks(marks, seq, x, y), ...made, ...factMarks(marks, seq)];
 }
 
 /** @param {Marks} marks @param {number} seq @param {number} x @param {number} y
@@ -132,7 +133,7 @@ export function placeNotes(marks, notes) {
     const written = new Set();
     for (const note of equal) {
       if ((once && written.size > 0) || (written.has(note.x) && kind !== "coin-tossed")) continue;
-      const mostCrossed = isTimer ? Number(!isRepeated(marks.written, text, note.y)) : Infinity;
+      const mostCrossed = isTimer && !marks.ground.isCloseUp ? Number(!isRepeated(marks.written, text, note.y)) : Infinity;
       if (!placeCaption(marks, note, texts, mostCrossed)) continue;
       const place = note.caption?.box;
       if (place && !isTimer && !once && note !== equal.at(-1)) occupy(marks.ground, { ...place, w: place.w + 2 * APART_PX });

@@ -22,6 +22,8 @@ export const AXIS_PX = { wide: 62, narrow: 48 };
 /** A diagram narrower than this has the narrow axis. */
 export const PHONE_PX = 520;
 const NARROWEST = 80;
+/** Where the height is short, one row of heads is worth closer lifelines. */
+const NARROWEST_IF_LOW = 74;
 const WIDEST = 380;
 /** From this distance of the lifelines on, a status has room on one line. */
 const WIDE_HEADS_PX = 172;
@@ -45,11 +47,11 @@ const SPARE_PX = 36;
 const shiftFor = (wanted, room, count) => Math.max(Math.ceil((2 * count * wanted - room) / (2 * count - 1)), 0);
 
 /** @param {string[]} ids @param {number} width of what is in sight
- * @param {{narrowest?: number, nameRoom?: number, word?: number, events?: import("../../types.js").WireEvent[]}} [needs]
+ * @param {{narrowest?: number, nameRoom?: number, word?: number, isLow?: boolean, events?: import("../../types.js").WireEvent[]}} [needs]
  *   `narrowest`: between neighbours, whose heads then stay in one row; `nameRoom`: what the names of phases ask for;
  *   `word`: the width of the longest word in a title, as a label
  * @returns {Lanes} */
-export function placeLanes(ids, width, { narrowest, nameRoom = 0, word = 0, events = [] } = {}) {
+export function placeLanes(ids, width, { narrowest, nameRoom = 0, word = 0, isLow = false, events = [] } = {}) {
   const axis = width < PHONE_PX ? AXIS_PX.narrow : AXIS_PX.wide;
   const nodes = ids.filter((id) => !isSecondCopy(id));
   const count = Math.max(nodes.length, 1);
@@ -58,8 +60,9 @@ export function placeLanes(ids, width, { narrowest, nameRoom = 0, word = 0, even
     Math.min(shiftFor(nameRoom + SPARE_PX, whole, count), whole - count * WIDE_HEADS_PX));
   const margin = nameRoom > 0 && width >= PHONE_PX && (whole - wished) / count >= GAP_BESIDE_MARGIN_PX;
   const shift = margin ? wished : 0;
-  const isCrowded = whole / count < Math.max(NARROWEST - SQUEEZE_PX, word * HEAD_PER_WORD);
-  const { gap, first, across, heads } = spread(count, whole - shift, isCrowded && width < PHONE_PX && !narrowest, narrowest);
+  const usual = isLow ? NARROWEST_IF_LOW : NARROWEST;
+  const isCrowded = whole / count < Math.max(usual - SQUEEZE_PX, word * HEAD_PER_WORD);
+  const { gap, first, across, heads } = spread(count, whole - shift, isCrowded && width < PHONE_PX && !narrowest, narrowest ?? usual);
   const start = Math.round(axis + shift + first);
   const aside = Math.floor((gap * TWIN_GAPS) / 2);
   const twins = ids.filter(isSecondCopy).map(identity);
@@ -69,9 +72,9 @@ export function placeLanes(ids, width, { narrowest, nameRoom = 0, word = 0, even
   return { ids, x, column, splitOf, axis, margin, start, gap, twinGap: 2 * aside, width: axis + shift + across, heads };
 }
 
-/** @param {number} count of columns @param {number} room px @param {boolean} mayStagger
+/** @param {number} count of columns @param {number} room px @param {boolean} mayStagger @param {number} narrowest
  * @returns {{gap: number, first: number, across: number, heads: Lanes["heads"]}} */
-function spread(count, room, mayStagger, narrowest = NARROWEST) {
+function spread(count, room, mayStagger, narrowest) {
   const even = Math.floor(room / count);
   const fits = even >= narrowest - SQUEEZE_PX;
   // The first of the staggered heads reaches over the axis; the last needs half a gap more.

@@ -23,14 +23,18 @@ const CHIP_PX = 38;
 /** The room for the name and the detail of a phase, and the characters that a line of each holds. */
 const PHASE = { aroundPx: 22, linePx: 16, nameChars: 18, detailChars: 24 };
 const ROUND_TITLE_PX = 28;
+/** A line of a close-up's sentence, and the room below the last. */
+const SENTENCE_PX = { line: 15, below: 10 };
 /** An arrow falls far enough to carry a label; the more arrows and chips a line has, the further. */
-const FALL_PX = { least: 36, perArrow: 7, perChip: 6, most: 132 };
+export const FALL_PX = { least: 36, perArrow: 7, perChip: 6, most: 132 };
+/** The more plates with fields a line has, the further too. */
+const PLATES_PX = { perArrow: 12, mostArrows: 8 };
 const GAP_PX = { oneTick: 32, perQuietTick: 6, most: 72 };
 /** The share of that gap which follows a line of quiet messages. It leaves room for the tick's number. */
 const QUIET_SHARE = 18 / GAP_PX.oneTick;
 
-/** In a short version: between two ticks, below faint messages and those in flight, and around the line that stands for omitted ones. */
-const SHORT_PX = { line: 18, faint: 22, inFlight: 48, aboveOmission: 4, belowOmission: 13 };
+/** In a short version: between two ticks, below messages in flight, and around the line that stands for omitted ones. */
+const SHORT_PX = { line: 18, inFlight: 48, aboveOmission: 4, belowOmission: 13 };
 
 const ARRIVALS = new Set(["message-delivered", "message-dropped"]);
 const SYMBOLS = new Set(["timer-fired", "request-made", "coin-tossed", "message-withheld",
@@ -77,12 +81,12 @@ export function placeOnTickLine(scale, seq, extras) {
   return latestStep(scale, event.node ?? "").y;
 }
 
-/** A faint message takes as little room as a heartbeat.
+/** A heartbeat that a close-up draws, or that carries its fields, takes as much room as a reply.
  * @param {Scale} scale @param {string} [message] @returns {WireEvent["arrow"]} */
-export function lookOf({ events, sends, only }, message = "") {
+export function lookOf({ events, sends, only, plateRoom }, message = "") {
   const seq = sends.get(message) ?? -1;
   const look = events[seq]?.arrow;
-  return look && only?.faint?.has(seq) ? { ...look, weight: "quiet", phase: undefined } : look;
+  return look && (only?.isCloseUp || plateRoom) && look.weight === "quiet" ? { ...look, weight: "reply" } : look;
 }
 
 /** @param {Scale} scale @param {string} [message] */
@@ -104,7 +108,8 @@ function nextLine(scale, seq) {
   const gap = Math.round(tickGap(steps ? 1 : Math.max(events[seq].at - events[seq - 1].at, 1)) * (line.quiet ? QUIET_SHARE : 1));
   const labelled = [...line.sent].filter(([name]) => !isQuiet(scale, name));
   const crowding = FALL_PX.perArrow * labelled.length + FALL_PX.perChip * line.chips;
-  const fall = Math.min(FALL_PX.least + crowding, FALL_PX.most);
+  const plates = scale.plateRoom ? scale.plateRoom + PLATES_PX.perArrow * Math.min(labelled.length, PLATES_PX.mostArrows) : 0;
+  const fall = Math.min(FALL_PX.least + crowding, FALL_PX.most) + plates;
   const lastSend = labelled.reduce((low, [, y]) => Math.max(low, y), -Infinity);
   const least = Math.max(shared, Math.max(lastSend, line.y) + line.nameHeight, freeForAll(scale) + ARRIVAL_PX / 2);
   const usual = Math.max(least, times[seq - 1] + gap, lastSend + fall);
@@ -118,12 +123,11 @@ function nextLine(scale, seq) {
 
 /** In a short version, only arrows move two ticks apart. @param {Scale} scale @param {number} seq */
 function nextShortLine(scale, seq) {
-  const { events, line, gaps, spread, only, sends } = scale;
+  const { events, line, gaps, spread } = scale;
   if (line.sent.size === 0 && events[seq].at > (line.at ?? 0) + 1) return lineAfterOmission(scale, seq);
   const lastSend = Math.max(...line.sent.values());
-  const isBusy = [...line.sent.keys()].some((name) => !only?.faint?.has(sends.get(name) ?? -1));
-  if (isBusy) gaps.busy += FALL_PX.least;
-  const fall = isBusy ? Math.round(FALL_PX.least * spread) : SHORT_PX.faint;
+  if (line.sent.size > 0) gaps.busy += FALL_PX.least;
+  const fall = Math.round(FALL_PX.least * spread);
   return Math.max(line.y + SHORT_PX.line, freeForAll(scale), lastSend + fall);
 }
 
@@ -132,6 +136,19 @@ function nextShortLine(scale, seq) {
 export function closeUpFoot(scale) {
   const sent = scale.line.sent.size > 0 ? Math.max(...scale.line.sent.values()) + SHORT_PX.inFlight : 0;
   return Math.max(freeForAll(scale), sent);
+}
+
+/** Makes room for the sentences of a close-up whose ticks end before an event. @param {Scale} scale @param {number} next */
+export function reserveSentences(scale, next) {
+  const { events, only, line } = scale;
+  if (!only || next > only.count || (next < only.count && events[next].at === events[next - 1]?.at)) return;
+  for (const sentence of only.sentences ?? []) {
+    if (events[sentence.seq].at !== events[next - 1]?.at) continue;
+    const top = Math.max(line.y + ARRIVAL_PX, freeForAll(scale));
+    const height = sentence.lines.length * SENTENCE_PX.line;
+    scale.sentences.push({ ...sentence, y: top + height / 2 });
+    scale.everyone = top + height + SENTENCE_PX.below;
+  }
 }
 
 /** Gives the least height of the line that stands for omitted ticks. @param {Scale} scale */

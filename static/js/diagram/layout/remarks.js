@@ -10,15 +10,16 @@
  * @typedef {import("./layout-types.js").Arrow} Arrow
  * @typedef {import("./label-placement.js").Ground} Ground
  * @typedef {import("./visible.js").Sight} Sight
- * @typedef {{kind: "lie" | "bug" | "quorum" | "wait", seq: number, lines: string[], box: Box, number?: number,
+ * @typedef {{kind: "lie" | "bug" | "quorum" | "wait" | "sentence", seq: number, lines: string[], box: Box, number?: number,
  *   pointer?: Line}} Remark `number`: of the fault. A bug's first line is its tag, and the others name it
  * @typedef {{kind: Remark["kind"], seq: number, text: string, x: number, y: number, number?: number, name?: string}} Wanted
  */
 
 import { situationAt } from "../../run/latest-annotation.js";
 import { stateAt } from "../../run/state.js";
+import { wrap } from "../../text/format.js";
 import { piecesOf } from "./arrows.js";
-import { box, crosses, meet } from "./boxes.js";
+import { box, crosses, height, meet } from "./boxes.js";
 import { CELL_PX } from "./cells.js";
 import { bandOver } from "./folds.js";
 import { avoiding, boxOf, cheapest, isFree, lettersOf, occupy, PAD, SMALLER, TEXT_LINE_PX } from "./label-placement.js";
@@ -35,9 +36,14 @@ const OTHER_MARK_PX = 12;
 const MOST_CROSSED_BY_QUORUM = 1;
 /** From the height of the step, the best first. */
 const SHIFTS_PX = [0, 16, -16, 24, -24, 32, -32, 44, -44, 58, -58];
+/** The tag of a bug that has no room at its step moves away from the lifeline by these distances, in turn. */
+const FURTHER_PX = [48, 96, 144];
 /** From a lie's own label, down and along its arrow. Above that label, the two would be read in the wrong order. */
 const BESIDE_LABEL_PX = { down: [20, 26, 34, -15], along: [0, 24, -24, 56, -56] };
+/** The same for a remark that stands upright, below a label or beside it. */
+const UPRIGHT_PX = { down: [0, 8, 16, -8, 26, -16, 38, -28], aside: [0, 16, 36] };
 const NAME_LINE_CHARS = 26;
+const TWO_LINES_SHARE = 0.65;
 const COST = {
   perShiftedPx: 2,
   perLifeline: 70,
@@ -47,6 +53,7 @@ const COST = {
   onLifeline: 110,
   perAlongPx: 0.3,
   inLine: 60,
+  upright: 90,
   above: 400,
 };
 /** A wait whose step is out of sight has its remark so far above the playhead. */
@@ -91,7 +98,7 @@ function ofWaits(marks, { trace, count }, sight, now) {
   const wanted = new Map();
   for (const [node, { waits, up, paused }] of Object.entries(stateAt(trace, count).nodes)) {
     const text = waits?.quorum?.text;
-    if (!text || !up || paused || wanted.has(text)) continue;
+    if (!text || !up || paused || wanted.has(text) || !marks.lanes.x.has(node)) continue;
     let seq = count - 1;
     const isInSight = () => seq > 0 && marks.scale.times[seq] > sight.from + TEXT_LINE_PX;
     while (isInSight() && !(trace.events[seq].node === node && trace.events[seq].waits)) seq -= 1;
@@ -141,9 +148,9 @@ function isUnclear({ shelves }, ground, b, step) {
 
 /** Lists the places at a lifeline, the best first.
  * @param {Marks} marks @param {Ground} ground @param {Box} step @param {number} w @param {number} h
- * @param {number} unclear the cost of a place that could mislead */
-function placesAt(marks, ground, step, w, h, unclear) {
-  const away = AWAY_PX + step.w / 2 - CELL_PX.ring + w / 2;
+ * @param {number} unclear the cost of a place that could mislead @param {number} [further] px from the lifeline */
+function placesAt(marks, ground, step, w, h, unclear, further = 0) {
+  const away = AWAY_PX + further + step.w / 2 - CELL_PX.ring + w / 2;
   const places = [];
   for (const down of SHIFTS_PX) {
     for (const side of down === 0 ? [1, -1] : [1, -1, 0]) {
@@ -185,8 +192,8 @@ function sizeOf({ settings }, { kind, number }, lines) {
 }
 
 /** @param {Marks} marks @param {Wanted} wanted @param {Ground} ground @param {number} selected a step
- * @returns {Remark[]} none without room */
-function placedAtStep(marks, wanted, ground, selected) {
+ * @param {number} [further] px from the lifeline @returns {Remark[]} none without room */
+function placedAtStep(marks, wanted, ground, selected, further = 0) {
   const { kind, seq, number } = wanted;
   const step = stepBox(marks, wanted);
   const mayBeLeftOut = kind === "quorum" && seq !== selected;
@@ -197,20 +204,21 @@ function placedAtStep(marks, wanted, ground, selected) {
     const [w, h] = sizeOf(marks, wanted, lines);
     // Over another lifeline, the name of the bug would draw the tag to that node.
     const isNamed = kind === "bug" && lines.length > 1;
-    const places = placesAt(marks, ground, step, w, h, mayBeLeftOut ? Infinity : COST.unclear).filter(
+    const places = placesAt(marks, ground, step, w, h, mayBeLeftOut ? Infinity : COST.unclear, further).filter(
       (place) => !isNamed || othersUnder(marks, place.box, step) === 0,
     );
     if (places.length === 0) continue;
     const best = cheapest(ground, places, null, mayBeLeftOut ? MOST_CROSSED_BY_QUORUM : Infinity);
     if (best.cost + cost >= lowest) continue;
-    const isPlain = best.box.y === step.y && othersUnder(marks, best.box, step) === 0;
+    const isPlain = !further && best.box.y === step.y && othersUnder(marks, best.box, step) === 0;
     const pointer = isPlain ? undefined : pointerOf(best.box, step);
     [found, lowest] = [[{ kind, seq, lines, box: best.box, number, pointer }], best.cost + cost];
   }
-  return found;
+  const next = FURTHER_PX.find((px) => px > further);
+  return kind === "bug" && found.length === 0 && next ? placedAtStep(marks, wanted, ground, selected, next) : found;
 }
 
-/** Lists the places beside a label, the best first.
+/** Lists the places beside a label that have its angle.
  * @param {import("./visible-labels.js").ShownLabel} shown @param {number} w */
 function placesBeside({ label }, w) {
   const { x, y, angle } = label;
@@ -225,11 +233,37 @@ function placesBeside({ label }, w) {
       places.push({ box: box(x + dx, y + dy, w, TEXT_LINE_PX, angle), cost });
     }
   }
-  return places.sort((a, b) => a.cost - b.cost);
+  return places;
 }
 
-/** Of equal lies in sight, the first that has room gets the remark. Only that of a selected lie covers the arrows
- * of other nodes.
+/** Lists the upright places around a label. @param {import("./visible-labels.js").ShownLabel} shown
+ * @param {number} w @param {number} h */
+function placesAround({ label }, w, h) {
+  const across = (label.w * Math.cos(label.angle) + w) / 2;
+  const below = (height(boxOf(label)) + h) / 2;
+  const offsets = UPRIGHT_PX.down.flatMap((down) => [
+    ...[0, -0.5, 0.5].map((share) => [share * w, below + down]),
+    ...UPRIGHT_PX.aside.flatMap((aside) => [-1, 1].map((side) => [side * (across + aside), down])),
+  ]);
+  return offsets.map(([dx, dy]) => ({
+    box: box(label.x + dx, label.y + dy, w, h),
+    cost: COST.upright + Math.abs(dx) * COST.perAlongPx + Math.abs(dy) * COST.perShiftedPx,
+  }));
+}
+
+/** Lists the places for the remark of a lie, on one line or two, the best first.
+ * @param {Marks} marks @param {import("./visible-labels.js").ShownLabel} shown @param {string} text */
+function placesForLie({ settings }, shown, text) {
+  const widthOf = (/** @type {string} */ line) => settings.measure(line) * SMALLER + PAD;
+  const upright = [[text], wrap(text, TWO_LINES_SHARE * widthOf(text), widthOf)].flatMap((lines) =>
+    placesAround(shown, Math.max(...lines.map(widthOf)), lines.length * TEXT_LINE_PX).map((one) => ({ ...one, lines })),
+  );
+  const along = placesBeside(shown, widthOf(text)).map((one) => ({ ...one, lines: [text] }));
+  return [...along, ...upright].sort((a, b) => a.cost - b.cost);
+}
+
+/** Of equal lies in sight, the first that has room gets the remark. Only that of a selected lie covers honest arrows,
+ * or those of other nodes.
  * @param {Marks} marks @param {import("./visible-labels.js").ShownLabel[]} lies @param {Ground} ground
  * @param {Arrow[]} arrows that are drawn @param {View["selection"]} selection */
 function placedAtLies(marks, lies, ground, arrows, selection) {
@@ -242,9 +276,9 @@ function placedAtLies(marks, lies, ground, arrows, selection) {
     if (remarks.has(key)) continue;
     const isSelected = selection?.type === "message" && selection.name === message.name;
     const others = (isSelected ? [] : arrows)
-      .filter((one) => one.weight !== "quiet" && one.message.from !== message.from)
+      .filter((one) => one.weight !== "quiet" && !(one.message.lie && one.message.from === message.from))
       .flatMap(({ way }) => piecesOf(way));
-    const places = placesBeside(shown, marks.settings.measure(text) * SMALLER + PAD).filter((place) => {
+    const places = placesForLie(marks, shown, text).filter((place) => {
       const letters = lettersOf(place.box);
       return !others.some((line) => crosses(line, letters));
     });
@@ -252,7 +286,8 @@ function placedAtLies(marks, lies, ground, arrows, selection) {
     const best = cheapest(ground, places, null, Infinity);
     if (best.cost === Infinity) continue;
     occupy(ground, best.box);
-    remarks.set(key, { kind: "lie", seq, lines: [text], box: best.box });
+    const lines = places.find((place) => place.box === best.box)?.lines ?? [text];
+    remarks.set(key, { kind: "lie", seq, lines, box: best.box });
   }
   return [...remarks.values()];
 }
@@ -262,6 +297,26 @@ function placedAtLies(marks, lies, ground, arrows, selection) {
  * @param {Sight} sight @param {number} now the height of the playhead @param {Box[]} taken by texts that have moved
  * @param {Arrow[]} [arrows] that are drawn @returns {Remark[]} */
 export function remarksIn(marks, view, labels, sight, now, taken, arrows = []) {
+  if (!marks.ground.isCloseUp) return placedIn(marks, view, labels, sight, now, taken, arrows);
+  return closeUpRemarks(marks, view).filter(({ seq }) => seq < view.count);
+}
+
+/** Places the remarks of a finished close-up, so that none moves while its step plays.
+ * @param {Marks} marks @param {View} view @returns {Remark[]} */
+export function closeUpRemarks(marks, view) {
+  const count = marks.scale.only?.count ?? view.count;
+  const arrows = [...marks.byKey.values()].filter((one) => one.type === "arrow");
+  const labels = arrows.flatMap((arrow) =>
+    arrow.label && !arrow.label.tight ? { arrow, label: arrow.label, seq: arrow.seq } : [],
+  );
+  const paper = { from: 0, to: Math.max(marks.height, marks.settings.floor ?? 0), left: 0, right: marks.lanes.width };
+  const finished = { ...view, count, spoilers: true };
+  return [...marks.sentences, ...placedIn(marks, finished, labels, paper, marks.scale.times[count - 1], [], arrows)];
+}
+
+/** @param {Marks} marks @param {View} view @param {import("./visible-labels.js").ShownLabel[]} labels
+ * @param {Sight} sight @param {number} now @param {Box[]} taken @param {Arrow[]} arrows @returns {Remark[]} */
+function placedIn(marks, view, labels, sight, now, taken, arrows) {
   const lies = (view.hidesHonest ? [] : labels).filter(
     ({ arrow, label }) => marks.events[arrow.seq].instead && arrow.seq < view.count && !label.margin,
   );

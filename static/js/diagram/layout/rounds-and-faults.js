@@ -128,7 +128,7 @@ function partitions(marks, story) {
     const key = `${one.kind} ${one.fromSeq} ${one.groups.join("/")} ${one.oneway}`;
     const x = links.length > 0 ? (links[0][0] + links[0][1]) / 2 : walls[0]?.x ?? 0;
     // A close-up without room for its beginning has no room for its label either.
-    const isBare = marks.scale.only?.faint && !marks.scale.only.events.has(one.fromSeq);
+    const isBare = marks.scale.only?.isCloseUp && !marks.scale.only.events.has(one.fromSeq);
     const texts = wallTexts(lanes, one, title);
     // In a run that grows, the arrows are not known yet when the label takes its place.
     const label = isBare ? undefined : marks.scale.only && links.length > 0
@@ -145,10 +145,8 @@ function partitions(marks, story) {
 const healings = (marks, story) => [...new Set(story.partitions.flatMap(({ toSeq }) => toSeq ?? []))]
   .filter((seq) => marks.events[seq]?.kind === "network-healed" && (marks.scale.only?.events.has(seq) ?? true)).flatMap((seq) => {
     const y = placeOf(marks, seq);
-    const { only } = marks.scale;
-    const hasTitle = (/** @type {number} */ fromSeq) => !only?.faint || (only.events.has(fromSeq) && !only.faint.has(fromSeq));
-    const isShort = story.partitions.some(({ fromSeq, toSeq }) =>
-      toSeq === seq && hasTitle(fromSeq) && y - placeOf(marks, fromSeq) < 3 * TEXT_HEIGHT_PX);
+    const isShort = !marks.scale.only?.isCloseUp && story.partitions.some(({ fromSeq, toSeq }) =>
+      toSeq === seq && y - placeOf(marks, fromSeq) < 3 * TEXT_HEIGHT_PX);
     const isReplaced = story.partitions.some(({ fromSeq, fromAt }) => fromSeq > seq && fromAt === marks.events[seq].at);
     const words = caption(marks, ["The partition heals"], y - 9);
     return isShort || isReplaced ? [] : { key: `healed ${seq}`, kind: "cut-title", seq, xs: [], ...words, y0: y, y1: y };
@@ -225,7 +223,7 @@ function ending(marks, story) {
   const idle = !marks.events.some(({ kind }) => BUSY.has(kind));
   const ends = `The run ends at tick ${event.at}`;
   const isHeld = reason === "quiescence" && story.messages.some(({ end }) => end === null);
-  const why = isHeld ? "the last messages never arrive" : ENDINGS[reason] ?? reason.replace("limit:", "it reached the limit on ");
+  const why = isHeld ? "the last messages never arrive" : ENDINGS[reason] ?? "a limit has cut it short";
   const failed = reason === "goal" && marks.events.some(({ kind }) => kind === "property-violated");
   const full = failed ? `${ends}. It has violated a property.` : `${ends}: ${why}.`;
   const mayAct = !marks.settings.recorded;

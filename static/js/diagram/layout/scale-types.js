@@ -14,10 +14,15 @@
  * @property {Map<number, number>} start the same as ticks and starts
  * @property {TickMark[]} marks
  * @property {number} height
- * @typedef {{events: ReadonlySet<number>, faint?: ReadonlySet<number>, bug: number | null, count: number}} Only the events
- *   to draw, those of them that are faint, the step that needs room for the tag of a bug, and the playhead
+ * @typedef {object} Only what a short version or a close-up draws
+ * @property {ReadonlySet<number>} events
+ * @property {number | null} bug the step that needs room for the tag of a bug
+ * @property {number} count the playhead
+ * @property {boolean} [isCloseUp]
+ * @property {{seq: number, lines: string[]}[]} [sentences] they need room below the ticks of their events
  * @typedef {object} Scale
  * @property {import("./folds.js").Part[]} folds
+ * @property {number} [plateRoom] by how much arrows fall further to carry their fields, also those of heartbeats
  * @property {number} spread the factor of the gaps between ticks
  * @property {{all: number, busy: number}} gaps their sums without that factor. All can shrink, but only
  *   those grow in which labelled messages leave.
@@ -32,6 +37,7 @@
  * @property {boolean} hideQuiet whether quiet messages and their timers take no room
  * @property {Only} [only] of a short version; all other events take no room
  * @property {number[]} omissions the heights at which a short version leaves out ticks
+ * @property {{seq: number, lines: string[], y: number}[]} sentences those of `only`, with the middle of their room
  * @property {Break[]} breaks
  * @property {{y: number, seq: number, text: string}[]} headings of the instances of the algorithm
  * @property {TickMark[]} ticks

@@ -1,5 +1,5 @@
 /**
- * Decides whether a harm needs its short version, and how steep the arrows of that or of a close-up can be.
+ * Decides whether a harm needs its short version, and how steep its arrows can be.
  *
  * @typedef {import("./layout-types.js").Marks} Marks
  * @typedef {import("./scale-types.js").Only} Only
@@ -15,8 +15,6 @@ import { bottom, emptyScale, extendScale, nowAt } from "./time-scale.js";
 export const AROUND_STORY_PX = { above: 20, below: 36 };
 /** The factors of the gaps between ticks. At the least, an arrow just has room for its label. */
 const SPREAD = { least: 0.5, most: 2.2 };
-/** A close-up fills the height, and has its faint parts only if they leave its arrows steep enough. */
-const CLOSE_UP_SPREAD = { withFaint: 0.9, most: 9 };
 
 /** Gives the height from which a reader must see the whole run to see the causes and the sides of the conflict.
  * @param {Marks} whole @param {ShortVersion} short */
@@ -29,16 +27,24 @@ export function storyFits(whole, short, count, height) {
   return foot - Math.max(topOfStory(whole, short), 0) <= height;
 }
 
+/** @param {View} view @param {Only} only @param {Marks["settings"]} settings @param {number} spread */
+function scaleOf({ trace }, only, settings, spread) {
+  const fields = shownChips(settings.description, trace.header, settings.rawFields);
+  return extendScale({ ...emptyScale(trace.events), only, spread }, (event) => chipTexts(event, fields).length > 0);
+}
+
+/** @param {View} view @param {Only} only @param {Marks["settings"]} settings @param {number} spread */
+export const scaledHeight = (view, only, settings, spread) => bottom(scaleOf(view, only, settings, spread));
+
 /** Gives the spread at which these events just fill the height.
  * @param {View} view @param {Only} only @param {Marks["settings"]} settings @param {number} height */
-function exactSpread({ trace }, only, settings, height) {
-  const fields = shownChips(settings.description, trace.header, settings.rawFields);
-  const scale = extendScale({ ...emptyScale(trace.events), only }, (event) => chipTexts(event, fields).length > 0);
+function exactSpread(view, only, settings, height) {
+  const scale = scaleOf(view, only, settings, 1);
   return 1 + (height - bottom(scale)) / Math.max(scale.gaps.busy, 1);
 }
 
 /** @param {Marks["settings"]} settings @param {Only} only @param {number} spread */
-const withOnly = (settings, only, spread) => ({
+export const withOnly = (settings, only, spread) => ({
   ...settings,
   only,
   spread: Math.max(spread, SPREAD.least),
@@ -51,14 +57,4 @@ const withOnly = (settings, only, spread) => ({
 export function shortSettings(view, short, settings, height) {
   const only = { events: shownEvents(short, view.story, view.count), bug: short.bug, count: view.count };
   return withOnly(settings, only, Math.min(exactSpread(view, only, settings, height), SPREAD.most));
-}
-
-/** Gives the settings that lay out the fullest version of a close-up that fits the height, or else the barest.
- * @param {View} view @param {import("./view.js").CloseUp} closeUp @param {Marks["settings"]} usual
- * @param {number} height */
-export function closeUpSettings(view, { versions }, usual, height) {
-  const settings = { ...usual, steps: false, rows: /** @type {const} */ ("ticks"), hideQuiet: false };
-  const spreadOf = (/** @type {Only} */ only) => exactSpread(view, only, settings, height - AROUND_STORY_PX.above);
-  const only = versions.find((one) => spreadOf(one) >= CLOSE_UP_SPREAD.withFaint) ?? versions[versions.length - 1];
-  return withOnly(settings, only, Math.min(spreadOf(only), CLOSE_UP_SPREAD.most));
 }

@@ -25,7 +25,7 @@ export function barTitle({ status: { name, reason, detail }, over, ticks }) {
 export function barsIn(marks, from, to) {
   const { events, scale: { y }, lanes } = marks;
   const endOf = (/** @type {Period} */ period) => y[period.to ?? -1] ?? laneEnd(marks);
-  return periodsOf(events).filter((period) => y[period.from] <= to && endOf(period) >= from)
+  return periodsOf(events).filter((period) => lanes.x.has(period.node) && y[period.from] <= to && endOf(period) >= from)
     .filter((period) => !marks.scale.only || (period.from < marks.scale.only.count && endOf(period) > y[period.from]))
     .filter((period) => !bandOver(marks.scale, period.from, period.to ?? Infinity))
     .map((period) => ({ period, x: xAt(lanes, period.node, period.from) ?? 0, y0: y[period.from], y1: endOf(period) }));

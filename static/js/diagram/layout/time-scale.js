@@ -8,10 +8,11 @@
  */
 
 import { placeOnOwnLine } from "./line-per-event.js";
-import { closeUpFoot, hasSymbol, labelsFoot, lineAt, lineAfterOmission, lookOf, omissionHeight, placeOnTickLine, TOP, withholds } from "./line-per-tick.js";
+import { closeUpFoot, hasSymbol, labelsFoot, lineAt, lineAfterOmission, lookOf, omissionHeight, placeOnTickLine, reserveSentences, TOP, withholds } from "./line-per-tick.js";
 import { stepAt } from "../../run/causal-steps.js";
 import { seqIndex } from "../../run/event-index.js";
 import { rangeAt, ROUND_TICKS } from "../../run/folds.js";
+import { makeRoomForFacts } from "./fact-rows.js";
 import { cellsAt } from "../../run/marked-cells.js";
 import { isBackground, isQuietTimer } from "../../run/quiet-messages.js";
 import { beginningOf } from "../../run/trace.js";
@@ -41,7 +42,7 @@ export const ROUND_PX = (ROUND_TICKS.most - 1) * LINE;
 /** @param {WireEvent[]} events @param {Ruler|null} [ruler] @param {Part[]} [folds]
  * @returns {Scale} */
 export const emptyScale = (events, ruler = null, folds = []) => ({
-  events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [], omissions: [], headings: [],
+  events, ruler, folds, steps: null, rows: "ticks", y: [], times: [], breaks: [], omissions: [], sentences: [], headings: [],
   ticks: ruler?.marks ?? [], line: lineAt(TOP), sends: seqIndex(), hideQuiet: false, free: new Map(), everyone: 0,
   fan: { node: null, at: -1, y: -1, to: new Set(), spoke: -1 }, round: 0, busy: 0, checkpoints: [],
   spread: 1, gaps: { all: 0, busy: 0 },
@@ -54,6 +55,7 @@ export const emptyScale = (events, ruler = null, folds = []) => ({
  */
 export function extendScale(scale, hasChip) {
   for (let seq = scale.y.length; seq < scale.events.length; seq += 1) {
+    if (scale.only?.sentences) reserveSentences(scale, seq);
     if (scale.only && !scale.only.events.has(seq)) {
       leaveOut(scale, seq, scale.only.count);
       continue;
@@ -68,6 +70,7 @@ export function extendScale(scale, hasChip) {
     else placeBand(scale, part, seq);
     seq = scale.y.length - 1;
   }
+  if (scale.only?.sentences) reserveSentences(scale, scale.events.length);
   return scale;
 }
 
@@ -78,8 +81,8 @@ function leaveOut(scale, seq, count) {
   let y = times[seq - 1] ?? 0;
   if (seq === count - 1 && events[seq].at !== line.at) y = lineAfterOmission(scale, seq);
   // A status that begins in an omitted tick must not seem to begin with the last drawn event.
-  else if (scale.only?.faint && seq < count && events[seq].at > (line.at ?? Infinity)) y = Math.max(y, omissionHeight(scale));
-  if (seq === count) y = Math.max(y + AFTER_PLAYHEAD_PX, scale.only?.faint ? closeUpFoot(scale) : 0);
+  else if (scale.only?.isCloseUp && seq < count && events[seq].at > (line.at ?? Infinity)) y = Math.max(y, omissionHeight(scale));
+  if (seq === count) y = Math.max(y + AFTER_PLAYHEAD_PX, scale.only?.isCloseUp ? closeUpFoot(scale) : 0);
   scale.y.push(y);
   times.push(y);
 }
@@ -179,6 +182,7 @@ function place(scale, { kind, at }, seq, extras) {
   const hasWords = rows === "ticks" && (extras.cell || hasSymbol(events[seq]));
   const clear = kind === "property-violated" ? CLEAR_PX.plate : hasWords ? CLEAR_PX.mark : 0;
   times.push(Math.max(from, y + (rows === "ticks" && withholds(events[seq]) ? CLEAR_PX.withheld : clear)));
+  makeRoomForFacts(scale, seq);
   // A run opens just before this event, and the playhead should cross nothing there.
   if (kind === "run-ended" && rows === "ticks" && events[seq - 1]?.at === at) times[seq - 1] = times[seq];
   note(scale, seq, y, from);

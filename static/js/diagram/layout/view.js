@@ -19,7 +19,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {Selection|null} cause the message or event that explains the selection
  * @property {string|null} hovered the message under the pointer, or the one that wrote the cell under it
  * @property {"ticks"|"events"} rows what has a line of its own
- * @property {boolean|null} rawFields whether changed fields stand on the lifelines; null: as the protocol says
+ * @property {boolean|null} rawFields whether arrows and lifelines show fields; null: only lifelines, if the protocol says so
  * @property {boolean} hideQuiet whether quiet messages are left out until the user asks for them
  * @property {boolean} spoilers whether the future shows, ghosted
  * @property {boolean} controls whether the viewer may change the run
@@ -42,6 +42,7 @@ import { emptyTrace } from "../../run/trace.js";
  * @property {import("../../wire.js").ShortVersion | null} short of the harm at the playhead
  * @property {boolean} offersShort whether it may replace a run whose story does not fit on the screen
  * @property {boolean} wantsShort whether it then does
+ * @property {ReadonlySet<string> | null} [stepMessages] during a step, the map shows only these, also after they have arrived
  * @property {CloseUp | null} closeUp replaces the run, whatever the other settings are
  * @property {boolean} causality whether past and future of what is looked at are told apart
  * @property {import("../../run/clocks.js").ClockKind} clocks shown at the ends of arrows
@@ -52,10 +53,19 @@ import { emptyTrace } from "../../run/trace.js";
  *
  * @typedef {object} CloseUp what a step of Watch draws
  * @property {import("./scale-types.js").Only[]} versions from the fullest to the barest; the first that fits is drawn
- * @property {number[]} others the sends of the messages that are faint or left out
+ * @property {number[]} others the sends of the messages that are only counted
+ * @property {string[]} leftOut the names of messages that are drawn only faintly, while an author writes the step
  * @property {import("../../wire.js").ShortVersion} remarks the bug, the quorums and the sides to mark
+ * @property {{seq: number, text: string}[]} sentences each stands below the tick of its event
+ * @property {string[]} lifelines the nodes that have one
  * @property {{number: number, count: number}[]} steps their numbers stand at the margin, in place of the faults'
  * @property {boolean} isWhole it shows the whole story
+ *
+ * @typedef {object} StepMoment of a step that plays
+ * @property {number} count how many events have happened
+ * @property {number} next the next event that the step draws
+ * @property {number} fraction of the way to it
+ * @property {number[]} times of all events on the step's own axis
  *
  * @typedef {{place: number, tick: number}} Spot
  */

@@ -78,10 +78,15 @@ export function visibleLabels(marks, arrows, viewport, hiddenFrom, pointedAt, ta
     if (carrier?.type !== "arrow" || !carrier.label || carrier.label.tight) continue;
     const { label } = carrier;
     const { seq } = equal[0];
+    // The labels of a close-up never move.
+    if (marks.ground.isCloseUp) {
+      if (equal.includes(carrier)) shown.set(carrier, { arrow: carrier, label, seq });
+      continue;
+    }
     const allowed = equal.includes(carrier) && label.y + halfHeight(label) <= hiddenFrom;
     // A list of texts, or one on two lines, cannot move onto an arrow.
     const stays = (label.margin && label.margin.lines[0] !== label.text) || (allowed && isInSight(label, sight));
-    const longest = stays ? undefined : longestPart(equal, sight);
+    const longest = stays || label.fields ? undefined : longestPart(equal, sight);
     if (longest && moves < MOST_MOVED) {
       moves += 1;
       ground ??= groundInSight(marks, sight, [...headsAt(arrows, hiddenFrom), ...taken]);

@@ -14,8 +14,8 @@ import { parseIntervention } from "../../text/intervention-text.js";
 export const toldCount = ({ trace, count, spoilers }) => (spoilers ? trace.events.length : count);
 
 /** Resolves once the run on the stage and its account have come. @param {Store} store @returns {Promise<State["trace"]>} */
-export const accountedTrace = (store) =>
-  new Promise((resolve) => store.watch(["trace"], ({ trace }) => trace.done && !trace.explaining && resolve(trace)));
+export const accountedTrace = async (store) =>
+  (await store.when(["trace"], ({ trace }) => trace.done && !trace.explaining)).trace;
 
 /** An earlier state, with the account that was still to come then. @param {Store} store @param {State} state */
 export async function withAccount(store, state) {

@@ -16,7 +16,7 @@ import { faultNumber, withFaultNumbers } from "./number.js";
 
 /** @param {string} note */
 const sendersNote = (note) =>
-  el("p", { class: "senders-note" }, el("small", {}, "Note from the sender"), el("span", { dir: "auto" }, note));
+  el("p", { class: "senders-note" }, el("small", {}, "By the link’s author"), el("span", { dir: "auto" }, note));
 
 /** @param {Line} line */
 export const wordAndText = (line) => [
@@ -99,7 +99,8 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
     list,
     items,
     (line) => (line ? line.key || `line ${lines.indexOf(line)}` : "after newest"),
-    (line) => (line ? lineItem(line, notes.get(line.key), hands) : /** @type {HTMLElement} */ (hands.afterNewest)),
+    (line) =>
+      line ? lineItem(line, notes.get(line.key)?.text, hands) : /** @type {HTMLElement} */ (hands.afterNewest),
     (item, line) => {
       if (!line) return;
       const { parts: causes, detail, warning = "" } = line;
@@ -118,7 +119,7 @@ export function drawAccount(list, lines, { notes, count, watchEnd }, hands) {
       });
     },
     // A row keeps its buttons, and the focus, while its detail changes.
-    (line) => JSON.stringify(line && [{ ...line, detail: "", warning: "" }, notes.get(line.key)]),
+    (line) => JSON.stringify(line && [{ ...line, detail: "", warning: "" }, notes.get(line.key)?.text]),
   );
 }
 

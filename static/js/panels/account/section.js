@@ -1,6 +1,6 @@
 // “Faults” in the side panel: the account, and below it the interventions that have no row there.
 import { afterPaint } from "../../ui/draw-order.js";
-import { goesOn } from "../../player/live.js";
+import { goesOn, limitOf } from "../../player/live.js";
 import { frameAfter } from "../../player/playback.js";
 import { lastToldTick } from "../../run/latest-annotation.js";
 import { isOriginal, openedPreset, preparedChanges } from "../../run/original.js";
@@ -185,8 +185,14 @@ function drawOtherChanges(store, act) {
   if (!listsAll && (!(trace.report || held) || (trace.explaining && trace.accountedTick <= tick))) return;
   const listed = new Set(account.lines.flatMap(({ changes }) => changes));
   const others = (trace.header?.do ?? []).filter(({ text }) => !listed.has(text));
-  const idle = new Set((trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text));
-  const words = goesOn(trace) ? "This has had no effect so far." : "This has no effect in this run.";
+  const idle = new Set(
+    (trace.report?.unreached ?? trace.report?.ineffective ?? []).map((/** @type {{text: string}} */ one) => one.text),
+  );
+  const words = limitOf(trace)
+    ? "The run was cut short before this could take effect."
+    : goesOn(trace)
+      ? "This has had no effect so far."
+      : "This has no effect in this run.";
   const row = (/** @type {{text: string, sentence: string}} */ { text, sentence }) =>
     el(
       "li",
@@ -194,7 +200,8 @@ function drawOtherChanges(store, act) {
       el("p", {}, sentence, idle.has(text) && el("span", { class: "idle-word" }, words)),
       removeButton(store, act, sentence, () => [text]),
     );
-  const sign = (/** @type {{text: string, sentence: string}} */ one) => `${one.sentence} ${idle.has(one.text)}`;
+  const sign = (/** @type {{text: string, sentence: string}} */ one) =>
+    `${one.sentence} ${idle.has(one.text) && words}`;
   reconcile(
     byId("other-changes-list"),
     others,

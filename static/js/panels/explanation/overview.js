@@ -61,7 +61,7 @@ export function createOverview(store, hands) {
   store.watch(["trace", "count"], afterPaint(drawProperties));
   store.watch(["trace", "count", "selection", "stepping"], drawStep);
   store.watch(["trace"], afterPaint((state) => {
-    fill(byId("given-state"), state.trace.header?.given_state);
+    fill(byId("given-state"), state.trace.header?.unreachable);
     fill(byId("budget"), ...budget(state.trace));
   }));
   openOneAtATime([...byId("overview-foot").querySelectorAll(":scope > details")]);

@@ -64,20 +64,22 @@ export function createSelectedPanel(store, hands) {
 
   /** @param {string} [opened] the action whose fields are shown @param {typeof fill} [drawList] */
   function listActions(opened, drawList) {
-    const { taskActions } = store.get();
+    const { taskActions, allowedFaults, selection } = store.get();
     const all = actions().filter(({ id }) => !taskActions || id === opened || taskActions.includes(id.replace(/^undo-/, "").split("-")[0]));
     show(byId("actions"), all.length > 0);
     if (opened) set(root, { "data-short": false });
-    drawActions(list, all, { choose }, opened, drawList);
+    const standsAbove = (/** @type {Action} */ { isPrompted, fields, reason }) =>
+      isPrompted && !(fields || reason || taskActions || allowedFaults) && selection?.type === "node";
+    drawActions(list, all.filter((one) => !standsAbove(one)), { choose }, opened, drawList);
   }
 
-  /** The controls for which a narrow head has no room. A phone shows only them at first. @param {string} id */
+  /** What the situation asks for, then the controls for which a narrow head has no room. A phone shows only them at first. @param {string} id */
   function nodeButtons(id) {
     const { allowedFaults, trace } = store.get();
     const allowed = allowedFaults && [...allowedFaults, ...trace.report?.budget.at_will ?? []];
     const isAllowed = (/** @type {Action} */ { id }) => !allowed || allowed.includes(FAULT_OF_ACTION[id.split("-")[0]] ?? id);
     const possible = actions().filter((action) => !action.reason && isAllowed(action));
-    const timeouts = allowed ? possible.filter((one) => one.id.startsWith("fire-")) : [];
+    const first = possible.filter((one) => one.isPrompted || (allowed && one.id.startsWith("fire-")));
     const [power, cut] = [/^(crash|recover)$/, /^cut$/].map((ids) => possible.find((one) => ids.test(one.id)));
     const traitor = () => (possible.length > 0 ? traitorSwitch(identity(id), viewOf(store)) : null);
     const turn = (change = traitor()?.change({})) => change && hands.act(change);
@@ -86,7 +88,10 @@ export function createSelectedPanel(store, hands) {
       byId("selected-title").focus();
     };
     return [
-      ...timeouts.map((one) => button({ class: "button node-timeout", "data-key": one.id }, () => choose(one, {}), one.label)),
+      ...first.map((one) => button(
+        { class: one.id.startsWith("fire-") ? "button node-timeout" : "button", "data-key": `act ${one.id}`,
+          "data-prompted": one.isPrompted && !(one.fields || allowed) },
+        () => (one.fields ? listActions(one.id) : choose(one, {})), one.label)),
       power && button({ class: "button", "data-key": power.id }, () => choose(power, {}), power.label),
       traitor() && button({ class: "button node-switch", "data-key": "traitor", role: "switch", "aria-checked": String(traitor()?.checked) }, () => turn(), "Traitor"),
       cut && button({ class: "button", "data-key": "cut" }, () => listActions(cut.id), "Partition…"),
@@ -109,7 +114,7 @@ export function createSelectedPanel(store, hands) {
     const subject = subjectOf(state);
     const another = selection !== drawn;
     // While the run plays, a button must not move under the pointer.
-    if (!another && subject && state.playing && list.matches(":hover")) return;
+    if (!another && subject && state.playing && root.querySelector("#action-list:hover, [data-prompted]:hover")) return;
     drawn = selection;
     show(root, subject !== null);
     show(byId("overview"), subject === null);
@@ -120,6 +125,7 @@ export function createSelectedPanel(store, hands) {
     if (another) root.scrollTop = 0;
     root.dataset.type = selection.type;
     if (another) set(root, { "data-short": selection.type === "node" && !state.taskActions && actions().length > 0 });
+    const focusedKey = root.contains(focused()) ? focused()?.dataset.key : undefined;
     const drawButtons = another ? fill : refill;
     drawButtons(byId("node-buttons"), ...selection.type === "node" && !state.taskActions ? nodeButtons(selection.id) : []);
     setText(byId("selected-kind"), subject.kind);
@@ -137,6 +143,10 @@ export function createSelectedPanel(store, hands) {
     const timed = ["node", "event", "gap"].includes(selection.type);
     setText(byId("actions-when"), timed ? tickOfChange(viewFor(selection, viewOf(store)), subject.node) : "");
     if (another || !list.querySelector("form")) listActions("", drawButtons);
+    // An action moves above the list when the situation begins to ask for it, and back again.
+    if (focusedKey && !another && !root.contains(focused())) {
+      /** @type {HTMLElement | null} */ (root.querySelector(`[data-key="${CSS.escape(focusedKey)}"]`))?.focus();
+    }
     const then = stateOfSubject(state, subject);
     fill(byId("node"), ...subject.node === null ? [] : [
       el("h3", {}, `${nodeTitle(trace, subject.node)} at tick ${then.tick}`), ...nodeDetails(then, subject.node)]);
@@ -155,7 +165,7 @@ export function createSelectedPanel(store, hands) {
   byId("deselect").addEventListener("click", close);
   root.addEventListener("keydown", (event) => {
     if (event.key === "Escape") close();
-    else if (!keyInActions(list, event)) return;
+    else if (!keyInActions(root, event)) return;
     event.stopPropagation();
   });
   store.watch(["trace", "count", "tick", "selection", "step", "hidesSituation", "clocks", "textbookClocks", "taskActions"], draw);

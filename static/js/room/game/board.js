@@ -49,7 +49,7 @@ export function createBoard(lead) {
     fill(body, ...(game.unmasked ? result(game, trace, Boolean(lead)) : [
       el("p", {}, lead || game.over ? progress?.text : LATE),
       (Boolean(lead) || game.players.length <= 8) && cast(game),
-      lead && game.open && game.lies && peekButton(game, () => draw(game, trace, progress)),
+      lead && game.open && peekButton(game, () => draw(game, trace, progress)),
     ]));
     fill(foot, ...(lead ? hands(game, lead, trace) : []));
     set(root, { "data-unmasked": game.unmasked });
@@ -100,7 +100,7 @@ export function createBoard(lead) {
         accusationProgress(game) ? "Show the accusations and vote" : "Start the vote"),
       button({ class: revealIsNext ? MAIN : SMALL, "data-key": "unmask" },
         // The second click of a double click on the button before this one must not end the vote.
-        () => confirmThen(revealIsNext ? REVEALING : REVEALING_EARLY, hand.unmask), game.lies ? "Reveal the traitor" : "Reveal the run"),
+        () => confirmThen(revealIsNext ? REVEALING : REVEALING_EARLY, hand.unmask), "Reveal the traitor"),
       phase === "vote" && button({ class: SMALL, "data-key": "countdown" }, hand.countdown, "Start a countdown"),
       waits.length > 0 && button({ class: SMALL, "data-key": "nudge" },
         () => confirmThen(nudging(waits), () => hand.nudge("")), "Play for everybody"),
@@ -152,7 +152,7 @@ function result(game, trace, isHost) {
   return [
     el("p", {}, el("strong", {}, roles), ` ${reason}`),
     !game.moved_on && el("p", {}, outcomeText(trace)), // by then, the trace is that of another run
-    game.lies && suspectList(game),
+    suspectList(game),
     !game.moved_on && lieList(trace),
     isHost && el("p", { class: "muted" }, slipsWords(game.players)),
   ];

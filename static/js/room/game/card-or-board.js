@@ -6,7 +6,6 @@ import { gameSlide, rulesSlide } from "./slide.js";
 import { phaseOf } from "./text.js";
 import { createBallot } from "./traitor-vote.js";
 import { accusationProgress } from "./vote-text.js";
-import { awaySeats, joinedCount } from "../audience-texts.js";
 import { createClock } from "../polls/countdown.js";
 import { votedWords } from "../polls/status-texts.js";
 import { fitText } from "../../ui/fit-text.js";
@@ -40,7 +39,7 @@ export function createGame({ stage, place, socket, reins }) {
     end: () => socket.command({ endgame: true }),
     cast: (places) => places.forEach((cast) => socket.command({ cast })),
     here: () => place.crowd.seats,
-    away: () => awaySeats(place.crowd),
+    away: () => place.crowd.away,
   } : null);
   const card = createCard((at, words) => socket.command({ act: { at, words } }), (accuse) => socket.command({ accuse }));
   const ballot = createBallot({ place, socket });
@@ -72,10 +71,11 @@ export function createGame({ stage, place, socket, reins }) {
   /** How many have accused or voted. @param {Game} game */
   function progressOf(game) {
     const phase = phaseOf(game);
-    if (phase !== "vote") return phase === "accuse" ? accusationProgress(game) : null;
     const { poll } = place.told;
-    const done = poll?.question === game.question ? poll.voted : 0;
-    const of = joinedCount(place.crowd);
+    const { voted: done = 0, away = 0 } = poll?.question === (game.question || game.number) ? poll : {};
+    if (phase !== "vote") return phase === "accuse" ? accusationProgress(game, place.crowd.away, away) : null;
+    // A student who is not connected counts only with a vote.
+    const of = place.crowd.here + away;
     return { done, of, text: votedWords(done, of) };
   }
 
@@ -90,7 +90,7 @@ export function createGame({ stage, place, socket, reins }) {
   /** @param {Game | null} game */
   function drawPanel(game) {
     const phase = game && (host || !game.moved_on) ? phaseOf(game) : "";
-    const fillsPage = !host && phase !== "" && Boolean(phase === "result" ? game?.lies : game?.you ?? game?.question);
+    const fillsPage = !host && phase !== "" && (phase === "result" || Boolean(game?.you ?? game?.question));
     set(page.body, { "data-playing": fillsPage });
     if (phase && (fillsPage || phase !== drawnPhase)) stage.openTab("tab-class");
     drawnPhase = phase;
@@ -111,7 +111,7 @@ export function createGame({ stage, place, socket, reins }) {
       return ballot.root;
     }
     if (!host && game.you && !game.unmasked) {
-      card.draw(game, game.you);
+      card.draw(game, game.you, place.link === "open");
       return card.root;
     }
     board.draw(game, stage.store.get().trace, progressOf(game));
@@ -119,5 +119,12 @@ export function createGame({ stage, place, socket, reins }) {
   }
 
   stage.store.watch(["trace"], () => (place.game?.unmasked || place.mode === "screen") && draw());
-  return { draw, refused: () => { card.again(); draw(); } };
+  return {
+    draw,
+    /** @param {{sentence: string, hint: string}} refusal of a move */
+    refused(refusal) {
+      card.refused(refusal);
+      draw();
+    },
+  };
 }

@@ -1,19 +1,17 @@
-// Who has won a revealed game, and why. `WINNING` in rules.js tells the players the same rule.
+// Who has won a revealed game, and why. rules.js tells the players the same rule.
 import { listed } from "./text.js";
 import { voteOptions } from "./vote-text.js";
 
 /** @typedef {import("./text.js").Game} Game */
 /** @typedef {import("../../wire.js").RoomSuspect} Suspect */
 
-const GAME_OVER = "The game is over";
 const NO_WINNER = "Nobody wins";
 
 /** @param {Game} game @returns {{headline: string, roles: string, reason: string}} */
 export function endingOf(game) {
-  if (!game.lies) return { headline: GAME_OVER, roles: "", reason: "" };
   const traitors = game.suspects.filter(({ traitor }) => traitor);
   const [winner, reason] = winnerAndReason(game, traitors);
-  return { headline: game.scored ? winner : GAME_OVER, roles: rolesText(traitors), reason };
+  return { headline: winner, roles: rolesText(traitors), reason };
 }
 
 /** @param {Game} game @param {Suspect[]} traitors @returns {[string, string]} */
@@ -22,7 +20,7 @@ function winnerAndReason(game, traitors) {
   if (game.votes.every((votes) => votes === 0)) return [NO_WINNER, "No votes were cast."];
   const { isRight, text } = voteResult(game, traitors.length > 0);
   if (isRight) return ["The class wins", text];
-  if (traitors.length === 0 || !game.scored) return [NO_WINNER, text];
+  if (traitors.length === 0) return [NO_WINNER, text];
   if (!traitors.some(({ lied }) => lied)) return [NO_WINNER, `${text} A traitor must lie to win.`];
   return [traitors.length === 1 ? "The traitor wins" : "The traitors win", text];
 }

@@ -2,11 +2,11 @@
 import { gameRules } from "./rules.js";
 import { createSecretCard } from "./secret-card.js";
 import {
-  emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, phaseOf, withChoice,
+  emptyAnswer, headlineText, isComplete, lastAnswerText, phaseOf, refusalText, withChoice,
   withSameForAll,
 } from "./text.js";
 import { isWitness, QUOTED } from "./vote-text.js";
-import { button, byId, el, fill, focused, setText, show } from "../../ui/dom.js";
+import { button, byId, el, fill, focused, setText } from "../../ui/dom.js";
 import { fillChanged } from "../../ui/refill.js";
 
 /** @typedef {import("./text.js").Game} Game */
@@ -15,6 +15,8 @@ import { fillChanged } from "../../ui/refill.js";
 /** @typedef {import("./text.js").Words} Words */
 
 const WHAT_TO_SEND = "What do you send?";
+const OFFLINE = "No connection to the server. Your choices stay here.";
+const OFFLINE_SENDING = "No connection to the server. Your move is sent when the connection is back.";
 
 /** @param {(at: number, words: Words) => void} send @param {(node: string) => void} accuse */
 export function createCard(send, accuse) {
@@ -33,25 +35,26 @@ export function createCard(send, accuse) {
   let asked = "";
   let sent = "";
   let said = "";
+  let refusal = "";
+  let isOnline = true;
 
-  /** @param {Game} game @param {Part} part */
-  function draw(game, part) {
+  /** @param {Game} game @param {Part} part @param {boolean} online */
+  function draw(game, part, online) {
+    isOnline = online;
     setText(name, `You are ${part.title}`);
     secret.setRole(game.number, part.traitor);
-    show(secret.root, game.lies);
-    show(rules, game.lies);
-    fillChanged(rules, [el("summary", {}, "Rules"), gameRules(game.scored), el("p", { class: "muted" }, QUOTED)]);
+    fillChanged(rules, [el("summary", {}, "Rules"), gameRules(), el("p", { class: "muted" }, QUOTED)]);
     // The choices of a refused move stay, so that only the wrong one needs changing.
     const nextMove = JSON.stringify([game.number, part.node, part.at, part.mine, part.asks]);
     if (nextMove !== move) [words, move] = [emptyAnswer(part), nextMove];
     const key = `${move} ${part.tries}`;
     if (key !== asked) name.scrollIntoView({ block: "nearest" });
-    if (key !== asked) [asked, sent] = [key, ""];
+    if (key !== asked) [asked, sent, refusal] = [key, "", ""];
     fillChanged(stand, [
       standOn(game, part, sent === key),
       isAsked(part) && el("span", { class: "visually-hidden" }, `. ${turnText(game, part)}`),
     ]);
-    const now = JSON.stringify([part, phaseOf(game), sent === key]);
+    const now = JSON.stringify([part, phaseOf(game), sent === key, refusal, online]);
     if (now === drawn) return;
     drawn = now;
     const hadFocus = root.contains(focused());
@@ -59,15 +62,19 @@ export function createCard(send, accuse) {
     tell(accusing ? [] : reasons(part));
     if (accusing) fill(form, !part.accuses && isWitness(game, part.node) && accusation(game, part, accuse));
     else ask(part);
-    fill(heard, knowledge(part, isAsked(part) ? newsOf(part) : []));
+    fill(heard, knowledge(part, hasTurn(part) ? newsOf(part) : []));
     if (hadFocus && !root.contains(focused())) name.focus();
   }
 
   /** @param {Part} part */
-  const isAsked = (part) => part.at !== null && part.mine && sent !== asked;
+  const hasTurn = (part) => part.at !== null && part.mine;
+  /** @param {Part} part */
+  const isAsked = (part) => hasTurn(part) && sent !== asked;
 
   /** @param {Part} part */
   function ask(part) {
+    const isSending = sent === asked;
+    const problem = isOnline ? refusal : isSending ? OFFLINE_SENDING : OFFLINE;
     const put = (/** @type {Words} */ next, skipsToSend = false) => {
       words = next;
       ask(part);
@@ -75,15 +82,15 @@ export function createCard(send, accuse) {
       if (isComplete(words)) focused()?.closest(".game-option")?.scrollIntoView({ block: "nearest" });
       if (skipsToSend) byId("game-send").focus({ preventScroll: true });
     };
-    fill(form, ...(isAsked(part) ? [
+    fill(form, ...(hasTurn(part) ? [
       part.rule && el("p", { class: "game-rule" }, part.rule),
       newsOf(part).length > 0 && el("section", { "aria-label": "New since your last move" }, heardList(newsOf(part), part.at)),
-      part.asks.some(({ many }) => many)
-        && el("p", { class: "small" }, "What goes to whom? Where you choose nothing, nothing is sent."),
-      ...part.asks.map((one, at) => question(one, at, words, put)),
-      button({ class: `button game-send${isComplete(words) ? " button-main" : ""}`, "data-key": "send",
-        id: "game-send", disabled: !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
-      () => answer(part), part.asks.some(({ to }) => to.length > 0) ? "Send" : "Decide"),
+      ...part.asks.map((one, at) => question(one, at, words, put, isSending)),
+      el("div", { class: "game-submit", "data-sticky": isComplete(words) || Boolean(problem) },
+        problem && el("p", { class: "game-told", role: "alert" }, problem),
+        button({ class: `button game-send${isComplete(words) ? " button-main" : ""}`, "data-key": "send", id: "game-send",
+          disabled: isSending || !isComplete(words), title: isComplete(words) ? null : "Choose for each first" },
+        () => answer(part), isSending ? "Sending…" : part.asks.some(({ to }) => to.length > 0) ? "Send" : "Decide")),
     ] : []));
   }
 
@@ -96,16 +103,18 @@ export function createCard(send, accuse) {
 
   /** @param {Part} part */
   function answer(part) {
-    sent = asked;
+    [sent, refusal] = [asked, ""];
     send(part.at ?? 0, words);
     ask(part);
-    name.focus();  // what was in focus is gone
+    name.focus({ preventScroll: true });  // what was in focus is disabled
   }
 
   return {
     root, draw,
-    /** It was refused: one may choose again. */
-    again: () => { sent = drawn = ""; },
+    /** The player may choose again. @param {{sentence: string, hint: string}} why */
+    refused(why) {
+      [sent, drawn, refusal] = ["", "", refusalText(why)];
+    },
   };
 }
 
@@ -167,19 +176,19 @@ function remembered(knows) {
 }
 
 /** @param {Ask} asked @param {number} at @param {Words} words
- * @param {(words: Words, skipsToSend?: boolean) => void} put */
-function question(asked, at, words, put) {
-  const { to, options, many } = asked;
+ * @param {(words: Words, skipsToSend?: boolean) => void} put @param {boolean} disabled */
+function question(asked, at, words, put, disabled) {
+  const { to, options } = asked;
   const row = words[at] ?? [];
   const rows = row.map((word, cell) => line(
     to[cell] === undefined ? "" : `to ${to[cell]}`, `${at} ${cell}`, options,
-    (value) => isChosen(word, value, many),
-    (value) => put(withChoice(words, at, cell, value, many))));
+    (value) => word === value,
+    (value) => put(withChoice(words, at, cell, value))));
   const all = to.length > 2 && line("to all", `${at} all`, options,
     (value) => row.every((word) => word === value),
     (value) => put(withSameForAll(words, at, value), at === words.length - 1));
   const head = legendOf(asked);
-  return el("fieldset", { class: "game-ask" },
+  return el("fieldset", { class: "game-ask", disabled },
     el("legend", { class: head ? "" : "visually-hidden" }, head || WHAT_TO_SEND), all, ...rows);
 }
 

@@ -34,7 +34,7 @@ export function gameSlide(game, trace) {
       return {
         headline, explanation: game.players.filter(({ thinking }) => thinking).map(whoPlays).join(" · "),
         // The diagram is empty until the first move.
-        picture: !game.lies || trace.events.some(({ kind }) => kind === "message-sent") ? null : gameRules(),
+        picture: trace.events.some(({ kind }) => kind === "message-sent") ? null : gameRules(),
         side: playerList(game, trace),
       };
     case "accuse":
@@ -55,7 +55,6 @@ export function gameSlide(game, trace) {
 function resultSlide(game, trace) {
   const { headline, roles, reason } = endingOf(game);
   const explanation = [el("b", {}, roles), ` ${reason} `, outcomeText(trace)];
-  if (!game.lies) return { headline, explanation };
   const lies = game.suspects.length <= SUSPECTS_MAX && lieList(trace, LIES_MAX);
   return { headline, explanation, side: el("div", { class: "game-result" }, suspectList(game), lies) };
 }

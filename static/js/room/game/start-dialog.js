@@ -1,9 +1,9 @@
 // The dialog in which the host starts a game: the run, the number of traitors, the time for a move, and
 // whether the host sees who they are.
 import { formatValue } from "../../text/format.js";
-import { awaySeats, joinedCount, playingSeats } from "../audience-texts.js";
+import { joinedCount } from "../audience-texts.js";
 import { gameRules } from "./rules.js";
-import { awayText, castText, lengthText } from "./text.js";
+import { awayText, castText, lengthText, refusalText } from "./text.js";
 import { button, byId, el, fill, setText } from "../../ui/dom.js";
 import { closeButton } from "../../ui/modal.js";
 
@@ -14,14 +14,20 @@ const REFRESH_MS = 100;
 const SECONDS = [0, 20, 40, 60, 120];
 /** So many traitors by chance; any other choice is the node that is one. */
 const BY_CHANCE = "#";
+const ONE_BY_CHANCE = `${BY_CHANCE}1`;
 /** The game that every class can play, whatever its own run is. */
 const GENERALS = { slug: "byzantine-generals", nodes: 4, query: "n=4&m=1&order=attack&seed=1" };
+
+const OFFLINE = "No connection to the server. Your choices stay here.";
+const OFFLINE_STARTING = "No connection to the server. The game starts when the connection is back.";
 
 /** @param {Pick<Parts, "stage" | "place" | "socket">} parts */
 export function createGameSetup({ stage, place, socket }) {
   const form = el("form", { class: "game-setup", autocomplete: "off" });
   const note = el("p", { class: "muted small" });
   const start = el("button", { class: "button button-main", type: "submit" }, "Start the game");
+  const problem = el("p", { class: "game-told", role: "alert" });
+  const submit = el("div", { class: "game-submit" }, problem, start);
   const root = el("dialog",
     { id: "game-setup", class: "dialog", "aria-labelledby": "game-setup-title" },
     el("div", { class: "dialog-head" },
@@ -34,11 +40,20 @@ export function createGameSetup({ stage, place, socket }) {
   const runChoice = el("div", {});
   const runSettings = el("div", {});
   let wantsGenerals = false;
+  /** It outlasts its field, which is drawn anew when the run or the server's answer changes. */
+  let chosenTraitors = ONE_BY_CHANCE;
+  runSettings.addEventListener("change", () => {
+    chosenTraitors = String(new FormData(form).get("who"));
+  });
   /** Whether the host's run can be played; null until the server has said so.
    * @type {import("../../wire.js").RoomOffer | null} */
   let offer = null;
   let lastAnswer = place.told.offer;
   let askedAbout = "";
+  let isStarting = false;
+  let refusal = "";
+  /** The number of the game that was on when the dialog opened; 0 is none. */
+  let gameBefore = 0;
   const playsGenerals = () => offersGenerals && (wantsGenerals || Boolean(offer?.reason));
   byId("stage").ownerDocument.body.append(root);
   form.addEventListener("submit", (event) => {
@@ -50,6 +65,7 @@ export function createGameSetup({ stage, place, socket }) {
   setInterval(() => root.open && refresh(), REFRESH_MS);
 
   function refresh() {
+    if (place.state?.game && place.state.game !== gameBefore) return close();
     if (place.state?.scenario !== askedAbout) askServer();
     else if (place.told.offer !== lastAnswer) {
       lastAnswer = place.told.offer;
@@ -57,6 +73,13 @@ export function createGameSetup({ stage, place, socket }) {
       drawRun();
     }
     recount();
+  }
+
+  function close() {
+    isStarting = false;
+    root.close();
+    // Behind the dialog, the game's panel could not take the focus.
+    root.ownerDocument.getElementById("game-title")?.focus();
   }
 
   function askServer() {
@@ -68,21 +91,27 @@ export function createGameSetup({ stage, place, socket }) {
   function recount() {
     const joined = joinedCount(place.crowd);
     const nodes = playsGenerals() ? GENERALS.nodes : offer?.nodes?.length;
-    const cast = nodes ? `${castText(joined, nodes)} ${awayText(awaySeats(place.crowd).length)}`.trim() : "";
+    const cast = nodes ? `${castText(joined, nodes)} ${awayText(place.crowd.away.length)}`.trim() : "";
     setText(note, joined === 0 ? "Nobody has joined yet. The game needs at least one student." : cast);
+    const offline = isStarting ? OFFLINE_STARTING : OFFLINE;
+    setText(problem, place.over || (place.link === "open" ? refusal : offline));
+    setText(start, isStarting ? "Starting…" : "Start the game");
     start.toggleAttribute("disabled", joined === 0 || !nodes);
+    submit.toggleAttribute("data-sticky", !start.hasAttribute("disabled") || problem.textContent !== "");
   }
 
   /** @param {FormData} data */
   function begin(data) {
+    if (isStarting) return;
+    [isStarting, refusal] = [true, ""];
     const who = String(data.get("who") ?? BY_CHANCE);
     const chance = who.startsWith(BY_CHANCE);
     socket.command({ play: {
-      ...playingSeats(place.crowd), timeout: Number(data.get("timeout")), blind: data.has("blind"),
+      seats: place.crowd.seats, away: place.crowd.away, timeout: Number(data.get("timeout")), blind: data.has("blind"),
       traitors: chance ? Number(who.slice(BY_CHANCE.length)) : 0, who: chance ? [] : [who],
       ...(playsGenerals() && { scenario: `${GENERALS.slug}/?${GENERALS.query}` }),
     } });
-    root.close();
+    recount();
   }
 
   /** A run with other parameters may leave the players nothing to do, such as generals who relay nothing. */
@@ -113,11 +142,11 @@ export function createGameSetup({ stage, place, socket }) {
   function drawRunSettings() {
     recount();
     const mayHelp = offer?.too_long && changedParameters();
-    if (playsGenerals()) return fill(runSettings, mayHelp, traitors(GENERALS.nodes, []));
+    if (playsGenerals()) return fill(runSettings, mayHelp, traitors(GENERALS.nodes, [], chosenTraitors));
     if (!offer) return fill(runSettings, remark("Checking whether your run can be played…"));
     if (offer.reason) return fill(runSettings, mayHelp);
     const { nodes = [] } = offer;
-    return fill(runSettings, traitors(nodes.length, nodes), remark(lengthText(offer)),
+    return fill(runSettings, traitors(nodes.length, nodes, chosenTraitors), remark(lengthText(offer)),
       remark(`With its default settings, the protocol tolerates ${description.tolerates}. `
         + "The game is a copy of your run, with its dropped messages and crashes."),
       changedParameters());
@@ -142,7 +171,7 @@ export function createGameSetup({ stage, place, socket }) {
         "Keep the traitors secret from me too"),
       remark("The projector shows the rules now. Let the class read them before you start. "
         + "After the game, you return to your run."),
-      start);
+      submit);
   }
 
   let shownRun = "";
@@ -155,11 +184,17 @@ export function createGameSetup({ stage, place, socket }) {
   return {
     open: () => {
       socket.command({ rules: true });
+      [isStarting, refusal, chosenTraitors, gameBefore] = [false, "", ONE_BY_CHANCE, place.state?.game ?? 0];
       // A class that has only watched free play may not know the protocol well enough.
       wantsGenerals = Boolean(stage.store.get().trace.header?.live);
       askServer();
       draw();
       root.showModal();
+    },
+    /** @param {{sentence: string, hint: string}} why the game was not started, or its run not checked */
+    showsRefusal(why) {
+      [isStarting, refusal] = [false, refusalText(why)];
+      return root.open;
     },
   };
 }
@@ -167,11 +202,13 @@ export function createGameSetup({ stage, place, socket }) {
 /** @param {string} text */
 const remark = (text) => el("p", { class: "pick-note" }, text);
 
-/** @param {number} nodeCount @param {{value: string, label: string}[]} named nodes that the host may choose */
-function traitors(nodeCount, named) {
+/** @param {number} nodeCount @param {{value: string, label: string}[]} named nodes that the host may choose
+ * @param {string} chosen */
+function traitors(nodeCount, named, chosen) {
   const some = [0, 1, 2, 3].filter((one) => one < nodeCount).map((one) =>
     [`${BY_CHANCE}${one}`, one ? `${one}, by chance` : "none"]);
-  return pick("Traitors", "who", [...some, ...named.map(({ value, label }) => [value, label])], `${BY_CHANCE}1`);
+  const options = [...some, ...named.map(({ value, label }) => [value, label])];
+  return pick("Traitors", "who", options, options.some(([value]) => value === chosen) ? chosen : ONE_BY_CHANCE);
 }
 
 /** @param {string} label @param {string} name @param {string[][]} options @param {string} value */

@@ -52,10 +52,10 @@ export const castOf = ({ players }, nodes) => nodes.map(({ id, title }) => {
 });
 
 /** @param {Game} game */
-export function phaseOf({ over, lies, question, unmasked }) {
+export function phaseOf({ over, question, unmasked }) {
   if (unmasked) return "result";
   if (question) return "vote";
-  return over && lies ? "accuse" : "play";
+  return over ? "accuse" : "play";
 }
 
 /** The headline names at most this many nodes that the game waits for. */
@@ -104,6 +104,9 @@ export function nodesForLatecomers({ players, clients }, seats, nodes) {
   });
 }
 
+/** @param {{sentence: string, hint: string}} refusal */
+export const refusalText = ({ sentence, hint }) => `${sentence} ${hint}`.trim();
+
 /** A player's role and task. @param {boolean} traitor */
 export const secretText = (traitor) => (traitor
   ? ["You are a traitor.", "To win, lie and do not get caught."]
@@ -117,33 +120,19 @@ export function lastAnswerText({ told, at, tries }) {
 }
 
 /** @param {Part} part @returns {Words} */
-export const emptyAnswer = ({ asks }) => asks.map(({ to, many }) =>
-  Array.from({ length: Math.max(to.length, 1) }, () => (many ? "" : null)));
+export const emptyAnswer = ({ asks }) => asks.map(({ to }) =>
+  Array.from({ length: Math.max(to.length, 1) }, () => null));
 
 /** @param {Words} words */
 export const isComplete = (words) => words.every((row) => row.every((word) => word !== null));
 
-/** @param {Words} words @param {number} ask @param {number} cell @param {string} value
- * @param {boolean} many */
-export function withChoice(words, ask, cell, value, many) {
-  const next = (/** @type {string | null} */ old) => (many ? toggled(old ?? "", value) : value);
-  return words.map((row, i) => (i === ask ? row.map((old, j) => (j === cell ? next(old) : old)) : row));
-}
+/** @param {Words} words @param {number} ask @param {number} cell @param {string} value */
+export const withChoice = (words, ask, cell, value) =>
+  words.map((row, i) => (i === ask ? row.map((old, j) => (j === cell ? value : old)) : row));
 
 /** The same to everybody. @param {Words} words @param {number} ask @param {string} value */
 export const withSameForAll = (words, ask, value) =>
   words.map((row, i) => (i === ask ? row.map(() => value) : row));
-
-/** @param {string | null} word @param {string} value @param {boolean} many */
-export const isChosen = (word, value, many) =>
-  (many ? (word ?? "").split("+").includes(value) : word === value);
-
-/** @param {string} held @param {string} value */
-function toggled(held, value) {
-  const parts = held.split("+").filter(Boolean);
-  const rest = parts.filter((part) => part !== value);
-  return (rest.length < parts.length ? rest : [...parts, value]).join("+");
-}
 
 /** What really was said, and what should have been, a sentence for each lie.
  * @param {{honest?: any, text: string}[]} events */

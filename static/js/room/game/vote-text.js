@@ -14,7 +14,7 @@ export const voteNotes = ({ suspects, players }) =>
 export const hasAccusations = ({ suspects }) => suspects.some(({ accuses }) => accuses);
 
 /** @param {Suspect} suspect */
-export const reportText = ({ report }) => (report ? `“${report}”` : "No report");
+export const reportText = ({ report }) => (report ? `“${report}”` : "Said nothing");
 
 /** @param {Suspect} suspect @param {Suspect[]} suspects */
 export const accusationText = ({ accuses }, suspects) =>
@@ -35,9 +35,11 @@ export function voteOptions({ suspects, players, votes, unmasked }) {
 /** @param {Game} game @param {string} node */
 export const isWitness = ({ suspects }, node) => suspects.some((one) => one.node === node && one.witness);
 
-/** @param {Game} game */
-export function accusationProgress(game) {
+/** Nobody waits for a node whose players are all away. @param {Game} game @param {number[]} [away] seats
+ * @param {number} [doneAway] how many of these nodes have accused */
+export function accusationProgress(game, away = [], doneAway = 0) {
   const { accusations, players } = game;
-  const of = Math.max(accusations, players.filter(({ node, seats }) => seats.length > 0 && isWitness(game, node)).length);
+  const connected = players.filter(({ node, seats }) => isWitness(game, node) && seats.some((seat) => !away.includes(seat)));
+  const of = Math.max(accusations, connected.length + doneAway);
   return of === 0 ? null : { done: accusations, of, text: `${accusations} of ${of} have chosen` };
 }

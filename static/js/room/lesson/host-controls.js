@@ -22,10 +22,9 @@ export function createHostControls({ stage, place, socket }, currentPage, countd
   let notesOf = 0;
   let drawn = "";
 
-  next.addEventListener("click", ({ detail: clicks }) => {
+  next.addEventListener("click", () => {
     const page = currentPage();
-    // A double click must not close a vote that its first click has opened.
-    if (!page || searching || clicks > 1) return;
+    if (!page || searching) return;
     const { command } = nextAction(page, place.state?.question ?? null);
     if (command) socket.command(command);
     else void showSolution(page);

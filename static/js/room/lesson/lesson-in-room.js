@@ -11,6 +11,7 @@ import { isPlayed } from "../state.js";
 import { createMarks } from "../../lesson/marks.js";
 import { namesIn } from "../../lesson/spans.js";
 import { chooseView } from "../../lesson/step-look.js";
+import { createStepPicture } from "../../lesson/step-picture.js";
 import { joinUntil } from "../../text/live-text.js";
 import { byId, el, fill, set, setText } from "../../ui/dom.js";
 import { fillChanged } from "../../ui/refill.js";
@@ -27,6 +28,7 @@ export function createLesson(parts, fragment) {
   const host = opener && createHostControls(parts, currentPage, countdown.control);
   const controls = place.mode === "viewer" ? createStudentTask(parts, currentPage) : host;
   const mark = createMarks(byId("diagram"));
+  const showPicture = createStepPicture(stage);
   const head = el("p", { class: "over" });
   const title = el("h2", { id: "lesson-title", dir: "auto", tabindex: -1, "aria-live": "polite" });
   const content = el("div", { "aria-live": "polite" });
@@ -55,7 +57,7 @@ export function createLesson(parts, fragment) {
   function draw() {
     opener?.openFromAddress();
     const { state } = place;
-    if (host && wasInLobby && !state?.lobby && state?.lesson?.step === 0) socket.command({ step: 1 });
+    if (host && !place.idle && wasInLobby && !state?.lobby && state?.lesson?.step === 0) socket.command({ step: 1 });
     wasInLobby = Boolean(state?.lobby);
     if (!state?.lesson || place.over || place.game || isPlayed(state)) return clear();
     requestPage();
@@ -76,6 +78,8 @@ export function createLesson(parts, fragment) {
     const { description, trace } = stage.store.get();
     const paragraphs = page ? [...page.text, ...page.explanation] : [];
     stage.store.set({ stepView: page ? chooseView(page.view, paragraphs, description.views, trace.events) : "" });
+    const [[scenario, picture] = []] = Object.entries(page?.picture ?? {});
+    showPicture(place.exploring ? null : scenario, picture);
     const mayPartition = page?.task && isTaskOpen(page) && !page.task.button && "partition" in page.task.allowed;
     set(byId("stage").ownerDocument.body, { "data-partitioning": Boolean(mayPartition) && place.mode === "viewer" });
   }

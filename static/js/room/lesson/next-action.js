@@ -15,7 +15,8 @@ export function nextAction({ position: { step, steps, since, explained }, task, 
     if (!teaching?.found) return { label: "Show a solution" };
     return { label: "Show a student’s solution", command: { disclose: { since, explained: true, moment: teaching.found } } };
   }
-  if (teaching?.has_explanation && !explained) {
+  // The reveal explains a step's question. One that is still unexplained here was withdrawn.
+  if (teaching?.has_explanation && !explained && !teaching.answer) {
     return { label: "Show the explanation", command: { disclose: { since, explained: true } } };
   }
   if (step > steps) return { label: "Close the tour", command: { lesson: "" } };

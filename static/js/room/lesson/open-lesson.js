@@ -2,6 +2,7 @@
 import { decodeSource } from "../../editor/source-link.js";
 import { looksLikeLesson, markdownIn } from "../../lesson/link.js";
 import { post, problemsOf, readLesson, tourMarkdown } from "../../lesson/load.js";
+import { showInDialog } from "../../ui/dialog-message.js";
 import { button, byId, el } from "../../ui/dom.js";
 import { closeButton, openModal, showProblem } from "../../ui/modal.js";
 
@@ -21,17 +22,20 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
 
   /** @param {string | Blob | Promise<string>} file */
   async function upload(file) {
-    dialog?.close();
-    if (!inAddress) stage.toast("Opening the tour…");
+    if (dialog?.open) showInDialog(dialog, "Opening the tour…", { bad: false });
+    else if (!inAddress) stage.toast("Opening the tour…");
     try {
       const content = await file;
       const { warnings } = await readLesson(content);
       if (warnings.length > 0 && !await confirmWarnings(warnings)) return;
       const { key } = await post(`/room/${place.code}/lesson`, content, { "Parley-Seat": place.me?.token ?? "" });
+      dialog?.close();
       // The lesson that is open already keeps its place.
       if (key !== place.state?.lesson?.key) socket.command({ lesson: key });
     } catch (error) {
       showProblem("This tour cannot be opened", ...problemsOf(error).map(withLine));
+    } finally {
+      if (dialog) showInDialog(dialog, "");
     }
   }
 
@@ -50,8 +54,11 @@ export function createLessonOpener({ stage, place, socket }, fragment) {
   /** @param {string[]} titles of the open lesson's steps; none if no lesson is open */
   function openDialog(titles) {
     const chooser = el("input", { type: "file", accept: ".md,.markdown,.txt", "aria-label": "Tour file" });
-    chooser.addEventListener("change", () => chooser.files?.[0] && upload(chooser.files[0]));
-    dialog = openModal({ "aria-label": "Tour", class: "dialog lesson-dialog" },
+    chooser.addEventListener("change", async () => {
+      if (chooser.files?.[0]) await upload(chooser.files[0]);
+      chooser.value = ""; // or the corrected file could not be chosen again
+    });
+    dialog = openModal({ "aria-label": "Tour", class: "dialog lesson-dialog", "data-once": true },
       el("div", { class: "dialog-head" }, el("h2", {}, "Tour"),
         closeButton("button-quiet")),
       titles.length > 0 && el("section", {}, el("h3", {}, "Go to a step"),

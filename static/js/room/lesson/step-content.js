@@ -47,7 +47,8 @@ export function resultsTable(results) {
 }
 
 /** @param {Result} result */
-function resultCells({ solved, right, votes }) {
+function resultCells({ solved, right, votes, withdrawn }) {
+  if (withdrawn) return [el("td", { colspan: 2 }, "Withdrawn")];
   if (solved !== null) return [el("td", { colspan: 2 }, `${solved} solved it`)];
   return votes.map((total, round) =>
     el("td", {}, total === 0 ? "–" : right.length > 0 ? `${right[round]} of ${total}` : votesWords(total)));

@@ -5,6 +5,7 @@ import { questionWords, reasonWords } from "./options-and-histogram.js";
 import { createOwnQuestion } from "./own-question-form.js";
 import { letter, premiseAndQuestion } from "./status-texts.js";
 import { joinUntil } from "../../text/live-text.js";
+import { showInDialog } from "../../ui/dialog-message.js";
 import { button, byId, el, fill, focused, show } from "../../ui/dom.js";
 import { closeButton } from "../../ui/modal.js";
 
@@ -14,6 +15,13 @@ import { closeButton } from "../../ui/modal.js";
 /** @typedef {Omit<import("../types.js").PollParts, "reins">} Parts */
 
 const ABOUT_DRAWING = "The class sees the diagram as you see it. To hide its answers, first switch off “Answers”.";
+const LOOKING = "Looking ahead in the run…";
+const OFFLINE = "There is no connection to the server. Parley suggests questions when the connection is back.";
+const NOT_SUGGESTED = "Parley cannot suggest a question now. You can write your own.";
+const UNSENT = "There is no connection to the server. The question is asked when the connection is back.";
+
+/** The server tidies the spaces of a question. @param {string} text */
+const withoutSpaces = (text) => text.replace(/[\s\p{Cc}]/gu, "");
 
 /** @param {Parts} parts */
 export function createPollDialog({ stage, place, socket, put }) {
@@ -35,6 +43,11 @@ export function createPollDialog({ stage, place, socket, put }) {
   /** @type {Ideas | undefined} */
   let shown;
   let at = 0;
+  /** The id of the command that asks for suggestions; empty once it is refused. */
+  let request = "";
+  /** The question that the server has yet to answer. `after` is the room's revision when it was sent.
+   * @type {{id: string, text: string, isOwn: boolean, after: number} | null} */
+  let sent = null;
   byId("stage").ownerDocument.body.append(root);
   answers.addEventListener("change", draw);
 
@@ -44,16 +57,44 @@ export function createPollDialog({ stage, place, socket, put }) {
     at = stage.store.get().count;
     for (const fold of [others, ownFold]) fold.removeAttribute("open");
     put({ told: { ...place.told, ideas: undefined } });
-    socket.command({ questions: at });
+    request = socket.command({ questions: at });
     draw();
     root.showModal();
+    drawSending();
   }
 
   /** @param {{[field: string]: any}} question */
   function ask(question) {
-    socket.command({ ask: question });
+    if (sent) return;
+    const after = place.state?.revision ?? 0;
+    sent = { id: socket.command({ ask: question }), text: question.text, isOwn: question.made === "hand", after };
+    drawSending();
+  }
+
+  function drawSending() {
+    if (sent && root.open) showInDialog(root, place.link === "open" ? "Sending the question…" : UNSENT, { bad: false });
+  }
+
+  /** The form keeps its question until the class has it. */
+  function closeIfAsked() {
+    const question = place.state?.question;
+    if (!sent || !question || question.number <= sent.after) return;
+    if (withoutSpaces(question.text) !== withoutSpaces(sent.text)) return;
+    if (sent.isOwn) own.clear();
+    sent = null;
     root.close();
   }
+
+  /** The room shows the reason in this dialog. @param {string} id of the command */
+  function refused(id) {
+    if (id === sent?.id) sent = null;
+    if (id !== request) return;
+    request = "";
+    ownFold.setAttribute("open", "");
+    draw();
+  }
+
+  const whyNoIdeas = () => place.over || (!request ? NOT_SUGGESTED : place.link === "open" ? LOOKING : OFFLINE);
 
   function draw() {
     const found = place.told.ideas;
@@ -62,7 +103,7 @@ export function createPollDialog({ stage, place, socket, put }) {
     show(answersLabel, Boolean(first));
     show(others, rest.length > 0);
     if (found && !first) ownFold.setAttribute("open", "");
-    if (!found || !first) return fill(best, el("p", { class: "muted" }, found ? advice(found) : "Looking ahead in the run…"));
+    if (!found || !first) return fill(best, el("p", { class: "muted" }, found ? advice(found) : whyNoIdeas()));
     fill(best, ...linesOf(first, found));
     fill(list, ...rest.map((idea) => el("li", { class: "idea" }, ...linesOf(idea, found))));
     if (focused() === title) best.querySelector("button")?.focus();
@@ -90,12 +131,14 @@ export function createPollDialog({ stage, place, socket, put }) {
     ];
   }
 
-  /** Something about questions has come. */
+  /** Something about questions or the connection has changed. */
   function told() {
-    if (root.open && place.told.ideas !== shown) draw();
+    closeIfAsked();
+    drawSending();
+    if (root.open && (!shown || place.told.ideas !== shown)) draw();
   }
 
-  return { open, told };
+  return { open, told, refused };
 }
 
 /** @param {string} option @param {number} place @param {boolean} right */

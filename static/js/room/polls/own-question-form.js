@@ -56,7 +56,6 @@ export function createOwnQuestion(ask) {
     if (!question) return showMistake();
     fill(wrong);
     ask(question);
-    clear();
   });
 
   function showMistake() {
@@ -93,7 +92,7 @@ export function createOwnQuestion(ask) {
     for (const { right } of options) if (right !== held) right.checked = false;
   }
 
-  return { root };
+  return { root, clear };
 }
 
 /** @param {import("../../ui/dom.js").Attributes} attributes */

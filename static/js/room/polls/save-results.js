@@ -1,22 +1,33 @@
 // The button with which the host saves the results of all questions as a CSV file.
 import { forSpreadsheet } from "../../text/spreadsheet.js";
-import { button, el } from "../../ui/dom.js";
+import { button, el, setText } from "../../ui/dom.js";
 import { saveAs } from "../../ui/save-file.js";
+
+const NO_SERVER = "The server does not answer. The results are saved when the connection is back.";
+const NO_CLASS = "This page has left the class, so it cannot save the results.";
 
 /** @param {Pick<import("../types.js").PollParts, "place" | "socket">} parts */
 export function createSaveResults({ place, socket }) {
   let asked = "";
-  const root = el("p", { class: "small muted" },
-    button({ class: "button button-small", "data-key": "results" },
-      () => (asked = socket.command({ results: true })), "Save all results (.csv)"),
-    " Every question and task of this class with its counts. No names.");
+  const problem = el("p", { class: "error", "aria-live": "assertive" });
+  const root = el("div", {}, el("p", { class: "small muted" },
+    button({ class: "button button-small", "data-key": "results" }, ask, "Save all results (.csv)"),
+    " Every question and task of this class with its counts. No names."), problem);
 
-  /** Saves the file that this button has asked for, once. */
+  function ask() {
+    asked = socket.command({ results: true });
+    told();
+  }
+
+  /** Saves the file that this button has asked for, once, or says why it has not come. */
   function told() {
     const { results } = place.told;
-    if (!results || results.id !== asked) return;
-    asked = "";
-    saveAs(results.file, forSpreadsheet(results.text), "text/csv");
+    if (results?.id === asked) {
+      asked = "";
+      saveAs(results.file, forSpreadsheet(results.text), "text/csv");
+    }
+    const reason = place.over ? NO_CLASS : place.link === "open" ? "" : NO_SERVER;
+    setText(problem, asked && reason);
   }
 
   return { root, told };

@@ -94,7 +94,7 @@ export function createPolls({ stage, place, socket, reins, put }) {
     about = (question && state?.scenario) || "";
     if (place.mode !== "host" || !before || state?.lesson || isPlayed(state)) return;
     if (!question) stage.openTab("tab-why");
-    else if (question.phase === "reveal" && about !== before) step(question, "done");
+    else if (!place.idle && question.phase === "reveal" && about !== before) step(question, "done");
   }
 
   /** Nothing that a student has opened may cover the question. */
@@ -141,6 +141,8 @@ export function createPolls({ stage, place, socket, reins, put }) {
 
   /** @type {ReturnType<typeof import("./ask-dialog.js").createPollDialog> | null} */
   let desk = null;
+  const loadDialog = () => import("./ask-dialog.js");
+  if (place.mode === "host") void loadDialog();
   let heard = place.told.ballot;
 
   function draw() {
@@ -172,10 +174,10 @@ export function createPolls({ stage, place, socket, reins, put }) {
   }
 
   async function open() {
-    const { createPollDialog } = await import("./ask-dialog.js");
+    const { createPollDialog } = await loadDialog();
     desk ??= createPollDialog({ stage, place, socket, put });
     desk.open();
   }
 
-  return { draw, open };
+  return { draw, open, refused: (/** @type {string} */ id) => desk?.refused(id) };
 }

@@ -10,6 +10,7 @@ import { byId } from "../../ui/dom.js";
  * @property {Element | null} [clock] the caller keeps it up to date
  * @property {Element | null} [picture] replaces the diagram
  * @property {Element | null} [side] the right column, above the QR code
+ * @property {boolean} [showsView] the state view stands between the diagram and `side`
  * @property {{isLong: boolean, isAnswered: boolean}} [question] moves `side` and the state view to the left
  * @property {Child} [foot] a question's bottom line; without one, the situation stands there
  * @property {string} [request] what the class is to do now

@@ -24,12 +24,14 @@ export function createProjector(place) {
   /** @type {Map<string, Slide | null>} */
   const slides = new Map();
   let fitted = "";
+  let showsView = false;
 
   function draw() {
     const slide = LAYERS.map((layer) => slides.get(layer)).find(Boolean);
     for (const part of /** @type {const} */ (["headline", "explanation", "clock", "picture", "side", "foot", "request"])) {
       setContent(byId(`projector-${part}`), slide?.[part]);
     }
+    showsView = Boolean(slide?.showsView);
     set(body, {
       "data-slide": Boolean(slide), "data-side": Boolean(slide?.side), "data-picture": Boolean(slide?.picture),
       "data-asking": Boolean(slide?.question), "data-answered": Boolean(slide?.question?.isAnswered),
@@ -56,12 +58,12 @@ export function createProjector(place) {
 
   function resize() {
     if (body.hasAttribute("data-asking")) placeStateView(body);
-    else set(body, { "data-view-place": null });
+    else set(body, { "data-view-place": showsView && hasView(body) && hasRoomBeside(body) ? "between" : null });
     for (const id of [...FITTED, "narration"]) fitText(byId(id));
   }
 
   // A state view gets its rows after the slide has come, and more of them during a reveal.
-  new MutationObserver(() => body.hasAttribute("data-asking") && resize())
+  new MutationObserver(() => (showsView || body.hasAttribute("data-asking")) && resize())
     .observe(byId("state-views"), { subtree: true, attributeFilter: ["viewBox", "hidden"] });
   new MutationObserver(() => fitText(byId("narration"))).observe(byId("narration"), { subtree: true, childList: true });
   body.ownerDocument.addEventListener(SLIDE_EVENT, (event) => {
@@ -77,15 +79,21 @@ export function createProjector(place) {
  * diagram if all nodes still fit, else nowhere. @param {HTMLElement} body */
 function placeStateView(body) {
   const [side, views] = [byId("projector-side"), byId("state-views")];
-  if (views.hidden || body.hasAttribute("data-sees")) return set(body, { "data-view-place": "none" });
+  if (!hasView(body)) return set(body, { "data-view-place": "none" });
   set(body, { "data-view-place": "below" });
   views.style.maxHeight = "0";
   body.style.setProperty("--view-least", `${views.scrollHeight}px`);
   views.style.maxHeight = "";
   if (fitText(side) && Number(side.style.getPropertyValue("--fit")) >= OPTIONS_MIN_FIT) return;
-  const nodes = byId("diagram").getElementsByClassName("dg-node").length;
-  set(body, { "data-view-place": nodesFit(nodes, DIAGRAM_SHARE, body.clientWidth) ? "beyond" : "none" });
+  set(body, { "data-view-place": hasRoomBeside(body) ? "beyond" : "none" });
 }
+
+/** @param {HTMLElement} body */
+const hasView = (body) => !byId("state-views").hidden && !body.hasAttribute("data-sees");
+
+/** @param {HTMLElement} body */
+const hasRoomBeside = (body) =>
+  nodesFit(byId("diagram").getElementsByClassName("dg-node").length, DIAGRAM_SHARE, body.clientWidth);
 
 /** An element that is already there stays, so that its animations do not start again.
  * @param {HTMLElement} box @param {Slide["headline"]} content */

@@ -7,6 +7,10 @@ import { startPython } from "./start-python.js";
 /** So many prints of a request are sent at once, to be seen even if an endless loop follows. */
 const UNBUFFERED_PRINTS = 20;
 const SERVE = "protocols.frontends.browser.requests.serve()";
+const SAMPLE_MS = 250;
+const WATCH = `from protocols.own_file.watchdog_in_browser import watch_signals; watch_signals(${SAMPLE_MS / 1000})`;
+const POLLS_PER_CLOCK_READ = 8;
+const SIGINT = 2;
 /** Whether this worker has got a source. */
 let isLimited = false;
 
@@ -62,10 +66,31 @@ function serve(pyodide, { request, quiet }) {
   pyodide.setStdin({ read });
   pyodide.setStdout({ write: print });
   pyodide.setStderr({ write: answer });
-  // Not runPython(), which exchanges objects with JavaScript.
-  const code = pyodide._module.stringToNewUTF8(SERVE);
-  pyodide._module._PyRun_SimpleString(code);
-  pyodide._module._free(code);
+  execute(pyodide, SERVE);
+}
+
+/** Not runPython(), which exchanges objects with JavaScript. @param {any} pyodide @param {string} statements */
+function execute({ _module: python }, statements) {
+  const code = python.stringToNewUTF8(statements);
+  python._PyRun_SimpleString(code);
+  python._free(code);
+}
+
+/** Lets Python sample its own stack, so that it can name the line of an endless loop. Python polls the buffer
+ * for signals. No other thread can write to it without shared memory, so a getter reads the clock.
+ * @param {any} pyodide */
+function startWatchdog(pyodide) {
+  execute(pyodide, WATCH);
+  let [polls, sampledAt] = [0, performance.now()];
+  pyodide.setInterruptBuffer({
+    get 0() {
+      polls = (polls + 1) % POLLS_PER_CLOCK_READ;
+      if (polls > 0 || performance.now() - sampledAt < SAMPLE_MS) return 0;
+      sampledAt = performance.now();
+      return SIGINT;
+    },
+    set 0(_) {},
+  });
 }
 
 onmessage = async ({ data: start }) => {
@@ -75,6 +100,7 @@ onmessage = async ({ data: start }) => {
     const { pyodide, snapshot } = await startPython(start, ({ env }) => restrictImports(env, () => started, memoryMaxMb, stop));
     started = true;
     onmessage = ({ data }) => {
+      if (data.isLimited && !isLimited) startWatchdog(pyodide);
       isLimited ||= data.isLimited;
       serve(pyodide, data);
     };

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import {
-  emptyAnswer, headlineText, isChosen, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
+  emptyAnswer, headlineText, isComplete, lastAnswerText, lieTexts, nodesForLatecomers,
   castOf, castText, outcomeText, secretText, slipsWords, whoPlays, withChoice, withSameForAll,
 } from "../../../../static/js/room/game/text.js";
 import { endingOf } from "../../../../static/js/room/game/ending.js";
@@ -11,7 +11,7 @@ const player = (/** @type {any} */ about) =>
   ({ node: "2", title: "Lieutenant 2", seats: [3], names: ["Brave Otter"], thinking: false,
     traitor: false, slips: 0, ...about });
 const game = (/** @type {any} */ about) => /** @type {any} */ ({
-  number: 1, timeout: 20, ends: null, over: false, unmasked: false, open: false, lies: true,
+  number: 1, timeout: 20, ends: null, over: false, unmasked: false, open: false,
   players: [player({ thinking: true }), player({ title: "Lieutenant 3", names: ["Kind Owl", "Wise Yak"] })],
   you: null, ...about,
 });
@@ -22,16 +22,15 @@ test("it is said whom the game waits for, and when it waits for nobody", () => {
   assert.equal(headlineText(game({ players: all })), "Waiting for Lieutenant 2 and Lieutenant 3");
   assert.equal(headlineText(game({ players: [...all, ...all] })), "Waiting for 4 players");
   assert.equal(headlineText(game({ over: true })), "Whom do the players accuse?");
-  assert.equal(headlineText(game({ over: true, lies: false })), "All moves have been made");
   assert.equal(whoPlays(game({}).players[1]), "Kind Owl and 1 more");
   assert.equal(whoPlays(player({ names: [] })), "nobody plays it");
 });
 
 /** @param {string} traitors @param {string} liars @param {number[]} votes for A, B, C and Nobody */
-function ending(traitors, liars, votes, more = {}) {
+function ending(traitors, liars, votes) {
   const suspects = [..."ABC"].map((node) =>
     ({ node, title: node, traitor: traitors.includes(node), lied: liars.includes(node) }));
-  return Object.values(endingOf(game({ unmasked: true, scored: true, votes, suspects, ...more }))).join(" | ");
+  return Object.values(endingOf(game({ unmasked: true, votes, suspects }))).join(" | ");
 }
 
 test("the class wins if a traitor gets the most votes, and otherwise a traitor who has lied", () => {
@@ -55,11 +54,9 @@ test("without a traitor only the class can win", () => {
     "Nobody wins | Nobody was a traitor. | A and the answer “Nobody” tied in the vote.");
 });
 
-test("a game has no winner without votes, or if its players were told no rule for winning", () => {
+test("a game has no winner without votes", () => {
   assert.equal(ending("B", "B", [0, 0, 0, 0]), "Nobody wins | The traitor was B. | No votes were cast.");
   assert.equal(ending("B", "B", []), "Nobody wins | The traitor was B. | The game ended before the vote.");
-  assert.match(ending("B", "B", [0, 1, 0, 0], { scored: false }), /^The game is over . The traitor was B/);
-  assert.equal(ending("", "", [], { lies: false }), "The game is over |  | ");
 });
 
 test("each person plays one node, and the computer the rest", () => {
@@ -86,21 +83,15 @@ test("the result lists refused moves and lies", () => {
 });
 
 test("an answer is a choice for each receiver", () => {
-  const asks = [{ title: "Order", to: ["1", "3"], many: false, options: [] },
-    { title: "decision", to: [], many: false, options: [] },
-    { title: "", to: ["4"], many: true, options: [] }];
+  const asks = [{ title: "Order", to: ["1", "3"], options: [] },
+    { title: "decision", to: [], options: [] }];
   const part = /** @type {any} */ ({ asks });
   let words = emptyAnswer(part);
-  assert.deepEqual(words, [[null, null], [null], [""]]);
+  assert.deepEqual(words, [[null, null], [null]]);
   assert.equal(isComplete(words), false);
-  words = withChoice(withSameForAll(words, 0, "a"), 0, 1, "b", false);
-  words = withChoice(words, 1, 0, "hold", false);
-  assert.deepEqual([words, isComplete(words)], [[["a", "b"], ["hold"], [""]], true]);
-  words = withChoice(withChoice(words, 2, 0, "Ok", true), 2, 0, "Election", true);
-  assert.equal(words[2]?.[0], "Ok+Election");
-  assert.equal(isChosen("Ok+Election", "Ok", true), true);
-  assert.equal(isChosen("Ok", "Election", true), false);
-  assert.equal(withChoice(words, 2, 0, "Ok", true)[2]?.[0], "Election");
+  words = withChoice(withSameForAll(words, 0, "a"), 0, 1, "b");
+  words = withChoice(words, 1, 0, "hold");
+  assert.deepEqual([words, isComplete(words)], [[["a", "b"], ["hold"]], true]);
 });
 
 test("who comes later plays with the fewest", () => {

@@ -7,7 +7,7 @@ from asgiref.sync import async_to_sync
 from django.test import AsyncClient
 
 import protocols
-from protocols.tools.history.limits import LOG_MAX_BYTES
+from protocols.exams.history.limits import LOG_MAX_BYTES
 from tests.support.own_file.texts import GOOD
 
 

@@ -24,7 +24,7 @@ from playground.features.lab.jobs import Jobs, LocalExecutor, local_jobs
 from playground.features.lab.last_line import OutOfTime
 from playground.features.lab.process_pool import ProcessPool, progress_made
 from playground.infrastructure.child_processes import own_source
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport.close_codes import CloseCode
 from protocols import errors
 from protocols.own_file.template import protocol_text
 from protocols.search.jobs import Find, Job, Measure
@@ -88,7 +88,9 @@ async def at_rest(jobs: Jobs) -> None:
 
 def children() -> set[int]:
     """The processes of the laboratory that this process has started."""
-    return {pid for pid in children_of(os.getpid()) if "playground.lab.child" in _words(pid)}
+    return {
+        pid for pid in children_of(os.getpid()) if "playground.features.lab.child" in _words(pid)
+    }
 
 
 def _words(pid: int) -> str:
@@ -235,7 +237,7 @@ async def test_a_job_that_is_cancelled_while_it_stops_still_waits_for_its_proces
     assert child not in children_of(os.getpid())
 
 
-async def first(jobs: Jobs, job: Job | list[str]) -> bytes:
+async def first(jobs: Jobs, job: Job) -> bytes:
     async with aclosing(jobs.lines(write_request(job))) as lines:
         return await anext(lines)
 
@@ -254,16 +256,8 @@ async def test_the_same_at_the_same_time_is_done_once_and_then_known(jobs: Jobs)
     assert answers[0] == answers[1] == answers[2] != []
 
 
-async def whole(jobs: Jobs, job: Job | list[str]) -> list[bytes]:
+async def whole(jobs: Jobs, job: Job) -> list[bytes]:
     return [line async for line in jobs.lines(write_request(job))]
-
-
-async def test_the_words_that_an_earlier_release_queues_are_answered(jobs: Jobs) -> None:
-    words = ["find", "two-phase-commit", "n=1", "mutation=silence-is-yes", "--format", "lines"]
-    found = [json.loads(line) for line in await whole(jobs, words)]
-    assert found[-1]["finding"]["verdict"] == "found"
-    with pytest.raises(errors.Refused, match="no bound of faults"):
-        await whole(jobs, [*words, "--faults", "x"])
 
 
 async def test_a_refusal_keeps_its_sentence_and_its_hint(jobs: Jobs) -> None:
@@ -297,12 +291,13 @@ async def test_who_is_stopped_is_told_what_was_covered(jobs: Jobs) -> None:
 
 
 def test_no_orphan_is_left_when_the_parent_is_killed() -> None:
-    words = ["measure", LONG_JOB.scenario, "--sweep=n=8,9", "--seeds=2000"]
+    request = f"{write_request(LONG_JOB)}\n".encode()
     parent = subprocess.Popen(
         [sys.executable, "-c", (
             "import subprocess, sys, time\n"
-            "child = subprocess.Popen([sys.executable, '-m', 'playground.lab.child',"
-            f" *{words!r}], stdin=subprocess.PIPE, stdout=subprocess.PIPE)\n"
+            "child = subprocess.Popen([sys.executable, '-m', 'playground.features.lab.child'],"
+            " stdin=subprocess.PIPE, stdout=subprocess.PIPE)\n"
+            f"child.stdin.write({request!r})\n"
             "child.stdin.flush(); print(child.pid, flush=True); time.sleep(60)"
         )],
         stdout=subprocess.PIPE, text=True,

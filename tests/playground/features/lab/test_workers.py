@@ -10,7 +10,6 @@ from contextlib import aclosing
 from pathlib import Path
 
 import pytest
-from celery import Celery
 from pytest_django.fixtures import Settings
 
 from playground.features.lab import lab_limits
@@ -102,23 +101,6 @@ async def test_equal_jobs_share_a_process_that_ends_when_all_have_left(
     assert not await jobs.waiting()
     waits.cancel()
     await without_redis(jobs, worker, redis)
-
-
-async def test_a_job_that_an_earlier_release_has_queued_is_answered(
-    jobs: Jobs, hire: Callable[[], LabWorker], redis: RedisServer, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    earlier = Celery(broker=redis.url.replace("unix://", "redis+socket://"), set_as_current=False)
-    earlier.conf.update(task_default_queue="parley:lab:work", broker_pool_limit=0)
-    words = ["find", "two-generals/?r=2", "--within=10s", "--faults=drop=1", "--format", "lines"]
-
-    async def send(key: str, _: str) -> None:
-        earlier.send_task("lab.answer", (key, words))
-
-    monkeypatch.setattr(jobs.executor, "send", send)
-    hire()
-    async with asyncio.timeout(50):
-        lines = [line async for line in jobs.lines("earlier")]
-    assert b'"verdict": "found"' in lines[-1]
 
 
 async def without_redis(jobs: Jobs, worker: LabWorker, redis: RedisServer) -> None:

@@ -7,8 +7,8 @@ from django.test import Client
 
 from playground.features.pages.compare_drawing import drawing
 from playground.features.static_site.relative_addresses import with_relative_addresses
-from protocols.comparison.costs import FAULT_COUNTS, WORKLOADS, measure
-from protocols.comparison.rows import rows
+from protocols.search.comparison.costs import FAULT_COUNTS, WORKLOADS, measure
+from protocols.search.comparison.rows import rows
 
 
 @pytest.fixture

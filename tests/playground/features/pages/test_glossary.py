@@ -12,7 +12,7 @@ from django.test import Client
 from playground.features.pages import protocol_list, stage
 from playground.features.pages.essay_sources import split_source
 from playground.features.pages.glossary import glossary_entries
-from protocols import glossary
+from protocols.story import glossary
 
 # What no description of a protocol says: the panels' own words, those of tours, and words of the
 # reasons that a run gives for its events.

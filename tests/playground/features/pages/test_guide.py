@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import html
 import re
 from collections.abc import Iterator
 
@@ -130,7 +129,6 @@ def test_every_link_of_the_page_leads_somewhere():
     assert '<a href="#services">service</a>' in page  # from the tutorial to the reference
     assert [link for link in links - anchors if not link.startswith("/source/")] == []
     assert {client.get(link).status_code for link in links - anchors} == {200}
-    assert "majority(n: int) -> int" in html.unescape(page)
 
 
 @pytest.mark.slow

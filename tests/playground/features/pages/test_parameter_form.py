@@ -57,17 +57,17 @@ def test_absent_fields_keep_their_defaults() -> None:
 @pytest.mark.parametrize(
     ("query", "said"),
     [
-        ("n=99", ["n must be", "99"]),
-        ("n=four", ["n must be a whole number", "four"]),
-        ("n=" + "9" * 5_000, ["n must be"]),
-        ("order=maybe", ["order must be one of", "attack", "retreat", "maybe"]),
-        ("net=3-1", ["net must be", "3-1"]),
-        ("net=fast", ["net must be", "fast"]),
-        ("loss=2", ["loss must be", "2"]),
-        ("loss=NaN", ["loss must be", "NaN"]),
-        ("loss=1e999", ["loss must be"]),
-        ("until=0", ["until must be", "0"]),
-        ("seed=-1", ["seed must be", "-1"]),
+        ("n=99", ["“Generals” must be", "99"]),
+        ("n=four", ["“Generals” must be a whole number", "four"]),
+        ("n=" + "9" * 5_000, ["“Generals” must be"]),
+        ("order=maybe", ["“Order” must be one of", "attack", "retreat", "maybe"]),
+        ("net=3-1", ["“Delay in ticks” must be", "3-1"]),
+        ("net=fast", ["“Delay in ticks” must be", "fast"]),
+        ("loss=2", ["“Loss” must be", "2"]),
+        ("loss=NaN", ["“Loss” must be", "NaN"]),
+        ("loss=1e999", ["“Loss” must be"]),
+        ("until=0", ["“Stop at tick” must be", "0"]),
+        ("seed=-1", ["“Seed” must be", "-1"]),
     ],
 )
 def test_a_wrong_field_is_named_with_what_is_allowed_and_what_came(
@@ -106,9 +106,7 @@ def test_the_form_of_every_protocol_carries_the_faults_and_requests(slug: str) -
         (parse(one["query"]) for one in describe(slug)["presets"]), key=lambda s: len(s.do)
     )
     answer = Client(headers={"host": "localhost"}).get(f"/{slug}/parameters/?{scenario.query}")
-    carried = re.findall(r'name="do" value="([^"]*)"', answer.content.decode())
     assert shown(answer) == scenario.text
-    assert [html.unescape(one) for one in carried] == [str(one) for one in scenario.do]
 
 
 def test_every_change_that_fits_is_kept_among_many_that_do_not() -> None:

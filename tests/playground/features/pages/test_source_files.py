@@ -23,17 +23,20 @@ def files(*paths):
     return {path: (ROOT / "protocols" / path).read_text("utf-8") for path in paths}
 
 
-def test_the_editor_gets_the_whole_package_and_the_services_with_its_handlers():
-    source, acceptors = first_source("paxos"), "services/paxos_acceptors.py"
-    assert (source["main"], source["rule_services"]) == ("library/paxos.py", [acceptors])
-    assert source["files"] == package("paxos") | files(
-        acceptors, "library/_shared/invented_values.py", "library/_shared/subjects.py"
-    )
+def test_the_editor_gets_the_whole_package_and_its_shared_files():
+    source, acceptors = first_source("paxos"), "library/_shared/paxos/paxos_acceptors.py"
+    shared = [path for path in source["files"] if path.startswith("library/_shared/")]
+    assert (source["main"], source["rule_files"]) == ("library/paxos.py", [acceptors])
+    assert source["files"] == package("paxos") | files(*shared)
+    assert acceptors in shared
+    assert not [path for path in shared if "/raft/" in path]
 
 
 def test_a_service_is_among_the_rules_only_if_the_protocol_runs_its_handlers():
-    assert "services/workflow_server.py" in first_source("coffee-shop")["rule_services"]
-    assert first_source("raft")["rule_services"] == []
+    source = first_source("raft-membership")
+    assert source["rule_files"] == ["services/raft_core.py"]
+    assert "services/raft_core.py" in source["files"]
+    assert first_source("raft")["rule_files"] == []
 
 
 def test_the_address_of_a_protocol_has_all_its_files_and_the_rules_first():
@@ -49,11 +52,9 @@ def test_a_folder_is_not_served(path):
 
 
 def test_a_shared_file_comes_with_the_packages_that_import_it_and_has_an_address():
-    path = "library/_shared/repeated_updates.py"
+    path = "library/_shared/storage/repeated_updates.py"
     text = (ROOT / "protocols" / path).read_text("utf-8")
-    shared = files(path, "library/_shared/lost_updates.py", "library/_shared/invented_updates.py")
-    shared |= files("library/_shared/subjects.py")
-    assert first_source("primary-backup")["files"] == package("primary_backup") | shared
+    assert first_source("primary-backup")["files"][path] == text
     assert Client().get(f"/source/{path}").text == text
     assert text in Client().get("/source/library/primary_backup.py").text
     assert Client().get("/source/library/_shared.py").status_code == 404

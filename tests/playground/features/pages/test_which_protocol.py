@@ -8,8 +8,8 @@ import protocols
 from playground.features.pages.compare_link import pairs
 from playground.features.pages.page_cache import KNOWN_PAGES
 from playground.features.pages.table_cells import COLUMNS, cells, longest_bar
-from protocols.comparison.rows import rows
 from protocols.kernel.scenario.link_notes import read_notes
+from protocols.search.comparison.rows import rows
 from tests.support.own_file.texts import GOOD
 
 

@@ -41,7 +41,7 @@ def test_any_site_may_show_and_cache_a_file(web: Client, suffix: str, content_ty
     assert again.status_code == 304
     for one in (answer, again):
         assert one["Cross-Origin-Resource-Policy"] == "cross-origin"
-        assert one["Cache-Control"] == "public, max-age=3600"
+        assert one["Cache-Control"] == "no-cache"
 
 
 @pytest.mark.parametrize(

@@ -50,7 +50,8 @@ def test_no_address_shows_a_strangers_words(web: Client, extra: str) -> None:
 @pytest.mark.parametrize("file", ["run.svg", "run.mmd", "slide.svg", "storyboard.svg"])
 def test_posted_words_are_only_in_their_own_answer(web: Client, file: str) -> None:
     answer = post(file, WORDS)
-    assert "Note: Stranger" in answer.text and answer["Cache-Control"] == "no-store"
+    note = ">Stranger" if file == "storyboard.svg" else "Note: Stranger"
+    assert note in answer.text and answer["Cache-Control"] == "no-store"
     assert "Stranger" not in web.get(f"/raft/{file}?{QUERY}").text
 
 

@@ -194,6 +194,7 @@ async def test_commands_before_joining_are_refused(site: Site):
             "accuse": "1",
             "countdown": 30,
             "lesson": "",
+            "own_steps": "",
             "step": 1,
             "disclose": {"since": 0},
             "solve": {"since": 0},

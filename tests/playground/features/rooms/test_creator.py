@@ -147,7 +147,6 @@ class Update(NamedTuple):
     """A server after the migrations, and two rooms from before them, each with its seats."""
 
     url: str
-    database: str
     kept: tuple[StoredRoom, list[dict[str, Any]]]
     handed_over: tuple[StoredRoom, list[dict[str, Any]]]
 
@@ -165,7 +164,7 @@ def update(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
     seats[1].append(handed.seat(3, "host", 1))
     migrate(statics, DATABASE_URL=database)
     site = Site(statics, folder / "site.log", DATABASE_URL=database)
-    yield Update(site.url, database, (kept, seats[0]), (handed, seats[1]))
+    yield Update(site.url, (kept, seats[0]), (handed, seats[1]))
     site.stop()
     assert not site.complaints(), site.complaints()
 
@@ -196,15 +195,3 @@ async def test_a_stored_room_that_was_handed_over_knows_its_first_host(update: U
     assert roles == [("host", True), ("viewer", False), ("cohost", False)]
     (heard,), _ = await ask(url, join(room.code, secret="by the student"))
     assert heard["refusal"]["code"] == "NotAllowed", "the link is void with the role"
-
-
-@pytest.mark.real_server
-async def test_a_room_that_an_earlier_worker_opens_during_the_update_has_a_creator_too(
-    update: Update,
-):
-    room = StoredRoom(update.database, 3)
-    url, link = update.url, room.link
-    (student,), _ = await ask(url, join(room.code))
-    assert await role(url, link) == ("host", True)
-    assert await refusal(url, link, handover=student["welcome"]["seat"]) is None
-    assert await role(url, link) == ("cohost", True)

@@ -82,3 +82,29 @@ async def test_every_vote_on_the_traitor_counts_at_both_workers(two_workers: lis
             assert one.game["votes"] == [choices.count(option) for option in range(8)]
             assert one.game["suspects"][0]["accuses"] == "6"
         assert "Lieutenant 6,yes" in (await host.do(results=True))["results"]["text"]
+
+
+async def test_the_turn_passes_to_a_connected_player_of_the_node(two_workers: list[Site]):
+    urls = [site.url for site in two_workers]
+    room = await new_room(urls[0], GENERALS)
+    host = Person(urls, room["code"], secret=room["host"])
+    leaving, staying = Person(urls, room["code"]), Person(urls[::-1], room["code"])
+
+    def has_turn(person: Person) -> bool:
+        return bool(person.game and person.game["you"] and person.game["you"]["mine"])
+
+    async with people(host, staying):
+        async with people(leaving):
+            await host.do(play={"seats": [leaving.welcome["seat"]], "who": ["0"]})
+            await host.do(cast={"seat": staying.welcome["seat"], "node": "0"})
+            await leaving.until(lambda: has_turn(leaving))
+        await staying.until(lambda: has_turn(staying), 15)
+        back = Person(urls, room["code"], token=leaving.token)
+        async with people(back):
+            await back.until(lambda: asked(back) == 0)
+            move = {"at": 0, "words": [["nothing", "nothing"]]}
+            assert "refusal" in await back.do(act=move), "the other may have begun to choose"
+            assert not has_turn(back)
+            assert "ack" in await staying.do(act=move)
+            await back.until(lambda: has_turn(back) and bool(asked(back)))
+            assert "ack" in await back.do(act={"at": asked(back), "words": [["attack"]]})

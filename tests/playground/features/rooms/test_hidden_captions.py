@@ -1,38 +1,22 @@
 """On real servers, a class is sent a caption only when its host has reached it."""
 
-import json
 import urllib.request
-from typing import Any
 
 from tests.support.rooms.captioned_run import FIGURE_8, STEPS
+from tests.support.rooms.listener import Listener
 from tests.support.rooms.room_client import Person, new_room, people
 from tests.support.serving import Site
 
 QUESTION = {"text": "What now?", "options": ["this", "that"], "made": "hand"}
 
 
-class Student(Person):
-    """Keeps the text of all its frames."""
-
-    heard = ""
+class Student(Listener):
     explaining = True
-
-    async def hear(self, wire: Any, frame: dict[str, Any]) -> None:
-        self.heard += json.dumps(frame, ensure_ascii=False)
-        await super().hear(wire, frame)
-
-    async def follow(self, wire: Any, trace: dict[str, Any], size: int) -> None:
-        self.heard += json.dumps(trace, ensure_ascii=False)
-        self.explaining = bool(trace.get("explaining"))
-        await super().follow(wire, trace, size)
 
     async def captions(self, host: Person) -> list[int]:
         """The numbers of the steps in its frames, once it has all that the host has caused."""
-        await host.do(ping=True)
-        await self.at(host.revision)
-        await self.until(lambda: not self.explaining)
-        await self.do(ping=True)
-        return [step.number for step in STEPS if step.text in self.heard]
+        heard = await self.all_after(host)
+        return [step.number for step in STEPS if step.text in heard]
 
 
 def page_at(url: str) -> str:

@@ -174,6 +174,28 @@ async def test_two_workers_and_a_restart_keep_the_lesson(two_workers: list[Site]
         assert "ack" in await device.do(delete=True)
 
 
+async def test_a_withdrawn_question_never_shows_its_answer(site: Site):
+    host, student, projector = await room_at(site.url, site.url)
+    async with people(host, student, projector):
+        about = {"scenario": host.state.scenario, "count": 1, "options": ["a", "b"], "answer": 1}
+        before = await change(host, ask={**about, "text": "Before the tour"})
+        await change(host, phase={"question": before, "to": "reveal"})
+        await change(host, phase={"question": before, "to": "done"})
+        await open_lesson(host)
+        asked = await change(host, student, step=2)
+        await student.do(vote={"question": asked, "round": 1, "option": 1, "at": 1})
+        await change(host, phase={"question": asked, "to": "done"})
+        explanation = await host.do(disclose={"since": asked, "explained": True})
+        await change(host, projector, step=5)
+
+        (shown,) = (await page(projector))["results"]
+        assert (shown["answer"], shown["right"], shown["withdrawn"]) == ("", [], True)
+        assert "withdrawn" in explanation["refusal"]["sentence"]
+        rows = csv.DictReader(StringIO((await host.do(results=True))["results"]["text"]))
+        marks = [(row["right"], row["withdrawn"], row["vote 1"]) for row in rows]
+        assert marks == [("", "", "0"), ("yes", "", "0"), ("", "yes", "0"), ("", "yes", "1")]
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize("tour", TOURS, ids=lambda path: path.stem)
 async def test_a_class_goes_through_each_tour(site: Site, tour: Path):

@@ -99,9 +99,9 @@ async def test_a_vote_counts_once_and_the_last_choice_counts(site: Site):
         rows = list(csv.reader(StringIO(file["text"])))
         assert file["file"].endswith(".csv")
         assert [row[5:] for row in rows[1:]] == [
-            ["1", "0", "0", "1", "0"],
-            ["0", "3", "0", "0", "0"],
-            ["1", "0", "0", "1", "0"],
+            ["1", "0", "0", "1", "0", ""],
+            ["0", "3", "0", "0", "0", ""],
+            ["1", "0", "0", "1", "0", ""],
         ]
         for name in ("results", "tally", "questions"):
             refused = await one.do(**{name: 3 if name == "questions" else True})

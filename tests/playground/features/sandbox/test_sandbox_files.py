@@ -46,7 +46,7 @@ def test_only_pages_with_a_sandbox_may_contain_a_frame():
 def test_the_archive_is_served_only_under_its_digest():
     response = Client().get(f"/sandbox/archive.{archive().digest}.bin")
     files = unpacked(response.content)
-    assert {"library/raft/rules.py", "graphics/fonts/widths.json"} <= files.keys()
+    assert {"library/raft/rules.py", "views/graphics/fonts/widths.json"} <= files.keys()
     assert not [name for name in files if "answers" in name or "/cli/" in name]
     assert Client().get("/sandbox/archive.0123.bin").status_code == 404
     assert Client().get(f"/sandbox/other.{archive().digest}.bin").status_code == 404

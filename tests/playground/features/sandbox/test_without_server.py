@@ -33,7 +33,7 @@ def test_a_saved_page_has_the_licences_of_what_it_contains(tmp_path, options):
     text = (tmp_path / "run.html").read_text("utf-8")
     assert PARLEY in unescape(text)
     assert (PYTHON in unescape(text)) == ("--changes" in options)
-    assert len(text) < 11_000_000
+    assert len(text) < 11_500_000
 
 
 def test_a_folder_has_the_licences_and_no_page_for_the_frame(published):

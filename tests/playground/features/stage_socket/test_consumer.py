@@ -13,8 +13,8 @@ import pytest
 from channels.testing import WebsocketCommunicator
 
 from playground.features.stage_socket.consumer import RunSocket
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 from protocols import limits
 from protocols.frontends.stage import RunStream
 from protocols.frontends.stage.stream import FIRST_EVENTS

@@ -1,6 +1,8 @@
 """A client that names its playhead gets only what it shows, and that equals a straight run's."""
 
 import json
+from collections import Counter
+from itertools import pairwise, product
 from random import Random
 
 import pytest
@@ -8,7 +10,8 @@ import pytest
 import protocols
 from playground.features.stage_socket.session import Session
 from protocols import Run, parse
-from protocols.frontends.stage import rolling_run, stream, view_windows
+from protocols import run as run_module
+from protocols.frontends.stage import KeptLinks, rolling_run, stream, view_windows
 from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
@@ -59,7 +62,29 @@ def assert_as_in_a_straight_run(talk, count):
     for got, expected in zip(page.events, straight, strict=False):
         assert got | {"views": None} == expected | {"views": None}
     stop = page.events[-1]["at"] + (not page.partial)
-    assert page.account == [one for one in wire_account(run) if one["tick"] < stop]
+    ask_for_short_versions(talk)
+    expected = [one for one in wire_account(run) if one["tick"] < stop]
+    assert with_news(page.account) == with_news(expected)
+
+
+def omitted_ticks(page):
+    return [one["tick"] for one in page.account if one.get("omits_short")]
+
+
+def ask_for_short_versions(talk):
+    for tick in reversed(omitted_ticks(talk.page)):
+        talk.say(short=tick)
+        talk.finish()
+    assert not omitted_ticks(talk.page)
+
+
+def with_news(account):
+    """A change that only stood for an omitted short version repeats the one before it."""
+    return [
+        one
+        for before, one in pairwise([{}, *account])
+        if one["lines"] or one["causes"] or "short" in one or one["title"] != before.get("title")
+    ]
 
 
 @pytest.fixture
@@ -156,6 +181,56 @@ def test_a_long_run_stops_soon_after_the_playhead_until_that_moves(scenario):
     assert len(talk.finish().page.events) > length and talk.page.partial
 
 
+MANY_HARMS = parse("bully/?checks=1&newcomers=2&live=1&net=6&until=300&do=crash:2@20")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_link_kept", [True, False])
+def test_short_versions_of_past_harms_are_chosen_when_they_are_asked_for(is_link_kept, monkeypatch):
+    chosen, choose = [], run_module.short_version
+    monkeypatch.setattr(
+        run_module, "short_version", lambda *all_: chosen.append(1) or choose(*all_)
+    )
+    links = KeptLinks(count_max=is_link_kept, bytes_max=10**9)
+    talk = Conversation(links)
+    talk.say(open={"scenario": MANY_HARMS.text}, near=len(whole(MANY_HARMS.text).events))
+    omitted = omitted_ticks(talk.finish().page)
+    assert len(chosen) < 3 < 20 < len(omitted)
+    assert talk.session.run.forgotten
+    assert bool(talk.session.run.origin_with(500)) == is_link_kept
+    ask_for_short_versions(talk)
+    assert len(chosen) > 20
+    assert with_news(talk.page.account) == with_news(opened(MANY_HARMS, None).page.account)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("small_distances")
+def test_a_hundred_random_links_show_at_a_random_playhead_what_a_whole_run_shows():
+    omitted = Counter()
+    # Few protocols have harms that end by themselves, as Bully's do.
+    for seed, slug in (*product((1, 2), protocols.catalogue()), *product(range(3, 12), ["bully"])):
+        dice = Random(f"{slug} {seed} playhead")
+        bugs = [f"&mutation={one['name']}" for one in protocols.describe(slug)["mutations"]]
+        link = free_play(slug).text + (dice.choice(bugs) if bugs and seed == 2 else "")
+        scenario = protocols.salvage(link)[0]._replace(seed=seed, until=60)
+        scenario = scenario._replace(network=scenario.network._replace(hi=dice.choice((3, 9))))
+        here = Occurring(scenario, Run(scenario).finish(), dice)
+        scenario = edited(scenario, here, makers(type(scenario.protocol)), 4)
+        everything = opened(scenario, None).page
+        length = len(everything.events)
+        talk = opened(scenario, dice.randint(length * 3 // 4, length))
+        omitted.update(short=len(omitted_ticks(talk.page)))
+        omitted.update(views='"omitted"' in json.dumps(talk.page.events))
+        count = dice.randint(1, length)
+        assert shown_at(talk, count) == views_after(everything.events, count, {}), scenario.text
+        talk.say(move=length)
+        ask_for_short_versions(talk.finish())
+        assert with_news(talk.page.account) == with_news(everything.account), scenario.text
+        for got, expected in zip(talk.page.events, everything.events, strict=True):
+            assert got | {"views": None} == expected | {"views": None}, scenario.text
+    assert omitted["short"] > 5 and omitted["views"] > 50, omitted
+
+
 def test_views_are_laid_out_only_near_the_playhead(monkeypatch):
     states, lay_out = [], view_changes.lay_out
     monkeypatch.setattr(
@@ -182,7 +257,7 @@ def test_a_view_that_was_too_large_to_draw_is_the_same_for_everybody(monkeypatch
     assert "can be drawn" in shown_at(talk, largest)["newest_blocks"][2]["sentence"]
 
 
-@pytest.mark.parametrize("command", ["move", "views"])
+@pytest.mark.parametrize("command", ["move", "views", "short"])
 def test_a_frame_follows_each_request_so_that_the_page_does_not_reconnect(command):
     assert "No scenario is open" in Conversation().say(**{command: 5})["refusal"]["sentence"]
     talk = opened(RING, near=0)

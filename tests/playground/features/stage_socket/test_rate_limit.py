@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playground.features.stage_socket.consumer import frame_limits
 from playground.infrastructure.security.frame_limits import Verdict
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 
 
 def test_a_burst_passes_and_one_more_is_refused() -> None:

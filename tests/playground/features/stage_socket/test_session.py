@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from playground.features.pages.protocol_list import first_scenario
-from playground.infrastructure.wire import socket_limits
+from playground.infrastructure.transport import socket_limits
 from protocols import catalogue, parse
 from protocols.frontends.stage import RunStream
 from protocols.frontends.stage.stream import FIRST_EVENTS, final_report

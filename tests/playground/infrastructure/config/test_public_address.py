@@ -49,14 +49,14 @@ def test_anything_else_gets_a_sentence(pasted: str, said: str, capsys: pytest.Ca
     assert sentence.endswith(f"got {pasted!r}")
 
 
-def test_it_replaces_the_base_url_and_trusts_only_this_machine(monkeypatch: pytest.MonkeyPatch):
+def test_it_replaces_the_base_url_and_trusts_no_proxy(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setenv("PARLEY_DEBUG", "0")
     monkeypatch.setenv("PARLEY_PUBLIC", "parley.example")
     monkeypatch.setenv("PARLEY_BASE_URL", "https://old.example")
     monkeypatch.setenv("PARLEY_LISTEN", "192.0.2.20")
     found = environment.read()
     assert found.base_url == "https://parley.example"
-    assert [str(one) for one in found.proxies] == ["127.0.0.0/8", "::1/128", "192.0.2.20/32"]
+    assert found.proxies == ()
 
 
 def test_debug_is_never_public(monkeypatch: pytest.MonkeyPatch):

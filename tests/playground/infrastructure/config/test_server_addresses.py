@@ -11,7 +11,7 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 
 from playground.infrastructure.config import redis_client
-from playground.infrastructure.config.database import SERVER_TIMEOUTS, database
+from playground.infrastructure.config.database import database
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.serving import ROOT, environment
 
@@ -31,29 +31,16 @@ def read(url: str) -> dict[str, object]:
         ("postgres://u:pa?s[s@h/db", {"PASSWORD": "pa?s[s", "HOST": "h"}),
         ("postgres://u:p@h:1,g:2/db", {"HOST": "h,g", "PORT": "1,2"}),
         ("postgres://h/db?user=u&password=a+b", {"USER": "u", "PASSWORD": "a+b"}),
-        ("postgres://h/db?options=-c%20a%3Db", {"options": f"{SERVER_TIMEOUTS} -c a=b"}),
-        ("postgres://h/db?options=-c+a=b%2B", {"options": f"{SERVER_TIMEOUTS} -c a=b+"}),
-    ],
-)
-def test_the_address_of_postgresql_means_what_it_means_to_psycopg(url, meaning):
-    assert meaning.items() <= read(url).items()
-
-
-@pytest.mark.parametrize(
-    ("url", "meaning"),
-    [
+        ("postgres://h/db?options=-c%20a%3Db", {"options": "-c a=b"}),
         ("postgresql://u:a%2Fb@[::1]:5/db", {"PASSWORD": "a/b", "HOST": "::1", "PORT": "5"}),
-        ("postgres://u@/db?host=/run/a@b/c&port=5", {"HOST": "/run/a@b/c", "PORT": "5"}),
+        ("postgres://u@/db?host=/run/a%40b/c&port=5", {"HOST": "/run/a@b/c", "PORT": "5"}),
         ("postgres://%2Frun/db?connect_timeout=9", {"HOST": "/run", "connect_timeout": "9"}),
-        ("postgres://u@g:a@b 100%@h/db", {"USER": "u@g", "PASSWORD": "a@b 100%", "HOST": "h"}),
-        ("postgres://u:p@h:5/my db@2?port=", {"NAME": "my db@2", "PORT": "5"}),
-        ("postgres://h/db?assume_role=a%20b", {"assume_role": "a b"}),
-        ("POSTGRES:/db", {"NAME": "db", "HOST": "", "options": SERVER_TIMEOUTS}),
+        ("postgres://u%40g:a%40b%20100%25@h/db", {"USER": "u@g", "PASSWORD": "a@b 100%"}),
         ("sqlite:///my%20rooms", {"NAME": "my rooms"}),
         ("SQLite:////tmp/rooms?x", {"NAME": "/tmp/rooms"}),
     ],
 )
-def test_addresses_that_earlier_releases_read(url, meaning):
+def test_what_the_address_of_a_database_means(url, meaning):
     assert meaning.items() <= read(url).items()
 
 
@@ -69,11 +56,18 @@ def assert_keeps_the_secret(refusal: BaseException) -> None:
         *(f"postgres://u:{one}@h/db" for one in ("4711/Sec?ret", "4711/a?Sec=ret", "Sec%ff")),
         *("postgres://u:4711/ret@h", "postgres://u:Sec/db", "postgres://u:Sec@h:70000/db"),
         *("postgres://u:Sec@h", "postgres://u:Sec@[::1/db", "mysql://u:Sec[@h/db", "Sec:ret@h"),
+        *(f"postgres://u:{one}@h/db" for one in ("Sec@ret", "Sec@", "@ret", "a@Sec:4711")),
+        *(f"postgres://u:{one}@h/db" for one in ("a@b/c?user=ret", "4711/a?host=ret", "Sec ret")),
+        *("postgres://u:Sec%@h/db", "postgres://u:Sec\udcff@h/db", "host=h dbname=d password=Sec"),
+        *(
+            f"postgres://u:Sec@h/db?{one}"
+            for one in ("assume_role=a", "options=-c+a=b", "user=a@b")
+        ),
         *("sqlite://", "sqlite://u:Sec[@h/db"),
     ],
 )
 def test_a_wrong_address_of_a_database_is_refused_without_its_password(url):
-    with pytest.raises(ImproperlyConfigured, match=r"^DATABASE_URL .*%2F") as refused:
+    with pytest.raises(ImproperlyConfigured, match=r"^DATABASE_URL .*%40.*%2F") as refused:
         database(url, UNUSED)
     assert_keeps_the_secret(refused.value)
 
@@ -109,6 +103,7 @@ def test_addresses_of_redis(url):
     [
         ("playground --no-browser", "REDIS_URL", "localhost:6379"),
         ("playground.server --listen 127.0.0.1:0", "DATABASE_URL", "postgres://u:Sec/ret@/db"),
+        ("playground --no-browser", "DATABASE_URL", "postgres://u:a@Sec@/db"),
         ("playground.lab.worker", "REDIS_URL", "unix://:Sec/ret@/none"),
     ],
 )
@@ -141,7 +136,7 @@ def test_postgresql_gets_the_password_and_both_sets_of_options(tmp_path):
         server.start()
         folder = quote(str(server.folder), safe="")
         hosts = f"{folder}:1,{folder}:5432"  # only the second has a socket file
-        url = f"postgres://u:a#b?c+d@e%2Ff@{hosts}/room1?options=-c%20search_path%3Dparley"
+        url = f"postgres://u:a#b?c+d%40e%2Ff@{hosts}/room1?options=-c%20search_path%3Dparley"
         code = f"name = 'statement_timeout'{SHOW}"
         done = subprocess.run(
             [sys.executable, "manage.py", "shell", "-v0", "-c", code], cwd=ROOT, text=True,

@@ -12,8 +12,8 @@ from channels.testing import HttpCommunicator
 from playground.infrastructure.long_polling.connection import Connection
 from playground.infrastructure.long_polling.endpoint import LongPolling
 from playground.infrastructure.monitoring.health import Readiness
-from playground.infrastructure.wire import socket_limits
-from playground.infrastructure.wire.close_codes import CloseCode
+from playground.infrastructure.transport import socket_limits
+from playground.infrastructure.transport.close_codes import CloseCode
 from tests.support.serving import Site
 
 ID = "0123456789abcdef"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from playground import serve_command
+from playground.cli import serve_command
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from playground.features.pictures.views import WORDS_MAX_BYTES
-from playground.infrastructure.wire.socket_limits import polling_body_max_bytes
+from playground.infrastructure.transport.socket_limits import polling_body_max_bytes
 from protocols.teaching.lessons.limits import FILE_MAX_BYTES
 from tests.support.serving import ROOT, Site
 

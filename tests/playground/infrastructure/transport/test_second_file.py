@@ -18,7 +18,8 @@ import os, pathlib
 from playground.infrastructure.config import folders
 usual = folders.folders()
 folders.folders = lambda: usual._replace(data=pathlib.Path(os.environ["DATA"]))
-from playground import __main__, serve_command
+from playground import __main__
+from playground.cli import serve_command
 serve_command.prepare = serve_command.create_tables
 __main__.main()
 """

@@ -11,8 +11,8 @@ from websockets.exceptions import ConnectionClosed
 from websockets.extensions.permessage_deflate import ClientPerMessageDeflateFactory
 from websockets.sync.client import ClientConnection, connect
 
+from playground.infrastructure.transport import socket_limits
 from playground.infrastructure.transport.socket_compression import BoundedInflater
-from playground.infrastructure.wire import socket_limits
 from tests.support.local_servers import nginx
 from tests.support.serving import Site
 from tests.support.socket_client import SMALL, end_of, page_on

@@ -1,6 +1,6 @@
 """What the retries, restarts and next orders of the shops and the payment gateway rely on."""
 
-from protocols.services.repeated_orders import for_each_order
+from protocols.library._shared.workflow.repeated_orders import for_each_order
 
 
 def first_signal_decides(protocol, view):

@@ -1,9 +1,9 @@
 """What recovery and later transactions rely on in atomic commit, and catch-up in Redis Sentinel."""
 
+from protocols.library._shared.commit.atomic_commitment import COORDINATOR, DONE, PREPARED
+from protocols.library._shared.commit.transactions import TransactionSite
 from protocols.library.sentinel.server import Server
 from protocols.library.three_phase_commit.states import LOST, PRE
-from protocols.services.atomic_commitment import COORDINATOR, DONE, PREPARED
-from protocols.services.transactions import TransactionSite
 
 
 def no_doubt_about_other_transactions(protocol, view):

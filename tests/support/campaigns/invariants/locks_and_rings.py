@@ -1,8 +1,8 @@
 """What the retries of the lease, and the skipping of nodes in a ring, rely on."""
 
+from protocols.library._shared.election.election_ring import RingMember
 from protocols.library.lease.rules import LOCK, STORAGE, Client, LockService, Storage
 from protocols.library.token_ring.rules import Station
-from protocols.services.election_ring import RingMember
 
 
 def one_change_for_each_token(protocol, view):

@@ -64,6 +64,10 @@ SCHEDULES = {
             "live=1&until=35&do=fire:s1.election.running@1&do=crash:s4@2"
             "&do=request:s1:add:server=s4@7"
         ),
+        "A leader is deposed while it waits for a learner": (
+            "live=1&until=35&do=fire:s1.election.running@1&do=cut:s1/s2,s3,s4@6"
+            "&do=request:s1:add:server=s4@12&do=fire:s2.election.running@17&do=heal@24"
+        ),
         "A snapshot arrives between a commit and the own snapshot": (
             "snapshot_count=1&live=1&until=30&do=fire:s1.election.running@1&do=fire:s3.snapshot@25"
             "&do=cut:s1/s3@10&do=request:s1:submit:command=a@11&do=heal@16"

@@ -2,13 +2,13 @@
 
 from collections import Counter
 
+from protocols.library._shared.generals.generals import ATTACK, COMMANDER, RETREAT
 from protocols.library.ben_or import rules as ben_or
 from protocols.library.ben_or.constants import LIES, UNSURE
 from protocols.library.byzantine_generals import rules as oral
 from protocols.library.flooding_consensus import rules as flooding
 from protocols.library.flooding_consensus.constants import MINIMUM
 from protocols.library.signed_generals import rules as signed
-from protocols.services.generals import ATTACK, COMMANDER, RETREAT
 from tests.support.campaigns.step_checks.shared.memory import (
     says_once,
     survives_crashes,

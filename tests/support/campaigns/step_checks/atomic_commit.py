@@ -1,9 +1,6 @@
 """Two-phase and three-phase commit, for each of several transactions."""
 
-from protocols.library.three_phase_commit import rules as three
-from protocols.library.three_phase_commit.states import LOST, PRE
-from protocols.library.two_phase_commit import rules as two
-from protocols.services.atomic_commitment import (
+from protocols.library._shared.commit.atomic_commitment import (
     ABORTED,
     COMMITTED,
     COORDINATOR,
@@ -14,6 +11,9 @@ from protocols.services.atomic_commitment import (
     YES,
     Vote,
 )
+from protocols.library.three_phase_commit import rules as three
+from protocols.library.three_phase_commit.states import LOST, PRE
+from protocols.library.two_phase_commit import rules as two
 from tests.support.campaigns.step_checks.shared.memory import never_falls, survives_crashes
 from tests.support.campaigns.step_checks.shared.quorums import quorum_of
 from tests.support.campaigns.step_checks.shared.timers import timer_runs

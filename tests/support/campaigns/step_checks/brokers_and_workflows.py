@@ -1,11 +1,11 @@
 """Outboxes and brokers, which deliver at least once, and the engine of durable execution."""
 
+from protocols.library._shared.workflow import workflow_messages as workflow
+from protocols.library._shared.workflow import workflow_orders
+from protocols.library._shared.workflow.workflow_history import Kind
 from protocols.library.choreography import rules as choreography
 from protocols.library.event_driven import rules as events
 from protocols.services import publish_subscribe as broker
-from protocols.services import workflow_messages as workflow
-from protocols.services import workflow_orders
-from protocols.services.workflow_history import Kind
 from tests.support.campaigns.step_checks.payments_and_orders import keeps_entries
 from tests.support.campaigns.step_checks.shared.memory import (
     never_falls,

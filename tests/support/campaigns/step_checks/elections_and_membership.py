@@ -1,11 +1,11 @@
 """The bully election, the elections in a ring, and SWIM."""
 
+from protocols.library._shared.election import election_ring
 from protocols.library.bully import rules as bully
 from protocols.library.peterson_ring import rules as peterson
 from protocols.library.ring_election import rules as ring
 from protocols.library.swim import rules as swim
 from protocols.library.swim.member_status import ALIVE, DEAD, SUSPECT
-from protocols.services import election_ring
 from tests.support.campaigns.step_checks.shared.memory import never_falls
 from tests.support.campaigns.step_checks.shared.messages import ignores
 from tests.support.campaigns.step_checks.shared.timers import timer_runs

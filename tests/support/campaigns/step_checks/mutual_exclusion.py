@@ -1,11 +1,11 @@
 """Mutual exclusion by permissions (Ricart-Agrawala, Maekawa, Lamport) and by a token."""
 
+from protocols.library._shared.mutex.critical_section import INSIDE, WAITING
 from protocols.library.lamport_mutex import rules as lamport
 from protocols.library.maekawa import rules as maekawa
 from protocols.library.ricart_agrawala import rules as ricart
 from protocols.library.suzuki_kasami import rules as suzuki
 from protocols.library.token_ring import rules as ring
-from protocols.services.critical_section import INSIDE, WAITING
 from tests.support.campaigns.step_checks.shared.memory import numbers_rise, survives_crashes
 from tests.support.campaigns.step_checks.shared.messages import ignores, latest_sent
 from tests.support.campaigns.step_checks.shared.quorums import quorum_of

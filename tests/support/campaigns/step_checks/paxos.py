@@ -1,8 +1,6 @@
 """The two phases of Lamport's “Paxos Made Simple”, for one value and for a log."""
 
-from protocols.library.multi_paxos import rules as multi
-from protocols.library.paxos.rules import Proposer
-from protocols.services.paxos_acceptors import (
+from protocols.library._shared.paxos.paxos_acceptors import (
     Accept,
     Accepted,
     Acceptor,
@@ -11,6 +9,8 @@ from protocols.services.paxos_acceptors import (
     Prepare,
     Promise,
 )
+from protocols.library.multi_paxos import rules as multi
+from protocols.library.paxos.rules import Proposer
 from tests.support.campaigns.step_checks.shared.memory import (
     never_falls,
     says_once,

@@ -1,5 +1,6 @@
 """The normal case, the checkpoints and the view change of Castro and Liskov's PBFT."""
 
+from protocols.library._shared.byzantine.byzantine_replication import Client, Reply
 from protocols.library.pbft.constants import CHECKPOINT, NULL
 from protocols.library.pbft.recovery import (
     Checkpoint,
@@ -8,7 +9,6 @@ from protocols.library.pbft.recovery import (
     RecoveringReplica,
 )
 from protocols.library.pbft.rules import Commit, NewView, Prepare, PrePrepare, Replica, ViewChange
-from protocols.services.byzantine_replication import Client, Reply
 from tests.support.campaigns.step_checks.shared.memory import (
     except_in_restarts,
     never_falls,

@@ -9,8 +9,8 @@ from protocols.services.raft_core import (
     AppendReply,
     RequestVote,
     VoteReply,
-    term_of,
 )
+from protocols.services.raft_log import term_of
 from tests.support.campaigns.step_checks.shared.memory import (
     never_falls,
     survives_power_loss,

@@ -3,7 +3,8 @@
 from protocols.library.raft_kv import messages as kv
 from protocols.library.raft_kv.client import Client
 from protocols.library.raft_kv.rules import PRE_CANDIDATE, Server
-from protocols.services.raft_core import LEADER, NO_OP, VoteReply, command_of
+from protocols.services.raft_core import LEADER, NO_OP, VoteReply
+from protocols.services.raft_log import command_of
 from tests.support.campaigns.step_checks.raft import (
     MAJORITY_CHECKS,
     RAFT_CHECKS,

@@ -1,14 +1,8 @@
 """Membership changes and snapshots, as in Ongaro's dissertation."""
 
 from protocols.library.raft_membership.rules import InstallSnapshot, Server
-from protocols.services.raft_core import (
-    LEADER,
-    NO_OP,
-    AppendReply,
-    VoteReply,
-    command_of,
-    term_of,
-)
+from protocols.services.raft_core import LEADER, NO_OP, AppendReply, VoteReply
+from protocols.services.raft_log import command_of, term_of
 from tests.support.campaigns.step_checks.raft import (
     RAFT_CHECKS,
     has_committed_as_leader,
@@ -123,8 +117,8 @@ def finishes_its_change(step):
 
 def ignores_candidates_while_it_has_a_leader(step):
     was = step.before
-    has_leader = was.protocol.sticky and (was.hears_leader or was.role == LEADER)
-    if has_leader and step.has_changed and kind_of(step) == "RequestVote":
+    has_leader = was.hears_majority() if was.role == LEADER else was.hears_leader
+    if was.protocol.sticky and has_leader and step.has_changed and kind_of(step) == "RequestVote":
         return f"It heeds {step.message}, although it has a leader."
     return None
 

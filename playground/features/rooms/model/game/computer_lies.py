@@ -11,19 +11,20 @@ from contextlib import suppress
 from random import Random
 
 from playground.features.rooms.model.game.state import frontier_of
-from protocols import errors, playing
-from protocols.cards import NOTHING, Turn, told
-from protocols.playing import Game
+from protocols import errors
+from protocols.teaching.game import playing
+from protocols.teaching.game.cards import NOTHING, Turn, told
+from protocols.teaching.game.playing import Game
 
 
-def with_computer_lies(game: Game, luck: int | None) -> Game:
+def with_computer_lies(game: Game, luck: int) -> Game:
     """The game with the computer's lies before the next tick at which a player must act.
 
     That tick is left open, because a latecomer may still take the node over. `luck` chooses the
-    lies; None in games of earlier releases, in which the computer never lies.
+    lies.
     """
     liars = _yet_to_lie(game)
-    if luck is None or not liars:
+    if not liars:
         return game
     ahead = game._replace(played=game.played | liars)
     while (turns := playing.frontier(ahead).turns) and game.played.isdisjoint(turns):

@@ -11,15 +11,16 @@ import json
 from typing import Final
 
 from playground.features.rooms.model.game.state import GameState, masked_events
-from protocols import Run, Sight, parse
-from protocols.playing import Game
+from protocols import Run, parse
+from protocols.teaching.classroom.masked_run import Sight
+from protocols.teaching.game.playing import Game
 
 GAME: Final = "game:"
 
 
 def masked_name(play: GameState, known: str) -> str:
     """The name of a game's visible run; `known`: the scenario that everybody may know."""
-    about = [known, play.scenario, sorted(play.cast), sorted(play.settled), play.short]
+    about = [known, play.scenario, sorted(play.cast), sorted(play.settled)]
     return GAME + json.dumps(about)
 
 
@@ -34,7 +35,7 @@ def masked_run(name: str) -> Run | None:
     """The run with this name; None for the text of a scenario."""
     if not name.startswith(GAME):
         return None
-    known, scenario, cast, settled, short = json.loads(name.removeprefix(GAME))
+    known, scenario, cast, settled = json.loads(name.removeprefix(GAME))
     moments = frozenset((node, at) for node, at in settled)
-    game = Game(parse(scenario), frozenset(cast), moments, short)
+    game = Game(parse(scenario), frozenset(cast), moments)
     return Sight(parse(known), masked_events(game))

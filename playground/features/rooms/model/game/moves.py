@@ -12,9 +12,10 @@ from playground.features.rooms.model.game.state import (
     frontier_of,
     progress_of,
 )
-from protocols import errors, playing
-from protocols.cards import Words
-from protocols.playing import Game
+from protocols import errors
+from protocols.teaching.game import playing
+from protocols.teaching.game.cards import Words
+from protocols.teaching.game.playing import Game
 
 TRIES: Final = 2
 """wrong answers after which the rule acts"""

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from random import Random
 from typing import Any
 
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.shapes import RoomCast, RoomPlay
-from playground.features.rooms.model.game.state import NO_GAME, GameState, frontier_of
+from playground.features.rooms.model.game.state import NO_GAME, GameState, frontier_of, nodes_to_act
 from protocols import errors
 
 
@@ -31,6 +32,20 @@ def hand_out_nodes(
         raise errors.NotEnabled("Nobody is here to play.", "Wait until somebody has joined.")
     liars = wanted.who or luck.sample(nodes, min(wanted.traitors, len(nodes)))
     return cast, liars
+
+
+def stand_ins(
+    play: GameState, absent: Collection[int], connected: Collection[int]
+) -> dict[str, int]:
+    """For each node that waits for an absent player: the next of its players who is connected."""
+    found = {}
+    for node in nodes_to_act(play):
+        seats, turn = play.cast[node], play.turn_of(node)
+        if turn is not None and turn in absent:
+            place = seats.index(turn)
+            if others := [one for one in seats[place:] + seats[:place] if one in connected]:
+                found[node] = others[0]
+    return found
 
 
 def assign_node(play: GameState | None, wanted: RoomCast) -> tuple[str, dict[str, Any]]:

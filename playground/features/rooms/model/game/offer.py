@@ -7,8 +7,9 @@ from typing import Final
 
 from playground.features.rooms.model import room_limits
 from playground.features.rooms.model.game.shapes import RoomOffer, RoomOption
-from protocols import Scenario, errors, playing
-from protocols.playing import MOVES_MAX, Game
+from protocols import Fault, Scenario, errors
+from protocols.teaching.game import playing
+from protocols.teaching.game.playing import MOVES_MAX, Game
 
 QUESTIONS_MAX: Final = 12
 """questions to one player if nobody lies; a move has one for each message that it sends"""
@@ -17,11 +18,7 @@ SMALLER: Final = "Choose a run with fewer nodes, rounds or faults."
 
 def offer_of(scenario: Scenario, command_id: str = "") -> RoomOffer:
     """What the host is told about playing this run."""
-    protocol = scenario.protocol
-    if not playing.knows_traitors(protocol):
-        reason = f"In “{protocol.title}”, a player cannot choose what a traitor sends."
-        return RoomOffer(command_id, reason)
-    game = playing.begin(scenario.with_ending(), (), (), short=True)
+    game = playing.begin(scenario.with_ending(), (), ())
     try:
         moves = _most_moves(game)
     except errors.Refused as refusal:
@@ -33,13 +30,8 @@ def offer_of(scenario: Scenario, command_id: str = "") -> RoomOffer:
 
 
 def check_playable(scenario: Scenario) -> None:
-    """Raises errors.Refused with the reason of `offer_of`. A run without traitors is never offered;
-    only its events are limited.
-    """
-    if playing.knows_traitors(scenario.protocol):
-        _most_moves(playing.begin(scenario, (), (), short=True))
-    elif playing.apart(scenario).extend(room_limits.game_events_max):
-        raise _too_long(f"it has more than {room_limits.game_events_max} events")
+    """Raises errors.Refused with the reason of `offer_of`."""
+    _most_moves(playing.begin(scenario, (), ()))
 
 
 def _most_moves(game: Game) -> int:
@@ -63,6 +55,9 @@ def _most_moves(game: Game) -> int:
 
 def _check_rules(game: Game) -> None:
     protocol = game.scenario.protocol
+    if Fault.TRAITOR not in protocol.faults:
+        reason = f"In “{protocol.title}”, a player cannot choose what a traitor sends."
+        raise errors.NotEnabled(reason)
     if not all(protocol.places[node].seat.role.player_rule for node in game.playable):
         raise errors.NotEnabled(f"“{protocol.title}” has no rule that tells a player how to act.")
 

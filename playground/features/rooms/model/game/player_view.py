@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from functools import lru_cache
 
 from playground.features.rooms.model.game.shapes import (
     RoomCardAsk,
@@ -15,12 +15,10 @@ from playground.features.rooms.model.game.shapes import (
 )
 from playground.features.rooms.model.game.state import GameState, frontier_of, nodes_to_act
 from playground.features.rooms.model.pseudonyms import pseudonym
-from protocols import playing
-from protocols.cards import Turn
-from protocols.playing import Game
-
-HEARD_MAX: Final = 40
-"""the latest of what a node has noticed, in a game that is not short"""
+from protocols import parse
+from protocols.teaching.game import playing
+from protocols.teaching.game.cards import Turn
+from protocols.teaching.game.playing import Game
 
 
 def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomGame:
@@ -29,7 +27,6 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
     told = play.unmasked or (host and not play.blind)
     thinking = set(nodes_to_act(play))
     node = play.node_of(seat)
-    lies = playing.knows_traitors(game.scenario.protocol)
     played = [one for one in game.titles if one in play.cast]
     unplayed = [game.titles[one] for one in game.traitors if one not in play.cast]
     return RoomGame(
@@ -39,15 +36,13 @@ def view_of_game(play: GameState, epoch: int, seat: int, *, host: bool) -> RoomG
         over=not thinking,
         unmasked=play.unmasked,
         open=told,
-        lies=lies,
         players=[_player(play, game, one, epoch, one in thinking, told) for one in played],
         you=_part(play, game, node, seat) if node else None,
-        suspects=_suspects(play, game) if lies and not thinking else [],
+        suspects=_suspects(play, game) if not thinking else [],
         accusations=len(play.accusations),
         question=play.question,
         votes=play.votes,
         moved_on=play.moved_on,
-        scored=play.scored,
         computer_traitors=unplayed if told else [],
         clients=_clients(game),
     )
@@ -63,7 +58,8 @@ def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
     reports = playing.first_reports(frontier_of(game)) if public else {}
     accusations = play.accusations if public else {}
     traitors = game.traitors if play.unmasked else ()
-    liars = {event.node for event in frontier_of(game).run.events if event.honest is not None}
+    liars = _liars(play.scenario) if play.unmasked else ()
+    suspects = game.titles if play.with_clients else game.playable
     # Withheld messages count too, or this would reveal them.
     receivers = {event.receiver for event in frontier_of(game).run.events}
     return [
@@ -76,8 +72,14 @@ def _suspects(play: GameState, game: Game) -> list[RoomSuspect]:
             lied=node in traitors and node in liars,
             witness=node in receivers,
         )
-        for node, title in game.playable.items()
+        for node, title in suspects.items()
     ]
+
+
+@lru_cache(maxsize=64)
+def _liars(revealed: str) -> frozenset[str | None]:
+    events = playing.apart(parse(revealed)).finish().events
+    return frozenset(event.node for event in events if event.honest is not None)
 
 
 def _player(
@@ -99,20 +101,19 @@ def _player(
 def _part(play: GameState, game: Game, node: str, seat: int) -> RoomPart:
     found = frontier_of(game)
     turn = None if play.unmasked else found.turns.get(node)
-    mine = playing.player(found, node, short=game.short, clients=_clients(game))
-    heard = mine.heard if game.short else mine.heard[-HEARD_MAX:]
+    mine = playing.player(found, node, clients=_clients(game))
     return RoomPart(
         node=node,
         title=game.scenario.protocol.places[node].seat.title,
         traitor=node in game.traitors,
         knows=[list(pair) for pair in mine.knows],
-        heard=[RoomNoticed(*one) for one in heard],
+        heard=[RoomNoticed(*one) for one in mine.heard],
         at=turn.at if turn else None,
         asks=_asks(game, turn) if turn else [],
         mine=play.turn_of(node) == seat,
         tries=play.missed.get(node, 0),
         told=play.told.get(node, []),
-        rule=playing.rule_of(game, node),
+        rule=game.scenario.protocol.places[node].seat.role.player_rule,
         accuses=play.accusations.get(node, ""),
         moved=max((at for one, at in play.settled if one == node), default=-1),
     )
@@ -125,7 +126,6 @@ def _asks(game: Game, turn: Turn) -> list[RoomCardAsk]:
             title=ask.title,
             to=[titles[node] for node in ask.to],
             options=[RoomOption(*one) for one in ask.options],
-            many=ask.many,
             prompt=prompt,
         )
         for ask, prompt in zip(turn.asks, playing.prompts(frontier_of(game), turn), strict=True)

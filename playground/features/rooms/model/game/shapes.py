@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from playground.features.rooms.model import room_limits
-from playground.infrastructure.wire.frames import Text
+from playground.runs.wire.frames import Text
 
 Node = Annotated[str, Meta(max_length=20)]
 Seat = Annotated[int, Meta(ge=1, le=room_limits.seats_max)]
@@ -72,14 +72,12 @@ class RoomOffer(Struct, frozen=True):
 
 class RoomCardAsk(Struct, frozen=True):
     """A question, once for each of `to` (titles of nodes); without any it is about the node itself.
-    `many`: any number of options, joined by `+`; an empty answer is none. `prompt`: the question
-    in the protocol's own words, if it has any.
+    `prompt`: the question in the protocol's own words, if it has any.
     """
 
     title: str
     to: list[str]
     options: list[RoomOption]
-    many: bool
     prompt: str
 
 
@@ -130,7 +128,8 @@ class RoomPlayer(Struct, frozen=True):
 class RoomSuspect(Struct, frozen=True):
     """A node that may be a traitor, whether somebody plays it or not.
 
-    `report` (the first message that it sent) and `accuses` (a node) are empty until the vote opens.
+    `report` (its first message; empty if it was silent) and `accuses` (a node) are empty until the
+    vote opens.
     `traitor` and `lied` (it has changed or withheld a message) are false until
     the game is revealed. Only a `witness` is asked to accuse: the public run has a message to it.
     """
@@ -147,15 +146,16 @@ class RoomSuspect(Struct, frozen=True):
 class RoomGame(Struct, frozen=True):
     """The game as this member may see it. `ends`: the server's time in ms at which the time is up.
 
-    `lies`: its protocol can have traitors. `open`: traitors and wrong answers are shown. `over`:
-    nobody has to act any more.
+    `open`: traitors and wrong answers are shown. `over`: nobody has to act any more.
 
-    `suspects`: the playable nodes, once a game with `lies` is over. `accusations`: how many have
-    accused. `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after
-    the reveal, the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`:
-    since the reveal, the host has shown something else than the result. `scored`: the rules that
-    the players were shown say who wins. `computer_traitors`: the titles of the traitors that the
-    computer plays, if the game is `open`. `clients`: the nodes that only the computer can play.
+    `suspects`: the playable nodes, once the game is over. `accusations`: how many have accused.
+    `question`: the number of the vote on the traitor; 0 before it opens. `votes`: after the reveal,
+    the count for each suspect and then for "Nobody"; empty without a vote. `moved_on`: since the
+    reveal, the host has shown something else than the result. `computer_traitors`: the titles of
+    the traitors that the computer plays, if the game is `open`. `clients`: the nodes that only the
+    computer can play.
+
+    Only pages of 1.3.0, which stay open during an update, read `lies` and `scored`.
     """
 
     number: int
@@ -164,7 +164,6 @@ class RoomGame(Struct, frozen=True):
     over: bool
     unmasked: bool
     open: bool
-    lies: bool
     players: list[RoomPlayer]
     you: RoomPart | None
     suspects: list[RoomSuspect]
@@ -172,6 +171,7 @@ class RoomGame(Struct, frozen=True):
     question: int
     votes: list[int]
     moved_on: bool
-    scored: bool
     computer_traitors: list[str]
     clients: list[str]
+    lies: bool = True
+    scored: bool = True

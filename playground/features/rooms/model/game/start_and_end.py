@@ -21,14 +21,17 @@ from playground.features.rooms.model.game.state import (
 from playground.features.rooms.model.game.traitor_vote import close_vote, right_answer
 from playground.features.rooms.model.polls import OPEN, WAIT, is_open
 from playground.features.rooms.model.state import RoomState
-from protocols import Scenario, errors, parse, playing
-from protocols.playing import Game
+from protocols import Scenario, errors, parse
+from protocols.teaching.game import playing
+from protocols.teaching.game.playing import Game
 
 GOES_ON: Final = errors.NotEnabled("A game is on.", "Reveal it, or end it, first.")
 LEAVING: Final = frozenset(
     {"show", "extend", "add", "remove", "playhead", "ask", "phase", "lesson", "step", "disclose"}
 )
 """commands that would show something else than the game"""
+FOR_PREVIOUS_RELEASE: Final = {"short": True, "scored": True}
+"""without these, a worker of 1.3.0 would play the game by other rules during a rolling update"""
 
 
 def forbid_leaving(play: GameState | None, kind: str) -> None:
@@ -46,16 +49,14 @@ def begin_game(
     if is_open(state):
         raise errors.NotEnabled(OPEN, WAIT)
     base = (parse(wanted.scenario) if wanted.scenario else run_to_play(state, play)).with_ending()
-    # No page offers a protocol without traitors, but the socket has always accepted one.
-    short = playing.knows_traitors(base.protocol)
     check_playable(base)
-    plain = playing.begin(base, (), (), short=short)
+    plain = playing.begin(base, (), ())
     luck = Random(chance)  # noqa: S311 - `chance` is the system's own randomness
     cast, liars = hand_out_nodes(plain.playable, wanted, luck)
-    game = with_computer_lies(playing.begin(base, cast, liars, short=short), chance)
-    about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast, "short": short}
+    game = with_computer_lies(playing.begin(base, cast, liars), chance)
+    about = {"timeout": wanted.timeout, "blind": wanted.blind, "cast": cast}
     runs = {"before": _before(state, play), "scenario": plain.scenario.text}
-    return {**about, **runs, "scored": True, "luck": chance, **progress_of(game)}
+    return {**about, **runs, **FOR_PREVIOUS_RELEASE, "luck": chance, **progress_of(game)}
 
 
 def run_to_play(state: RoomState, play: GameState | None) -> Scenario:
@@ -65,7 +66,7 @@ def run_to_play(state: RoomState, play: GameState | None) -> Scenario:
 
 
 def _before(state: RoomState, play: GameState | None) -> dict[str, Any]:
-    if play and play.before and play.scenario == state.scenario:
+    if play and play.scenario == state.scenario:
         return play.before  # the room still shows the result of the previous game
     return {
         "scenario": state.scenario,

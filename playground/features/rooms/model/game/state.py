@@ -16,9 +16,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from playground.features.rooms.model.state import RoomChange
-from protocols import Event, errors, masked, parse, playing
-from protocols.playing import Frontier, Game, Moment
-from protocols.teaching.classroom.masked_run import masked_before_moves
+from protocols import Event, errors, parse
+from protocols.teaching.classroom.masked_run import masked, masked_before_moves
+from protocols.teaching.game import playing
+from protocols.teaching.game.playing import Frontier, Game, NodeAndTick
 
 PUBLIC: Final = frozenset({"curtain", "held", "playhead", "scenario", "visible"})
 NO_GAME: Final = errors.NotEnabled("Nobody plays just now.", "The teacher can begin a game.")
@@ -30,13 +31,11 @@ class GameState(Struct, frozen=True):
     what the protocol's rule says, for players who were wrong or late. `since`: the server's time in
     ms at which the game began to wait for tick `at`.
 
-    `before`: the fields of a change that restore the host's run; empty in logs of earlier
-    releases. `accusations`: whom each node accuses. `question`: the number of the vote on the
-    traitor; 0 before it opens. `votes`: its count for each option, once the game is revealed.
-    `events`: the length of the revealed run. `moved_on`: since the reveal, the host has shown
-    something else than the result. `scored`: false in logs of releases whose rules had no winner.
-    `luck`: chooses the computer's lies; None in logs of releases in which it never lied.
-    `short`: as in `playing.Game`; false in logs of earlier releases.
+    `before`: the fields of a change that restore the host's run. `luck`: chooses the computer's
+    lies. `accusations`: whom each node accuses. `question`: the number of the vote on the traitor;
+    0 before it opens. `votes`: its count for each option, once the game is revealed. `events`: the
+    length of the revealed run. `moved_on`: since the reveal, the host has shown something else than
+    the result. `with_clients`: the clients are suspects too, in a result that migration 0008 keeps.
     """
 
     number: int
@@ -46,26 +45,24 @@ class GameState(Struct, frozen=True):
     cast: dict[str, list[int]]
     since: int
     at: int | None
-    settled: list[Moment] = []
+    before: dict[str, Any]
+    luck: int
+    with_clients: bool
+    settled: list[NodeAndTick] = []
     missed: dict[str, int] = {}
     slips: dict[str, int] = {}
     told: dict[str, list[str]] = {}
     unmasked: bool = False
-    before: dict[str, Any] = {}
     accusations: dict[str, str] = {}
     question: int = 0
     votes: list[int] = []
     events: int = 0
     moved_on: bool = False
-    scored: bool = False
-    luck: int | None = None
-    short: bool = False
 
     @property
     def game(self) -> Game:
         """The game as `protocols` simulates it."""
-        played, settled = frozenset(self.cast), frozenset(self.settled)
-        return Game(parse(self.scenario), played, settled, self.short)
+        return Game(parse(self.scenario), frozenset(self.cast), frozenset(self.settled))
 
     def node_of(self, seat: int) -> str | None:
         """The node that this seat plays, if any."""
@@ -107,9 +104,8 @@ def fold_game(play: GameState | None, change: RoomChange) -> GameState | None:
     body = change.body
     if change.kind == "play":
         about = (change.revision, body["game"], body["timeout"], body["blind"], body["cast"])
-        before, scored, luck = body.get("before", {}), body.get("scored", False), body.get("luck")
-        play = GameState(*about, change.at, body["at"], before=before, scored=scored, luck=luck)
-        return replace(play, short=body.get("short", False))
+        with_clients = "with_clients" in body
+        return GameState(*about, change.at, body["at"], body["before"], body["luck"], with_clients)
     if play is None or change.kind in ("endgame", "step"):
         return None
     if play.unmasked and change.kind in ("show", "playhead", "ask"):
@@ -149,6 +145,18 @@ def _act(play: GameState, change: RoomChange) -> GameState:
     )
 
 
+def _stand_in(play: GameState, change: RoomChange) -> GameState:
+    """Each seat swaps turns with its node's absent player, and gets the full time and all tries."""
+    seats, cast = change.body["seats"], dict(play.cast)
+    for node, seat in seats.items():
+        absent = play.turn_of(node)
+        swapped = {absent: seat, seat: absent}
+        cast[node] = [swapped.get(one, one) for one in cast[node]]
+    missed = {node: count for node, count in play.missed.items() if node not in seats}
+    told = {node: why for node, why in play.told.items() if node not in seats}
+    return replace(play, cast=cast, since=change.at, missed=missed, told=told)
+
+
 def _cast(play: GameState, change: RoomChange) -> GameState:
     seat, node = change.body["seat"], change.body["node"]
     cast = {one: [s for s in seats if s != seat] for one, seats in play.cast.items()}
@@ -185,6 +193,7 @@ def _unmask(play: GameState, change: RoomChange) -> GameState:
 _steps: Final = {
     "act": _act,
     "late": _act,
+    "standin": _stand_in,
     "cast": _cast,
     "takeover": _take_over,
     "unseat": _unseat,
@@ -192,7 +201,9 @@ _steps: Final = {
     "ask": _ask,
     "unmask": _unmask,
 }
-SECRET: Final = frozenset({"play", "act", "late", "cast", "takeover", "accuse", "endgame"})
+SECRET: Final = frozenset(
+    {"play", "act", "late", "standin", "cast", "takeover", "accuse", "endgame"}
+)
 
 
 def public_change(change: RoomChange) -> RoomChange:

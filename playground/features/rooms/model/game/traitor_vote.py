@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from playground.features.rooms.model.game.state import NO_GAME, GameState
 from playground.features.rooms.model.state import RoomState
-from protocols import errors, playing
+from protocols import errors
 
 QUESTION: Final = "Who is the traitor?"
 NOBODY: Final = "Nobody"
@@ -63,8 +63,6 @@ def _before_the_vote(play: GameState | None) -> GameState:
     """The game, if it is between its last move and the vote. Raises NotEnabled otherwise."""
     if play is None or play.unmasked:
         raise NO_GAME
-    if not playing.knows_traitors(play.game.scenario.protocol):
-        raise errors.NotEnabled("This game has no traitors.", "The teacher can reveal the run.")
     if play.at is not None:
         raise errors.NotEnabled("The players have not finished.", "Wait for the last move.")
     if play.question:

@@ -15,9 +15,11 @@ from hypothesis import strategies as st
 
 from playground.features.rooms.live.run_cache import RunCache
 from playground.features.rooms.model import room_limits
+from playground.features.rooms.model.game.masked_run import GAME
 from playground.features.rooms.session.run_subscription import RunSubscription
-from playground.infrastructure.wire.frames import Opening
-from protocols import Sight, errors, parse
+from playground.runs.wire.frames import Opening
+from protocols import errors, parse
+from protocols.teaching.classroom.masked_run import Sight
 from tests.support.reference_client import TraceClient, whole, wire_account, wire_events
 
 FIRST = "bully/?n=5&seed=1"
@@ -192,9 +194,9 @@ async def test_a_run_that_somebody_plays_stands_still_and_costs_nothing(
         run_cache = RunCache()
         pupil = Pupil(run_cache)
         for limit in (None, 2, None):
-            while not pupil.subscription.is_complete("game", limit):
+            while not pupil.subscription.is_complete(GAME, limit):
                 turns.append(pupil.woken.clear())
-                frame = pupil.subscription.next("game", limit, 0)
+                frame = pupil.subscription.next(GAME, limit, 0)
                 if frame is None:
                     await asyncio.wait_for(pupil.woken.wait(), 5)
             assert pupil.subscription.has == (count if limit is None else min(count, limit))
@@ -212,6 +214,18 @@ async def test_a_run_that_breaks_is_told_once(monkeypatch: pytest.MonkeyPatch):
     assert pupil.subscription.next(RUNS[3], None, 0) is None
     monkeypatch.undo()
     assert pupil.subscription.next(RUNS[0], None, 0) is None
+
+
+async def test_a_run_follows_one_whose_protocol_is_gone():
+    run_cache, woken = RunCache(), asyncio.Event()
+    gone = run_cache.get("no-longer-served/")
+    after = run_cache.get(RUNS[0], near=gone)
+    for one in (gone, after):
+        woken.clear()
+        one.digest(1, woken.set)
+        await woken.wait()
+    assert gone.broken
+    assert not after.broken
 
 
 CURTAINS = st.none() | st.integers(0, 60)

@@ -68,6 +68,7 @@ MAY = {
     "lesson": "cohost host",
     "step": "cohost host",
     "disclose": "cohost host",
+    "own_steps": "cohost host",
     "page": "screen viewer cohost host",
     "solve": "viewer",
     "unseat": "cohost host",
@@ -108,6 +109,7 @@ ASKED: dict[str, Any] = {
     "lesson": "",
     "step": 1,
     "disclose": RoomDisclose(since=0),
+    "own_steps": "",
     "future": False,
     "map": True,
     "holds": False,
@@ -118,8 +120,8 @@ ASKED: dict[str, Any] = {
     "close": True,
     "ask": RoomAsk(STATE.scenario, 4, "Who leads?", ["1", "2"], 1, "2 leads."),
     "phase": RoomPhase(7, "done"),
-    "act": RoomAct(at=0, words=[[""], ["Election"], ["Election"], ["Election"]]),
-    "play": RoomPlay(seats=[1], timeout=20),
+    "act": RoomAct(at=6, words=[["value=attack"] * 2]),
+    "play": RoomPlay(seats=[1], timeout=20, scenario="byzantine-generals/"),
     "cast": RoomCast(seat=1, node="2"),
     "nudge": "2",
     "accuse": "1",
@@ -156,10 +158,14 @@ def state_for(name: str) -> RoomState:
 def play_of(name: str, seat: Seated) -> GameState | None:
     """The game that the command needs: this seat plays node 2, which is asked or has finished."""
     if name in ("accuse", "suspects"):
-        return GameState(1, "byzantine-generals/", 0, False, {"2": [seat.number]}, 0, None)
+        return GameState(
+            1, "byzantine-generals/", 0, False, {"2": [seat.number]}, 0, None, {}, 0, False
+        )
     wanted = name in GAME and name != "play"
-    text = "bully/?n=5&do=request:2:elect@0"
-    return GameState(1, text, 0, False, {"2": [seat.number]}, 0, 0) if wanted else None
+    text = "byzantine-generals/"
+    return (
+        GameState(1, text, 0, False, {"2": [seat.number]}, 0, 6, {}, 0, False) if wanted else None
+    )
 
 
 def test_every_command_and_every_role_stands_in_the_table():

@@ -30,7 +30,7 @@ def extended(state: RoomState, text: str, count: int = 80, now_ms: int = LATER_M
     command = RoomCommand("c", extend=RoomExtend(text, count))
     asked = Request(SCREEN, "extend", command, now_ms=now_ms, events_sent=EVENTS_SENT)
     kind, body = decide(state, asked)
-    assert (kind, body["longer"]) == ("show", True), "what earlier releases understand"
+    assert (kind, body["longer"]) == ("show", True)
     return fold(state, RoomChange(state.revision + 1, kind, SCREEN.number, now_ms, body))
 
 

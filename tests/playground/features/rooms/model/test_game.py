@@ -21,14 +21,13 @@ from playground.features.rooms.model.game.state import (
     GameState,
     fold_game,
     frontier_of,
-    progress_of,
     public_change,
 )
 from playground.features.rooms.model.poll_shapes import RoomPhase
 from playground.features.rooms.model.state import RoomChange, RoomHold, RoomState, Seated, fold
 from playground.features.rooms.session.run_subscription import RunSubscription
-from playground.infrastructure.simulator.shared_runs import BROKEN
-from protocols import Run, errors, header, parse, playing
+from playground.runs.simulator.shared_runs import BROKEN
+from protocols import Run, errors, header, parse
 
 GENERALS = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 HOST = Seated(1, "host", 0)
@@ -100,10 +99,7 @@ class Table:
     ("scenario", "seats"),
     [
         (GENERALS, FOUR),
-        ("two-generals/?r=3", [2, 3]),
-        ("bully/?n=5&do=crash:5@0&do=request:2:elect@0", [2, 3, 4]),
-        ("signed-generals/?n=4&m=1", FOUR),
-        ("token-ring/?until=40", [2, 3]),
+        ("signed-generals/?n=4&m=1", [2, 3]),
     ],
 )
 def test_a_game_without_traitors_ends_as_the_run(scenario: str, seats: list[int]):
@@ -212,13 +208,13 @@ def test_who_is_late_acts_by_the_rule_once():
 
 
 def test_more_players_than_nodes_take_turns_and_fewer_leave_the_rest_to_the_rule():
-    table = Table("two-generals/?r=3", [2, 3, 4, 5]).begin()
-    first = table.seat_of("a")
-    other = next(s for s in table.game.cast["a"] if s != first.number)
+    table = Table(GENERALS, [2, 3, 4, 5, 6]).begin()
+    first = table.seat_of("0")
+    other = next(s for s in table.game.cast["0"] if s != first.number)
     with pytest.raises(errors.NotEnabled, match="turn"):
-        table.do(PLAYERS[other], "act", RoomAct(0, [["Attack"]]))
-    table.act("a")
-    assert table.seat_of("a").number == other
+        table.do(PLAYERS[other], "act", RoomAct(0, [["value=attack"] * 3]))
+    table.act("0")
+    assert table.seat_of("0").number == other
     few = Table(GENERALS, [2]).begin()
     assert list(few.game.cast) == ["0"]
     few.finish()
@@ -291,8 +287,8 @@ def test_while_a_game_is_on_nobody_leads_the_class_away():
         Table().do(HOST, "unmask", True)
     with pytest.raises(errors.NotEnabled, match="Nobody is here"):
         Table(seats=[]).begin()
-    with pytest.raises(errors.NotEnabled):
-        Table("bully/?n=5").begin(who=["2"])
+    with pytest.raises(errors.NotEnabled, match="cannot choose what a traitor sends"):
+        Table("bully/?n=5").begin()
 
 
 def test_what_is_too_long_is_not_played_by_hand():
@@ -362,7 +358,6 @@ def test_only_the_reveal_tells_whether_a_traitor_has_lied(word: str, lied: bool)
     assert not any(one["lied"] for one in view(table)["suspects"])
     table.do(HOST, "unmask", True)
     assert [one["lied"] for one in view(table)["suspects"]] == [lied, False, False, False]
-    assert view(table)["scored"]
 
 
 @pytest.mark.parametrize("held", [None, RoomHold(count=3, since=2, changes=["crash:1@0"])])
@@ -383,26 +378,10 @@ def test_the_result_stays_until_the_host_shows_something_else():
     assert view(table)["moved_on"]
 
 
-def test_a_sealed_proposal_of_hotstuff_has_a_sentence():
-    """No longer offered, but a stored game may have it."""
-    table, game = Table("hotstuff/"), playing.begin(parse("hotstuff/"), (), ())
-    cast = {node: [seat] for node, seat in zip(game.titles, FOUR, strict=True)}
-    about = {"timeout": 0, "blind": False, "cast": cast, "scenario": game.scenario.text}
-    table.write(Decision("play", about | progress_of(game._replace(played=frozenset(cast)))))
-    for _ in range(3):
-        table.do(HOST, "nudge", "")
-    assert "a sealed Proposal message" in "".join(table.picture())
-
-
-def test_a_game_that_an_earlier_release_began_has_a_vote_and_ends():
-    body = Table().do(HOST, "play", RoomPlay([2, 3], who=["2"])).body
-    del body["before"], body["scored"], body["luck"]
-    table = Table()
-    table.write(Decision("play", body))
-    assert not view(table.finish())["scored"]
-    for name in ("suspects", "unmask", "endgame"):
-        table.do(HOST, name, True)
-    assert (table.play, table.state.scenario) == (None, body["game"])
+def test_workers_and_pages_of_the_previous_release_find_what_they_read_of_a_game():
+    table = Table().begin()
+    assert table.log[0].body.items() >= {"short": True, "scored": True}.items()
+    assert view(table).items() >= {"lies": True, "scored": True}.items()
 
 
 @pytest.mark.parametrize(
@@ -482,5 +461,3 @@ def test_accusations_and_votes_out_of_place_are_refused():
     refused("already begun", table.seat_of("2"), "accuse", "1")
     refused("already begun", HOST, "suspects", True)
     refused("game is on", HOST, "phase", RoomPhase(table.game.question, "reveal"))
-    table = Table("two-generals/?r=3").begin().finish()
-    refused("no traitors", HOST, "suspects", True)

@@ -7,15 +7,14 @@ from random import Random
 import pytest
 
 from playground.features.pages.teach import GAMES
-from playground.features.rooms.model.commands import Decision
 from playground.features.rooms.model.game.masked_run import masked_name, masked_run
 from playground.features.rooms.model.game.offer import offer_of
 from playground.features.rooms.model.game.player_view import view_of_game
 from playground.features.rooms.model.game.shapes import RoomCast, RoomPart, RoomPlay
 from playground.features.rooms.model.game.state import frontier_of, visible_events
-from protocols import Run, catalogue, errors, parse, playing
-from protocols.cards import NOTHING, Turn, Words
+from protocols import Run, catalogue, errors, parse
 from protocols.frontends.stage import caption_steps
+from protocols.teaching.game.cards import NOTHING, Turn, Words
 from tests.playground.features.rooms.model.test_game import HOST, PLAYERS, Table
 
 FREE_PBFT = "pbft/?endless=1&seed=1&live=1&until=40"
@@ -151,22 +150,44 @@ def test_the_offer_and_the_refusal_give_the_same_reason(scenario: str, reason: s
         Table(scenario).begin()
 
 
-def test_a_stored_game_keeps_its_client_its_options_and_its_routine_moves():
-    scenario = parse(FREE_PBFT).with_ending().text
-    body = Table(FREE_PBFT).do(HOST, "play", RoomPlay([2])).body
-    del body["short"]
-    table = Table(FREE_PBFT)
-    table.write(Decision("play", body | {"cast": {"client": [2], "0": [3]}, "at": 0, "curtain": (
-        visible_events(playing.begin(parse(scenario), ["client"], ())))}))  # fmt: skip
-    table.act("client")
-    assert len(card(table, "0").asks[0].options) == 13
-    for _ in range(4):
-        table.act("0")
-    assert card(table, "0").asks[0].title == "Status status report"
-
-
 def test_the_game_of_a_preset_with_captions_can_be_shown_to_its_end():
     table = played("pbft/?seed=1", [])
     run = masked_run(masked_name(table.game, table.state.scenario))
     assert run
     assert caption_steps(run) == []
+
+
+@pytest.mark.parametrize(
+    ("scenario", "quoted"),
+    [
+        (FREE_PBFT, "I ask for a change to view 1, and I have prepared no operation"),
+        ("byzantine-generals/?n=4&m=1", "The commander told me: retreat"),
+        ("signed-generals/?n=4&m=1", ""),
+    ],
+)
+def test_the_vote_shows_a_silent_traitor_as_silent(scenario: str, quoted: str):
+    table = played(scenario, ["0"])
+    table.do(HOST, "suspects", True)
+    suspects = view_of_game(table.game, 5, 99, host=False).suspects
+    assert [one.report for one in suspects] == ["", quoted, quoted, quoted]
+    heard = [one.said for node in "123" for one in card(table, node).heard]
+    assert [said for said in heard if said.startswith(suspects[0].title)] == []
+
+
+def test_the_vote_does_not_skip_the_silence_of_a_traitor_who_speaks_later():
+    table = played(
+        FREE_PBFT, ["0"], lambda turn, luck: silent(turn, luck) if turn.at == 1 else turn.right
+    )
+    table.do(HOST, "suspects", True)
+    assert view_of_game(table.game, 5, 99, host=False).suspects[0].report == ""
+
+
+@pytest.mark.parametrize("traitors", ["0", "123"])
+def test_the_computer_never_sends_what_a_traitor_has_withheld(traitors: str):
+    events = frontier_of(played(FREE_PBFT, list(traitors)).game.game).run.events
+    withheld = Counter(
+        (one.sender, one.receiver, one.honest) for one in events if one.kind == "message-withheld"
+    )
+    sent = {(one.sender, one.receiver, one.body) for one in events if one.kind == "message-sent"}
+    assert sent.isdisjoint(withheld)
+    assert max(withheld.values()) > 1, "a status report has asked for it again"

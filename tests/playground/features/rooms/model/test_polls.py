@@ -166,12 +166,12 @@ def test_the_table_of_results():
     moves = [[1, 1], [0, 2]]
     one = result("Who, then?", "Node 4", "Node 5")._replace(rounds=[[2, 2], [1, 3]], moves=moves)
     rows = list(csv.reader(StringIO(csv_table([one]))))
-    assert rows[0] == [*HEAD, "then option 1", "then option 2"]
+    assert rows[0] == [*HEAD, "then option 1", "then option 2", "withdrawn"]
     assert rows[1:] == [
-        ["Who, then?", "9", "hand", "Node 4", "yes", "2", "1", "1", "1"],
-        ["Who, then?", "9", "hand", "Node 5", "", "2", "3", "0", "2"],
+        ["Who, then?", "9", "hand", "Node 4", "yes", "2", "1", "1", "1", ""],
+        ["Who, then?", "9", "hand", "Node 5", "", "2", "3", "0", "2", ""],
     ]
-    assert list(csv.reader(StringIO(csv_table([])))) == [list(HEAD)]
+    assert list(csv.reader(StringIO(csv_table([])))) == [[*HEAD, "withdrawn"]]
 
 
 def test_every_row_is_as_long_as_the_header():
@@ -179,9 +179,9 @@ def test_every_row_is_as_long_as_the_header():
     three = result("When?", "1", "2", "3")
     task = TaskResult(8, label="Break it", solved=4)
     rows = list(csv.reader(StringIO(csv_table([two, task, three]))))
-    assert {len(row) for row in rows} == {len(HEAD) + 3}
-    assert rows[1][len(HEAD) :] == ["1", "1", ""]
-    assert rows[3] == ["Break it", "", "lesson", "solved", "yes", "4", "", "", "", ""]
+    assert {len(row) for row in rows} == {len(HEAD) + 4}
+    assert rows[1][len(HEAD) :] == ["1", "1", "", ""]
+    assert rows[3] == ["Break it", "", "lesson", "solved", "yes", "4", "", "", "", "", ""]
 
 
 @settings(max_examples=50)

@@ -1,0 +1,1 @@
+"""The commands of `parley` that need the server. The others are in protocols/frontends/cli/."""

@@ -1,1 +1,0 @@
-"""The JSON that server and browser exchange; static/js/wire.js is generated from it."""

@@ -1,0 +1,1 @@
+"""Sends runs to pages: `simulator/` steps them, and `wire/` describes their frames."""

@@ -1,0 +1,1 @@
+"""Replication with traitors: PBFT, HotStuff, Tendermint and the finality protocols."""

@@ -1,0 +1,1 @@
+"""Atomic commitment: two- and three-phase commit."""

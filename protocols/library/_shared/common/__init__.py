@@ -1,0 +1,1 @@
+"""What protocols of several families use."""

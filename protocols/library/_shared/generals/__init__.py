@@ -1,0 +1,1 @@
+"""The Byzantine generals, and other agreement in rounds."""

@@ -1,0 +1,1 @@
+"""The ballots and acceptors of Paxos and Multi-Paxos."""

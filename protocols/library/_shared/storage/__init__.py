@@ -1,0 +1,1 @@
+"""Replicated stores: the updates of clients, and what must hold for them."""

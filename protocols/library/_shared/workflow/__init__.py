@@ -1,0 +1,1 @@
+"""Durable execution, and the other protocols that fill orders."""

@@ -1,0 +1,1 @@
+"""Reads from a run what a picture shows, without coordinates."""

@@ -1,0 +1,1 @@
+"""Lays out and draws a run's sequence diagram as shapes."""

@@ -1,0 +1,1 @@
+"""The exports of a diagram that a user has drawn."""

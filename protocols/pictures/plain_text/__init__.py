@@ -1,0 +1,1 @@
+"""The exports that are text: a diagram of characters, Mermaid and JSON."""

@@ -1,0 +1,2 @@
+//# allFunctionsCalledOnLoad
+import{B as t,J as l,Q as n,S as c}from"./shared-72bdcfc6.content-hash.js";function f(o,r,{bad:i=!0}={}){let s=o.querySelector(":scope > .dialog-message");if(!r)return s?.remove();let e=s??o.appendChild(l("p",{class:"dialog-message",role:"alert"}));s||o.addEventListener("close",()=>e.remove(),{once:!0}),e.classList.toggle("error",i),t(e)!==r&&(n(e,r),c()?.scrollIntoView({block:"center"}))}export{f as a};
