@@ -63,6 +63,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    if config.option.help:  # pytest has then stopped reading the arguments
+        return
     config.stash[NAMED_IN_FULL] = named_in_full(config)
     if config.option.core_and_changed:
         is_worker = hasattr(config, "workerinput")
