@@ -65,6 +65,29 @@ def test_parameters_are_sent_when_the_connection_is_back(page, connection):
     expect(page.locator("#p-seed")).to_have_value("42")
 
 
+@pytest.mark.parametrize("is_offline", [False, True])
+def test_a_refused_action_does_not_take_later_ones_with_it(page, connection, is_offline):
+    def refuse_s1(page_side):
+        server = page_side.connect_to_server()
+        page_side.on_message(lambda said: server.send(said.replace("crash:s1", "crash:s9")))
+
+    page.route_web_socket("**/ws/", refuse_s1)
+    stage = Stage(page).open(connection.url + "/raft/?n=5&seed=8&until=40#e=60")
+    connection.round_trip_s = 0.5
+    if is_offline:
+        connection.cut()
+        expect(page.locator("#connection")).to_contain_text("Your changes are sent")
+    for node in ("s2", "s1", "s3", "s4"):
+        stage.head(node).press("x")
+    connection.restore()
+    expect(page.locator("#toasts .toast-bad")).to_contain_text("there is no node “s9”")
+    for node in ("S2", "S3", "S4"):
+        expect(page.locator("#account")).to_contain_text(f"{node} is down")
+    assert crashed(stage) == ["s2", "s3", "s4"]
+    page.locator("#undo").click()
+    stage.until(lambda: crashed(stage) == ["s2", "s3"])
+
+
 def test_a_field_belongs_to_its_user_and_a_refusal_is_in_sight(page):
     stage = Stage(page).open(PAUSED)
     type_into(page, "loss", "7")

@@ -50,6 +50,21 @@ def test_the_last_fault_wins_and_undo_takes_back_an_unanswered_one(page):
     shows_fault(page, names[2])
 
 
+def test_a_change_that_failed_is_no_step_for_undo(page, watch):
+    watch.allow("Failed to load resource|Failed to fetch")
+    opened(page, f"{PAIR}?accident=none")
+    fault = page.locator("#accident")
+    names = fault.locator("option").evaluate_all("all => all.map((one) => one.value)")[1:3]
+    fault.select_option(names[0])
+    shows_fault(page, names[0])
+    page.route(re.compile(f"accident={names[1]}"), lambda route: route.abort())
+    fault.select_option(names[1])
+    page.locator(".toast-bad").get_by_role("button", name="Dismiss").click()
+    shows_fault(page, names[0])
+    page.click("#undo")
+    shows_fault(page, "none")
+
+
 def test_quick_changes_of_a_comparison_all_apply(page):
     opened(
         page,

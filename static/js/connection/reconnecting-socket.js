@@ -92,7 +92,8 @@ export function createReconnectingSocket(options) {
   if (!options.idle) connect(client);
   return {
     client,
-    command: (/** @type {What} */ what) => command(client, what),
+    /** `keepsEarlier`: an open does not replace the commands before it. */
+    command: (/** @type {What} */ what, keepsEarlier = false) => command(client, what, keepsEarlier),
     /** As `command`, but it is sent only by `say` or over a new connection. */
     keep: (/** @type {What} */ what) => keep(client, what).id,
     say: (/** @type {What} */ what) => transmit(client, /** @type {Command} */ (what)),
@@ -125,15 +126,16 @@ function numbered(client, what) {
 }
 
 /** @param {Client} client @param {What} what */
-function keep(client, what) {
+function keep(client, what, keepsEarlier = false) {
   const next = numbered(client, what);
-  client.pending = withCommand(client.pending, next);
+  client.pending = keepsEarlier ? [...client.pending, next] : withCommand(client.pending, next);
   return next;
 }
 
-/** Sends it, now and until it is answered; its id. @param {Client} client @param {What} what */
-function command(client, what) {
-  const next = keep(client, what);
+/** Sends it, now and until it is answered; its id.
+ * @param {Client} client @param {What} what @param {boolean} keepsEarlier */
+function command(client, what, keepsEarlier) {
+  const next = keep(client, what, keepsEarlier);
   const waits = client.options.door && "join" in (client.pending[0] ?? {});
   if (!waits) transmit(client, next);
   return next.id;

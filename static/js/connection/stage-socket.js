@@ -42,9 +42,10 @@ const openCommand = ({ near, ...open }) => ({ open, near });
 export function createStageSocket(options) {
   // No action has an effect that must be drawn first, so the answer need not stop at the playhead.
   const reopening = () => openCommand({ ...options.opening(), tick: undefined });
+  const withdrawn = new Set();
   const line = createReconnectingSocket({
     connect: () => (options.connect ?? stageWire)(options.origin),
-    onFrame: (frame) => hearStage(options, line, frame),
+    onFrame: (frame) => withdrawn.delete(frame.refusal?.id) || hearStage(options, line, frame),
     onLink: options.onLink,
     onSilence: options.onSilence, isFollowed: ({ ack, trace }) => Boolean(ack || (trace && !trace.done)),
     random: options.random, idle: options.idle, pongMs: PONG_MS,
@@ -52,7 +53,7 @@ export function createStageSocket(options) {
       : [number(line.client, reopening()), ...pending]),
   });
   return {
-    open: (/** @type {Opening} */ open) => line.command(openCommand(open)),
+    open: (/** @type {Opening} */ open, keepsEarlier = false) => line.command(openCommand(open), keepsEarlier),
     reopen: () => line.command(reopening()),
     /** @param {string} add @param {number} [near] */
     add: (add, near) => line.command({ add, near }),
@@ -63,6 +64,11 @@ export function createStageSocket(options) {
     views: (/** @type {number} */ views) => line.command({ views }),
     short: (/** @type {number} */ short) => line.command({ short }),
     steps: (/** @type {{asked: number, notes: object[]}} */ steps) => line.command({ steps }),
+    /** The command is not sent again, and its refusal is not reported. */
+    withdraw: (/** @type {string} */ id) => {
+      withdrawn.add(id);
+      line.settle(id);
+    },
     retry: line.retry,
     rest: line.rest,
     pending: () => line.client.pending.length,

@@ -203,19 +203,23 @@ function whereTo({ side, held }) {
  * also before the server has answered. @param {string} text */
 function change(text) {
   write();
-  browser.push(text, joint.auto ? null : joint.tick);
+  const step = browser.push(text, joint.auto ? null : joint.tick);
   showUndo();
-  ask(text);
+  ask(text, step);
 }
 
 /** Asks the server what a link comes to. Only the answer to the latest request reaches the page.
- * @param {string} text */
-async function ask(text) {
+ * @param {string} text @param {import("../player/undo-history.js").Step | null} [step] is withdrawn if the request fails */
+async function ask(text, step) {
   // htmx queues and drops the requests of one element, so each request gets its own.
   const source = document.body.appendChild(el("div", { hidden: true }));
   asking = source;
   source.addEventListener("htmx:before:swap", (event) => asking === source || event.preventDefault());
-  onHtmxFailure(source, (sentence) => asking === source && toast(sentence, { bad: true }));
+  onHtmxFailure(source, (sentence) => {
+    if (asking !== source) return;
+    toast(sentence, { bad: true });
+    if (step) browser.withdraw(step, () => told().pair ?? "");
+  });
   joint.hold();
   const { htmx } = /** @type {any} */ (window);
   if (htmx) await htmx.ajax("GET", descriptionAddress(text), { source, target: "#pair", swap: "outerMorph" });

@@ -394,7 +394,7 @@ function prepareLive(session, trace) {
 /** Whether another run was asked for; `wanted` is then a position in that run. @param {Session} session */
 const isReplaced = ({ sent }) => sent.some(({ added, removed }) => added.length + removed.length === 0);
 
-/** @param {SentChange[]} changes */
+/** @param {Pick<SentChange, "added" | "removed">[]} changes */
 const isAction = (changes) => changes.some(({ added, removed }) => added.length + removed.length > 0);
 
 /** A new revision: where to stand in it, and the address it has.
@@ -595,7 +595,8 @@ function transmit(session, change) {
   const { text, added, removed } = change;
   const near = session.long.nearIn(joinUntil(store.get()));
   const sendOne = () => (added.length > 0 ? socket.add(added[0], near) : socket.remove(removed[0], near));
-  const sent = { ...change, id: text === undefined ? sendOne() : socket.open(opening(session, text)) };
+  // Each action needs its own answer, or the last one would be refused for a mistake in an earlier one.
+  const sent = { ...change, id: text === undefined ? sendOne() : socket.open(opening(session, text), isAction([change])) };
   session.sent.push(sent);
   session.hasFailed = false;
   return sent;
@@ -828,7 +829,7 @@ export function refused(session, refusal, command) {
 /** The other unanswered changes still apply, also those that were sent together with the refused one.
  * @param {Session} session @param {SentChange} change */
 function withdraw(session, change) {
-  const { sent, parts: { store, history } } = session;
+  const { sent, parts: { store, history, socket } } = session;
   const position = sent.indexOf(change);
   const [before, after] = [position, position + 1].map((end) => withSent(joinUntil(store.get()), sent.slice(0, end)));
   const without = (/** @type {string} */ text) => rebase(text, after, before);
@@ -837,5 +838,8 @@ function withdraw(session, change) {
   const needsResend = sent.some(({ text, revision }) => text && revision === undefined);
   history.withdraw(change.step, without);
   session.sent = others.filter(({ revision }) => !needsResend || revision !== undefined);
-  for (const one of others) if (!session.sent.includes(one)) transmit(session, one);
+  for (const one of others.filter((other) => !session.sent.includes(other))) {
+    socket.withdraw(one.id);
+    transmit(session, one);
+  }
 }
