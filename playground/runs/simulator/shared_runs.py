@@ -58,7 +58,7 @@ def start_first_run(
         for one in links:
             if one.run.scenario == scenario and one.run is not run:  # it has broken
                 one.is_kept = False
-        return StartedRun(run, 0, links.open(scenario, 0, lambda: run))
+        return StartedRun(run, 0, links.open(scenario, None, lambda: run))
     if claim:
         kept = (one.run for one in links if isinstance(one.run, KeptRun))
         source = _nearest(scenario, [*_class_runs, *kept])

@@ -70,16 +70,17 @@ class KeptLinks:
 
     def __init__(self, count_max: int, bytes_max: int) -> None:
         self._count_max, self._bytes_max = count_max, bytes_max
-        self._links: OrderedDict[tuple[str, int], KeptLink] = OrderedDict()
+        self._links: OrderedDict[tuple[str, int | None], KeptLink] = OrderedDict()
 
     def __iter__(self) -> Iterator[KeptLink]:
         """Yields the links that are still kept."""
         return (one for one in self._links.values() if one.is_kept)
 
-    def open(self, scenario: Scenario, laid_out: int, start: Callable[[], Run]) -> KeptLink:
+    def open(self, scenario: Scenario, laid_out: int | None, start: Callable[[], Run]) -> KeptLink:
         """Returns the scenario's link with state views from the event `laid_out` on.
 
-        If that link is not kept, `start` makes its run.
+        None is for clients that read the whole run. They have a link of their own, because each
+        client gets all that its link has simulated. If the link is not kept, `start` makes its run.
         """
         key = scenario.text, laid_out
         link = self._links.pop(key, None)
@@ -107,4 +108,4 @@ def live_link(links: KeptLinks, scenario: Scenario, near: int | None) -> KeptLin
         omit_layouts(run := KeptRun(scenario), laid_out)
         return run
 
-    return links.open(scenario, laid_out, start)
+    return links.open(scenario, None if near is None else laid_out, start)

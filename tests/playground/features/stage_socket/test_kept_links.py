@@ -112,6 +112,18 @@ def test_a_visitor_can_stop_a_link_that_others_have_loaded(monkeypatch: pytest.M
     assert second.page.partial and len(second.page.events) < length
 
 
+def test_a_visitor_gets_only_the_needed_part_of_a_run_that_another_has_exported(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(stream, "LONG_TICKS", 10)
+    links = kept_links()
+    visitor(links, LIVE).finish()
+    alone, after_export = visitor(kept_links(), LIVE, near=5), visitor(links, LIVE, near=5)
+    simulated_by(alone, after_export)
+    assert after_export.page.partial
+    assert received(after_export) == received(alone)
+
+
 def test_a_visitor_who_reconnects_branches_from_the_link() -> None:
     links = kept_links()
     page = visitor(links, LIVE).finish().page
