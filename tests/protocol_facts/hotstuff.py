@@ -16,12 +16,11 @@ def command_is_executed(run, tick):
 
 
 def has_too_few_leaders_in_a_row(run):
-    """Three leaders propose the blocks of a three-chain, and a fourth collects the last votes."""
-    replicas = [*run.scenario.protocol.places]
+    """Three leaders propose a three-chain. A fourth may have to collect votes, or to extend it."""
+    replicas, values = [*run.scenario.protocol.places], run.scenario.values
     turns = "".join("-" if node in run.world.down else "+" for node in replicas * 2)
-    return (
-        run.world.down and "+" * (4 if run.scenario.values["votes"] == "next" else 3) not in turns
-    )
+    needs_fourth = values["votes"] == "next" or values["rule"] == "strict"
+    return run.world.down and "+" * (3 + needs_fourth) not in turns
 
 
 FACTS = Facts(
