@@ -394,6 +394,21 @@ def test_a_leader_without_a_majority_does_not_keep_a_follower_from_voting():
     assert state(run, "s2")["leader"] in ("s2", "s3", "s4")
 
 
+def test_a_reply_of_an_old_term_does_not_depose_a_leader_without_a_majority():
+    settings = "n=5&members=3&snapshot_count=5&t=6&h=3&seed=785&live=1&until=78"
+    faults = (
+        "request:s2:add:server=s4@32 delay:s4~s2.AppendReply.2:24 delay:s3~s2.AppendReply.3:2"
+        " drop:s2~s1.RequestVote drop:s2~s1.RequestVote.2 drop:s2~s3.AppendEntries"
+        " drop:s2~s3.RequestVote drop:s3~s1.AppendEntries pause:s1@10-15 pause:s1@31-43"
+        " pause:s1@56-81 pause:s2@33-45 pause:s2@62-67 pause:s3@17-29 pause:s3@67-92"
+        " pause:s4@41-53 pause:s4@65-70"
+    )
+    run = run_of("&do=".join([settings, *faults.split()]))
+    *_, late = (one for one in run.events if one.message == "s4~s2.AppendReply.2")
+    assert (late.at, late.body.term, state(run, "s2")["term"]) == (78, 3, 7)
+    assert not late.state
+
+
 def test_progress_is_unmet_while_the_only_running_leader_lacks_committed_entries():
     run = run_of(STALE_LEADER)
     assert (state(run, "s1")["role"], state(run, "s1")["commit"]) == ("leader", 1)

@@ -204,14 +204,15 @@ class Server(RaftServer["RaftMembership"]):
         """{self} learns what {sender} stores, and appends a change once the learners catch up."""
         had_majority, was_heard = self.hears_majority(), self.hears(sender)
         super().on_append_reply(sender, reply)
-        if self.role == LEADER and was_heard and not had_majority and sender in self.voters():
+        answers_leader = self.role == LEADER and reply.term == self.term
+        if answers_leader and was_heard and not had_majority and sender in self.voters():
             # Its heartbeats would keep this follower from voting for another leader (§6.2).
             self.because(narration.why_step_down_without_majority(self))
             self.become_follower(None)
         elif self.wanted_voters and self.learners_have_caught_up():
             self.cancel_timer("catch_up", why="every learner has caught up")
             self.append_change()
-        if self.role == LEADER and reply.term == self.term:
+        if answers_leader and self.role == LEADER:
             self.silence.pop(sender, None)
 
     @timeout("catch_up", title="catch-up timeout")
