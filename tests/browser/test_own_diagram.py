@@ -1,6 +1,7 @@
 """Drawing a diagram with mouse, keyboard and finger, and passing it on."""
 
 import re
+from functools import partial
 
 import pytest
 from playwright.sync_api import expect
@@ -154,7 +155,7 @@ def test_a_finger_names_and_crashes_a_process(person):
     page = person(viewport=PHONE, has_touch=True)
     drawing = Drawing(page).open("/diagram/?n=3")
     page.get_by_role("button", name="Rename B").tap()
-    write(page, "Redis")
+    drawing.after(lambda: write(page, "Redis"))
     drawing.after(lambda: page.touchscreen.tap(*drawing.point(("B", 1))))
     page.wait_for_timeout(400)  # a double tap would not count
     drawing.after(drawing.event("a").tap)
@@ -166,6 +167,15 @@ def test_a_finger_names_and_crashes_a_process(person):
     expect(page.locator("#toasts")).to_contain_text("Redis would have an event while it is down")
     drawing.after(lambda: page.touchscreen.tap(*drawing.point(("B", 4))))
     expect(drawing.event("c")).to_have_attribute(*labelled("Redis restarts"))
+
+
+def test_a_tap_counts_after_a_drag_during_which_the_diagram_was_drawn_again(person):
+    page = person(viewport=PHONE, has_touch=True)
+    drawing = Drawing(page).open("/diagram/?n=3")
+    resize = partial(page.locator(".od-scroll").evaluate, "one => one.style.marginRight = '1px'")
+    drawing.swipe(("A", 2), ("B", 3), meanwhile=lambda: drawing.after(resize))
+    drawing.event("b").tap()
+    expect(drawing.event("b")).to_have_attribute("aria-pressed", "true")
 
 
 @pytest.mark.parametrize("place", ["embed", "saved page", "saved embed"])
@@ -235,9 +245,8 @@ def test_an_incident_is_told_in_steps_without_python(person, accessible):
 
     phone = person(viewport=PHONE, has_touch=True)
     reading = Drawing(phone).open(page.url)
-    # This button resizes the diagram, and Playwright loses a tap on what is then drawn again.
     expect(phone.get_by_role("button", name="Explain step by step")).to_be_visible()
-    phone.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50)))")
+    reading.settle()  # this button resizes the diagram
     reading.after(reading.event("a").tap)  # a reader's selection hides no step
     phone.get_by_role("button", name="Explain step by step").tap()
     for number, (text, labels) in enumerate(steps.values(), 1):

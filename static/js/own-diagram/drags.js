@@ -22,6 +22,7 @@ const EDGE_PX = 24;
 export function listenToDrags({ paper, scroller, layers }, shownNow, editor, explain) {
   /** @type {{start: Start, down: PointerEvent, isDrag: boolean} | null} */
   let press = null;
+  let hasPressAddedEvent = false;
 
   /** @param {PointerEvent} event @param {Shown} shown @returns {Target} */
   function targetAt({ clientX, clientY }, { figure, grid, zoom }) {
@@ -50,6 +51,7 @@ export function listenToDrags({ paper, scroller, layers }, shownNow, editor, exp
     const shown = shownNow();
     const pressed = /** @type {Element} */ (event.target).closest(".od-strip, .od-event, .od-handle");
     end(); // a second finger cancels the drag
+    hasPressAddedEvent = false;
     if (!shown?.isEditable || !pressed || event.button !== 0 || !event.isPrimary) return;
     const start = { ...targetAt(event, shown), isHandle: pressed.matches(".od-handle") };
     press = { start: { ...start, id: pressed.getAttribute("data-event") ?? undefined }, down: event, isDrag: false };
@@ -72,12 +74,24 @@ export function listenToDrags({ paper, scroller, layers }, shownNow, editor, exp
     const { start, isDrag } = ended;
     const change = isDrag ? outcomeOf(start, targetAt(event, shown), shown).change : undefined;
     if (change) editor.edit(change);
-    else if (!isDrag && !start.id && !start.isHandle)
+    hasPressAddedEvent = !isDrag && !start.id && !start.isHandle;
+    if (hasPressAddedEvent)
       editor.edit((sketch) => (isDown(sketch, start) ? addRestart : addLocalEvent)(sketch, start));
   });
+  /** The click of a tap can come after the new event is drawn, and would select it. @param {MouseEvent} event */
+  function ignoreLateClick(event) {
+    if (hasPressAddedEvent && event.detail > 0) event.stopPropagation();
+    hasPressAddedEvent = false;
+  }
+  paper.addEventListener("click", ignoreLateClick, true);
   paper.addEventListener("pointercancel", end);
   // Despite `touch-action: none`, Chromium takes a quick drag for a fling, and spends the next tap on stopping it.
-  paper.addEventListener("touchmove", (event) => press?.isDrag && event.preventDefault(), { passive: false });
+  // A touch's events go to the element where it began, even after a redraw has removed that from the paper.
+  /** @param {Event} event */
+  const preventFling = (event) => press?.isDrag && event.preventDefault();
+  /** @param {TouchEvent} event */
+  const followTouch = ({ target }) => target?.addEventListener("touchmove", preventFling, { passive: false });
+  paper.addEventListener("touchstart", followTouch, { passive: false });
   /** @param {KeyboardEvent} event */
   function cancel(event) {
     if (event.key !== "Escape" || !press) return;

@@ -10,6 +10,8 @@ ROW_PX = 44
 FIRST_ROW_PX = 34
 STRIP_BOX = "at => document.querySelectorAll('.od-strip')[at]?.getBoundingClientRect().toJSON()"
 """Finds and measures in one step: the page replaces the strips when it has learnt its size."""
+TWO_FRAMES = """() => new Promise((done) =>
+  requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))"""
 Place = tuple[str, float]
 
 
@@ -20,7 +22,12 @@ class Drawing:
     def open(self, link: str) -> "Drawing":
         self.page.goto(link)
         expect(self.page.locator(".od-head").first).to_be_visible()
+        self.settle()
         return self
+
+    def settle(self) -> None:
+        """Waits for the redraw after a resize: Playwright loses a tap on a replaced element."""
+        self.page.evaluate(TWO_FRAMES)
 
     @property
     def headline(self) -> Locator:
@@ -51,6 +58,7 @@ class Drawing:
         self.page.locator(".od-lifeline").first.evaluate("line => line.dataset.old = ''")
         act()
         expect(self.page.locator(".od-lifeline[data-old]")).to_have_count(0)
+        self.settle()
 
     def drag(self, start: Place, end: Place, *, releases: bool = True) -> None:
         self.page.mouse.move(*self.point(start))
@@ -59,8 +67,8 @@ class Drawing:
         if releases:
             self.after(self.page.mouse.up)
 
-    def swipe(self, start: Place, end: Place) -> None:
-        """Drags with a finger."""
+    def swipe(self, start: Place, end: Place, meanwhile: Callable[[], Any] = lambda: None) -> None:
+        """Drags with a finger, and calls `meanwhile` when it has touched the diagram."""
         (x, y), (x2, y2) = self.point(start), self.point(end)
         session = self.page.context.new_cdp_session(self.page)
 
@@ -69,6 +77,7 @@ class Drawing:
             session.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})
 
         touch("touchStart", 0)
+        meanwhile()
         for share in (0.3, 0.6, 1):
             touch("touchMove", share)
         self.after(lambda: touch("touchEnd"))
