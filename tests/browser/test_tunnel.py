@@ -66,3 +66,4 @@ def test_a_class_through_a_tunnel(
         phone.page.get_by_role("button", name="Start the demonstration").click()
         error = phone.page.locator("#start-demonstration .error")
         expect(error).to_contain_text("parley serve --public")
+        phone.page.goto("about:blank")  # or it may ask the closed tunnel for something
