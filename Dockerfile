@@ -1,12 +1,12 @@
 # Parley as one container, or as the workers of compose.yaml.
 # Minor lines are named, so that their patches come.
 
-FROM python:3.11-slim-trixie AS packages
+FROM python:3.14-slim-trixie AS packages
 COPY requirements-cluster.txt /
 RUN python -m venv /opt/parley \
     && /opt/parley/bin/pip install --no-cache-dir --require-hashes --only-binary :all: -r /requirements-cluster.txt
 
-FROM python:3.11-slim-trixie
+FROM python:3.14-slim-trixie
 ENV PATH=/opt/parley/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 PARLEY_STATIC_ROOT=/srv/static
 # Without these, a PNG or GIF has empty boxes for all letters but Latin, Greek and Cyrillic ones.
 # hadolint ignore=DL3008

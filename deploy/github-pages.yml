@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: pip install "git+ADDRESS"
       # Add your files to this command, for example: lessons/*.md my_protocol.py
       - run: parley publish _site

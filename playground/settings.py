@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from csp.constants import NONE, SELF
 from django.core.exceptions import ImproperlyConfigured
+from django.utils.csp import CSP
 
 from playground.infrastructure.config.celery_broker import celery_broker
 from playground.infrastructure.config.database import database
@@ -43,7 +43,6 @@ ASGI_APPLICATION = "playground.asgi.application"
 INSTALLED_APPS = [
     "playground",  # first, so that its `runserver` replaces Django's
     "django.contrib.staticfiles",
-    "csp",
 ]
 
 # No sessions, no accounts, no messages: nothing here sets a cookie. CsrfViewMiddleware sets none
@@ -51,7 +50,7 @@ INSTALLED_APPS = [
 MIDDLEWARE = [
     "playground.infrastructure.monitoring.logs.log_requests",
     "playground.infrastructure.security.headers.same_origin_resources",
-    "csp.middleware.CSPMiddleware",
+    "django.middleware.csp.ContentSecurityPolicyMiddleware",
     *(
         ["playground.features.pages.wrong_address.stop_endless_redirect"]
         if ENVIRONMENT.https
@@ -127,18 +126,16 @@ SECURE_HSTS_SECONDS = 2 * 365 * 24 * 3600 if ENVIRONMENT.https else 0
 SECURE_HSTS_INCLUDE_SUBDOMAINS = ENVIRONMENT.hsts in {"subdomains", "preload"}
 SECURE_HSTS_PRELOAD = ENVIRONMENT.hsts == "preload"
 
-CONTENT_SECURITY_POLICY = {
-    "DIRECTIVES": {
-        "default-src": [NONE],
-        "script-src": [SELF],
-        "style-src": [SELF],
-        "img-src": [SELF, "data:"],
-        "connect-src": [SELF],
-        "font-src": [SELF],
-        "base-uri": [NONE],
-        "form-action": [SELF],
-        "frame-ancestors": [NONE],
-    }
+SECURE_CSP: dict[str, list[str]] = {
+    "default-src": [CSP.NONE],
+    "script-src": [CSP.SELF],
+    "style-src": [CSP.SELF],
+    "img-src": [CSP.SELF, "data:"],
+    "connect-src": [CSP.SELF],
+    "font-src": [CSP.SELF],
+    "base-uri": [CSP.NONE],
+    "form-action": [CSP.SELF],
+    "frame-ancestors": [CSP.NONE],
 }
 
 USE_I18N = False

@@ -300,7 +300,7 @@ def _knows_letters(stream: Any) -> bool:
     """Whether the stream's encoding has the characters of the drawing."""
     try:
         "".join(map(chr, LETTERS)).encode(getattr(stream, "encoding", None) or "ascii")
-    except (UnicodeEncodeError, LookupError):
+    except UnicodeEncodeError, LookupError:
         return False
     return True
 

@@ -5,12 +5,9 @@ from __future__ import annotations
 import multiprocessing
 import signal
 from collections.abc import Callable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def forked(work: Callable[[], T], seconds_max: float) -> T | None:
+def forked[T](work: Callable[[], T], seconds_max: float) -> T | None:
     """The result; None after an exception, or after so much processor time (an endless loop)."""
     context = multiprocessing.get_context("fork")
     reader, writer = context.Pipe(duplex=False)

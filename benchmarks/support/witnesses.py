@@ -175,7 +175,7 @@ class Corpus:
         try:
             with applied(change):
                 outcome = self._witness(self.steps[code][:STEPS_MAX], seconds)
-        except (ProtocolBug, protocols.Refused):
+        except ProtocolBug, protocols.Refused:
             return Outcome("raises")
         if outcome.link and violated_in(protocols.parse(outcome.link)):
             return Outcome("also without the change")

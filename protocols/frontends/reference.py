@@ -83,8 +83,6 @@ def _declared(body: list[ast.stmt], module: str, owner: str = "") -> Iterator[De
                 yield Definition(name, module, owner, "function", _signature(statement), doc)
             case ast.If(test=ast.Name(id="TYPE_CHECKING")) if owner:
                 yield from _declared(statement.body, module, owner)
-            case ast.Assign(value=ast.Call(func=ast.Name(id="TypeVar"))):
-                pass
             case ast.AnnAssign(target=ast.Name(id=name)) | ast.Assign(targets=[ast.Name(id=name)]):
                 if not name.startswith("_"):
                     doc = _unwrapped(ast.get_docstring(ast.Module([following], [])))

@@ -228,7 +228,7 @@ def _refusal_of_example(protocol: Kind, one: Parameter, example: str) -> str:
 def _fits(one: Parameter) -> bool:
     try:
         return bool(one.parse(one.print(one.default)) == one.default)
-    except (Refused, ValueError, TypeError):
+    except Refused, ValueError, TypeError:
         return False
 
 
@@ -451,12 +451,11 @@ def _calls(protocol: Kind) -> Wrong:
     timers = {written_name(name) for role in roles for name in role.handlers.timers}
     mutations = {name for one in _in_same_file(protocol) for name in one.mutations}
     calls = (
-        (module, *found)
+        (module, call, name or other)
         for module in modules_with(protocol.__module__)
-        for found in dict.fromkeys(CALLS.findall(source(module.__name__)))
+        for call, name, other in dict.fromkeys(CALLS.findall(source(module.__name__)))
     )
-    for module, call, name, other in calls:
-        asked = name or other
+    for module, call, asked in calls:
         known = mutations if call == "mutated" else timers
         if asked not in known and (line := _line_of_call(module, call, asked)):
             if call == "mutated":

@@ -58,7 +58,7 @@ def _set_limit(kind: int, most: int) -> bool:
     """
     try:
         resource.setrlimit(kind, (most, most))
-    except (ValueError, OSError):
+    except ValueError, OSError:
         return False
     return True
 

@@ -144,7 +144,7 @@ def _imported_paths(path: str, text: str) -> tuple[str, ...]:
     """The paths at which the modules that a file imports would be, if they are helpers."""
     try:
         nodes = ast.walk(ast.parse(text, path))
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
+    except SyntaxError, ValueError, RecursionError, MemoryError:
         return ()  # loading the file reports it
     modules: list[list[str]] = []
     for node in nodes:

@@ -7,7 +7,6 @@ cannot interrupt a single call into C, such as `input()`.
 from __future__ import annotations
 
 import ctypes
-import gc
 import sys
 from functools import cache
 from threading import Thread, get_ident
@@ -43,20 +42,9 @@ def _watch() -> None:
 
 def _own_calls() -> dict[FrameType, int]:
     """The outermost call of a person's own code in each thread, with the thread's id."""
-    # Python 3.11 may collect garbage while it creates the object for a frame. The frame's thread
-    # can then go on and end the call, and `f_back` reads freed memory.
-    was_collecting = gc.isenabled()
-    if was_collecting:  # a search that has turned it off turns it on again
-        gc.disable()
-    try:
-        tops = sys._current_frames()
-        # This frame would close a cycle that holds all stacks. Python 3.11 crashes when it collects
-        # one with a buffer in use, such as that of a write to a pipe on Windows (gh-77894).
-        del tops[get_ident()]
-        return {call: thread for thread, top in tops.items() if (call := _outermost_own_call(top))}
-    finally:
-        if was_collecting:
-            gc.enable()
+    tops = sys._current_frames()
+    del tops[get_ident()]  # this frame would close a cycle that holds all stacks
+    return {call: thread for thread, top in tops.items() if (call := _outermost_own_call(top))}
 
 
 def _outermost_own_call(frame: FrameType | None) -> FrameType | None:

@@ -21,7 +21,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import islice
 from math import inf
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel import (
     FINAL,
@@ -38,7 +38,6 @@ from protocols.kernel import (
     state_view,
 )
 
-P = TypeVar("P")
 STEPS_MAX: Final = 1_000_000
 """applications of the specification in one check, with its explanation; it is NP-complete"""
 _EXPLANATION_STEPS_MAX: Final = STEPS_MAX // 4
@@ -323,7 +322,7 @@ def _conflict(history: Sequence[Operation], searches: _Searches) -> Conflict:
 # The history of a run
 
 
-class RecordingClient(Recorder[P]):
+class RecordingClient[P](Recorder[P]):
     """A client that records its operations, one after the other. A retry is no new operation.
 
     If the client crashes or invokes the next operation first, an operation stays without an answer.

@@ -12,7 +12,7 @@ logs. The protocol “Raft” has its own rules, and uses only the texts of this
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
-from typing import Any, ClassVar, Final, TypeVar
+from typing import Any, ClassVar, Final
 
 from protocols.kernel import (
     Arrow,
@@ -171,10 +171,7 @@ class RaftProtocol(Protocol):
         return 8 * self.t
 
 
-P = TypeVar("P", bound=RaftProtocol)
-
-
-class RaftServer(RaftLog[P]):
+class RaftServer[P: RaftProtocol](RaftLog[P]):
     """Follows a leader, asks for votes as a candidate, or leads; stores a copy of the log."""
 
     chips: ClassVar[tuple[str, ...]] = ("role", "commit", "next_index")

@@ -8,11 +8,9 @@ from __future__ import annotations
 
 from functools import lru_cache
 from itertools import takewhile
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from protocols.kernel import Node, Protocol
-
-P = TypeVar("P", bound=Protocol)
 
 
 @lru_cache(4096)
@@ -31,7 +29,7 @@ def shown(entry: str) -> str:
     return entry.partition(" ")[0]
 
 
-class RaftLog(Node[P]):
+class RaftLog[P: Protocol](Node[P]):
     """The base of a Raft server. It has no rules, and the server itself declares these fields."""
 
     if TYPE_CHECKING:

@@ -11,7 +11,6 @@ import typing
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 from itertools import combinations
-from typing import TypeVar
 
 from protocols.kernel import FINAL, HELD, Cell, Grid, Protocol, Scene, View, Violation, safety
 from protocols.services.raft_core import LEADER, NO_OP
@@ -21,9 +20,6 @@ from protocols.services.raft_log import AnyLog, RaftLog, command_of, shown, term
 class _InTerm(typing.Protocol):
     role: str
     term: int
-
-
-S = TypeVar("S", bound=_InTerm)
 
 
 def _some_server_has(field: str) -> Callable[[Protocol, View], bool]:
@@ -140,7 +136,7 @@ def _applied_and_committed(server: AnyLog) -> object:
     return server.applied, server.whole_log()[: server.commit]
 
 
-def _first_of_equal(servers: Iterable[S], key: Callable[[S], object]) -> list[S]:
+def _first_of_equal[S: _InTerm](servers: Iterable[S], key: Callable[[S], object]) -> list[S]:
     """Most servers agree, and comparing them is much faster than checking each entry again."""
     distinct: list[S] = []
     keys: list[object] = []
@@ -151,7 +147,7 @@ def _first_of_equal(servers: Iterable[S], key: Callable[[S], object]) -> list[S]
     return distinct
 
 
-def newest_leader(servers: Iterable[S]) -> S | None:
+def newest_leader[S: _InTerm](servers: Iterable[S]) -> S | None:
     """The leader with the highest term; an older one may not know yet that it is replaced."""
     return max((s for s in servers if s.role == LEADER), key=lambda s: s.term, default=None)
 

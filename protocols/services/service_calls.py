@@ -7,7 +7,7 @@ payment system: a client asks a gateway, and the gateway calls providers.
 
 from __future__ import annotations
 
-from typing import Final, TypeVar
+from typing import Final
 
 from protocols.kernel import (
     Explanation,
@@ -27,7 +27,6 @@ from protocols.kernel import (
 from protocols.services.circuit_breaker import OPEN, Breaker
 
 GIVEN_UP: Final = "review"  # no answer said how the request ended: a person must check
-C = TypeVar("C", bound="ServiceCalls")
 
 
 class ServiceCalls(Protocol):
@@ -121,7 +120,7 @@ class ServiceCalls(Protocol):
         return (1 if self.jitter else most), most
 
 
-class RepeatingClient(Node[C]):
+class RepeatingClient[C: ServiceCalls](Node[C]):
     """Makes one request after the other, and repeats each with the same key until it is answered.
 
     It gives a request up after `tries` attempts. The next one follows `every` ticks after the end
@@ -195,7 +194,7 @@ class RepeatingClient(Node[C]):
         return Status("waiting", attempt, Lasting.WAITING, "has no result yet")
 
 
-class NodeWithBreakers(Node[C]):
+class NodeWithBreakers[C: ServiceCalls](Node[C]):
     """A service with a circuit breaker for each service that it calls.
 
     The field is volatile, because a crash also cancels the cool-down timer. The role handles one
@@ -245,22 +244,22 @@ class NodeWithBreakers(Node[C]):
 # Narration: the sentences for the steps above. None of them decides anything.
 
 
-def _why_wait_for_next_request(me: RepeatingClient[C]) -> str:
+def _why_wait_for_next_request[C: ServiceCalls](me: RepeatingClient[C]) -> str:
     ticks = me.protocol.every
     return f"the next request is due {ticks} ticks after the end of the previous request"
 
 
-def _why_ask(me: RepeatingClient[C]) -> str:
+def _why_ask[C: ServiceCalls](me: RepeatingClient[C]) -> str:
     if me.tries:
         return f"{me.title} has received no result for the key {me.key}"
     return f"{me.title} has not sent the request with the key {me.key} yet"
 
 
-def _why_wait_for_result(me: RepeatingClient[C]) -> str:
+def _why_wait_for_result[C: ServiceCalls](me: RepeatingClient[C]) -> str:
     return f"{me.title} resends the request if no result arrives"
 
 
-def _why_give_up(me: RepeatingClient[C]) -> Explanation:
+def _why_give_up[C: ServiceCalls](me: RepeatingClient[C]) -> Explanation:
     attempts = quantity(me.tries, "attempt")
     return Explanation(
         narration=f"{me.title} gives up on the request with the key {me.key} after {attempts} "
@@ -272,7 +271,7 @@ def _why_ask_later(key: str) -> str:
     return f"the request with the key {key} is still in progress"
 
 
-def _why_open_breaker(me: NodeWithBreakers[C], service: str) -> str:
+def _why_open_breaker[C: ServiceCalls](me: NodeWithBreakers[C], service: str) -> str:
     breaker = me.breaker_of(service)
     row = "1 call" if breaker.failures == 0 else f"{breaker.failures + 1} calls in a row"
     failed = "the test call" if breaker.probing else row

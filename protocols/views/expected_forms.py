@@ -145,5 +145,5 @@ def _wrong_declaration(declared: StateView) -> Iterator[str]:
             yield f"`{name}` in @state_view is a text, not {quoted(text)}"
     try:
         declared.colour.format("")
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         yield f'`colour` in @state_view is a template such as "term {{}}", not {declared.colour!r}'

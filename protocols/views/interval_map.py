@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from itertools import chain, repeat, zip_longest
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
-V = TypeVar("V")
 Column = tuple[Any, int]
 """the key of an interval, and its position in the row"""
 BLOCK_INTERVALS: Final = 32
 
 
-class IntervalMap(Mapping[Column, V]):
+class IntervalMap[V](Mapping[Column, V]):
     """An immutable mapping in the order of the positions.
 
     A changed copy shares all blocks but one, so an event need not copy or compare the whole row.
@@ -27,7 +26,7 @@ class IntervalMap(Mapping[Column, V]):
     def __getitem__(self, column: Column) -> V:
         try:
             return self._blocks[column[1] // BLOCK_INTERVALS][column]
-        except (IndexError, TypeError):
+        except IndexError, TypeError:
             raise KeyError(column) from None
 
     def __len__(self) -> int:

@@ -232,9 +232,8 @@ def test_errors_misfits_warnings_and_prints_are_shown_until_the_next_edit(python
 
     warnings = page.locator("#warnings")
     text = with_step("self.total += 1; print('counted'); id(self)")
-    write(page, text.replace("list[Seat]", "List[Seat]").replace("Add", "ADD_ONE"))
-    expect(warnings).to_contain_text("3 warnings")
-    expect(warnings).to_contain_text("List is not defined here")
+    write(page, text.replace("Add", "ADD_ONE"))
+    expect(warnings).to_contain_text("2 warnings")
     expect(page.locator("#output")).to_contain_text("counted")
     wait_for_run(page)
     accessible(page)

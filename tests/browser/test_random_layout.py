@@ -71,7 +71,7 @@ class Screen(NamedTuple):
     diagram_share: float
     situation_px: float
 
-    def flaws(self, plain: "Screen") -> dict[str, list[str]]:
+    def flaws(self, plain: Screen) -> dict[str, list[str]]:
         """Empty if the screen is clean. `plain` shows the same run without faults."""
         found = {"cut": self.cut, "covered": self.covered, "overlapping": self.overlapping}
         found["shifted"] = [

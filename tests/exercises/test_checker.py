@@ -48,7 +48,7 @@ def results(name, answer, edit=str):
 def passes(name, answer):
     try:
         return results(name, answer)[-1].passed
-    except (protocols.errors.ProtocolMistake, protocols.errors.Interrupted):
+    except protocols.errors.ProtocolMistake, protocols.errors.Interrupted:
         return False
     finally:
         protocols.forget_source()

@@ -23,7 +23,7 @@ def changed_files(root: Path) -> list[str]:
     for question in QUESTIONS:
         try:
             answer = subprocess.run(["git", *question], cwd=root, capture_output=True, check=True)
-        except (OSError, subprocess.CalledProcessError):
+        except OSError, subprocess.CalledProcessError:
             continue
         names.update(answer.stdout.decode(errors="replace").split("\0"))
     return sorted(names - {""})

@@ -34,7 +34,7 @@ def nginx(*worker_ports: int) -> Iterator[str]:
 
 
 @contextmanager
-def pgbouncer(postgres: "PostgresServer", *settings: str) -> Iterator[str]:
+def pgbouncer(postgres: PostgresServer, *settings: str) -> Iterator[str]:
     """PgBouncer with its default settings and these, before a new database; its URL there."""
     name = urlsplit(postgres.database()).path[1:]
     folder = postgres.folder / name

@@ -77,7 +77,7 @@ def recorded_frames(folder: Path, slug: str, texts: Iterable[str]) -> Iterator[d
 
 
 class Handler(SimpleHTTPRequestHandler):
-    server: "FileServer"
+    server: FileServer
 
     def translate_path(self, path: str) -> str:
         self.directory = str(self.server.folder)

@@ -72,7 +72,7 @@ class CeleryExecutor:
         """The number of jobs that nobody works on yet."""
         try:
             return await self.results.waiting()
-        except (RedisError, OSError):
+        except RedisError, OSError:
             return 0  # a command will report the error
 
     async def send(self, key: str, request: str) -> None:
@@ -89,5 +89,5 @@ def _send(key: str, request: str) -> bool:
     try:
         answer.apply_async((key, request), retry=False)
         return bool(app.control.ping(timeout=ANSWER_S, limit=1))
-    except (OperationalError, RedisError, OSError):
+    except OperationalError, RedisError, OSError:
         return False

@@ -8,14 +8,12 @@ from concurrent.futures import Future
 from contextlib import suppress
 from subprocess import PIPE
 from threading import Thread
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 
 from playground.features.lab import lab_limits
 from protocols.operating_system.processes import start_module
-
-Result = TypeVar("Result")
 
 
 class JobProcess:
@@ -66,7 +64,7 @@ class JobProcess:
         return self._child.wait(), errors
 
 
-def _in_thread(call: Callable[..., Result], *arguments: Any) -> asyncio.Future[Result]:
+def _in_thread[Result](call: Callable[..., Result], *arguments: Any) -> asyncio.Future[Result]:
     """Not `asyncio.to_thread`: a server that stops would wait for that thread, so for the job."""
     result: Future[Result] = Future()
     result.set_running_or_notify_cancel()

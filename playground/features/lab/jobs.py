@@ -62,7 +62,7 @@ class Jobs:
         """The number of jobs that nobody works on yet."""
         return await self.executor.waiting()
 
-    async def lines(self, request: str) -> AsyncGenerator[bytes, None]:
+    async def lines(self, request: str) -> AsyncGenerator[bytes]:
         """The results of a request of job_request.py, line by line, as it comes.
 
         Closing the iterator stops the job, unless somebody else reads its results. Raises
@@ -81,7 +81,7 @@ class Jobs:
 
     async def _told(
         self, reading: Reader, said: list[bytes], key: str, request: str
-    ) -> AsyncGenerator[bytes, None]:
+    ) -> AsyncGenerator[bytes]:
         begun = 0
         while True:
             for line in said:

@@ -26,7 +26,7 @@ class ProcessPool:
         self.waiting_max = waiting_max
         self.waiting = 0
 
-    async def lines(self, request: str) -> AsyncGenerator[bytes, None]:
+    async def lines(self, request: str) -> AsyncGenerator[bytes]:
         """The results of a request of job_request.py, line by line, as it comes.
 
         Closing the iterator kills the process. Raises LimitReached if too many jobs wait, OutOfTime
@@ -54,7 +54,7 @@ def too_many_waiting(waiting: int) -> errors.LimitReached:
     return errors.LimitReached(said, "Try again in a minute.")
 
 
-async def _run(request: str) -> AsyncGenerator[bytes, None]:
+async def _run(request: str) -> AsyncGenerator[bytes]:
     process = JobProcess(request)
     last = b""
     try:

@@ -53,7 +53,7 @@ class RedisResults:
             return await line.execute()
 
     @asynccontextmanager
-    async def following(self, key: str) -> AsyncGenerator[RedisReader, None]:
+    async def following(self, key: str) -> AsyncGenerator[RedisReader]:
         """Read a job's results from the first line on. Raises errors.Refused if Redis cannot be
         reached.
         """

@@ -107,7 +107,7 @@ class LocalResults:
         self.kept: dict[str, None] = {}
 
     @asynccontextmanager
-    async def following(self, key: str) -> AsyncGenerator[LocalReader, None]:
+    async def following(self, key: str) -> AsyncGenerator[LocalReader]:
         """Read a job's results from the first line on."""
         one = LocalReader(self.by_key.setdefault(key, LocalResult()))
         one.result.bells.add(one.bell)

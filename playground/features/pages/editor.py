@@ -12,7 +12,7 @@ from playground.features.pages.page_cache import cached_page
 from playground.features.pages.parameter_form import ScenarioForm
 from playground.features.pages.protocol_list import description, families
 from playground.features.pages.source_files import FirstSource, library_source
-from playground.features.sandbox import allows_sandbox
+from playground.features.sandbox import may_contain_frames
 from protocols import catalogue, own_slugs
 from protocols.own_file.migration_table import TABLE
 from protocols.own_file.template import protocol_text
@@ -40,7 +40,7 @@ def sandbox_stage(slug: str | None) -> dict[str, Any]:
 
 
 @require_safe
-@allows_sandbox
+@may_contain_frames
 def edit(request: HttpRequest, slug: str) -> HttpResponse:
     """The editor with a protocol of the library."""
     if slug not in catalogue() or slug in own_slugs():
@@ -53,7 +53,7 @@ def edit(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 @require_safe
-@allows_sandbox
+@may_contain_frames
 def new(request: HttpRequest) -> HttpResponse:
     """The editor with the protocol that `parley new` writes."""
     main = f"library/{NEW_NAME}.py"

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any
 
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.clickjacking import xframe_options_exempt
+from django.views.decorators.csp import csp_override
 from django.views.decorators.http import require_safe
 
 from playground.features.pages import tours
@@ -20,13 +21,12 @@ from playground.features.pages.stage import read_link
 from playground.features.pages.tour_list import tour_cards
 from protocols import catalogue
 
-View = TypeVar("View", bound=Callable[..., Any])
 
-
-def may_be_framed(view: View) -> View:
+def may_be_framed[View: Callable[..., Any]](view: View) -> View:
     """Lets any site show the view's page in a frame."""
     # No directive at all: `*` would exclude slides that are opened from a file.
-    return cast(View, xframe_options_exempt(csp_replace({"frame-ancestors": None})(view)))
+    policy = {**settings.SECURE_CSP, "frame-ancestors": []}
+    return xframe_options_exempt(csp_override(policy)(view))
 
 
 @may_be_framed

@@ -11,7 +11,7 @@ from playground.features.pages.editor import sandbox_stage
 from playground.features.pages.errors import not_found
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.tracks import offered_tracks
-from playground.features.sandbox import allows_sandbox
+from playground.features.sandbox import may_contain_frames
 from protocols.exercises.worksheet import NAMES, worksheets
 
 OWN: Final = "own"
@@ -34,7 +34,7 @@ def _list_context() -> dict[str, Any]:
 
 
 @require_safe
-@allows_sandbox
+@may_contain_frames
 def exercise(request: HttpRequest, name: str) -> HttpResponse:
     """The task and the handler beside the stage."""
     if name not in (*NAMES, OWN):

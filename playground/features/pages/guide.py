@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from playground.features.pages.markdown import render_markdown
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, cached_page, conditional_response
-from playground.features.sandbox import allows_sandbox
+from playground.features.sandbox import may_contain_frames
 from playground.infrastructure.body_store import Body, compressed
 from playground.infrastructure.config.folders import folders
 from protocols.frontends.reference import definitions
@@ -64,7 +64,7 @@ def _context() -> dict[str, Any]:
 
 
 @require_safe
-@allows_sandbox
+@may_contain_frames
 def guide_page(request: HttpRequest) -> HttpResponse:
     """The tutorial and the reference. static/js/guide/ makes the examples runnable."""
     return cached_page(request, "guide.html", _context)

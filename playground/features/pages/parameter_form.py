@@ -49,7 +49,7 @@ class Told:
         """The value as the field reads it, or the error message."""
         try:
             return super().clean(value)  # type: ignore[misc]
-        except (ValidationError, ValueError, ArithmeticError):
+        except ValidationError, ValueError, ArithmeticError:
             came = str(value)[:40]
             sentence = f"“{self.label}” must be {self.allowed}; got “{came}”."
             raise ValidationError(sentence) from None

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from functools import cache, wraps
 from inspect import getfile
 from pathlib import Path
-from typing import Any, Final, TypeVar, cast, get_type_hints
+from typing import Any, Final, cast, get_type_hints
 
 import msgspec
 
@@ -23,11 +23,10 @@ from playground.infrastructure.config.code_digests import (
 from protocols import own_slugs
 
 FILE: Final = Path(__file__).with_name("prebuilt.json.gz")
-Function = TypeVar("Function", bound=Callable[..., Any])
 _computed: Final[dict[str, object]] = {}
 
 
-def prebuilt(function: Function) -> Function:
+def prebuilt[Function: Callable[..., Any]](function: Function) -> Function:
     """Like `cache`, so only for the limited number of runs that Parley's own pages show.
 
     The first argument is a slug or a scenario's text, and the result must fit into JSON. It may

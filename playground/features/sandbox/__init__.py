@@ -5,6 +5,6 @@ keeps Python's files and a snapshot of its memory, about 70 MB. The snapshot has
 unedited protocols, and is taken before a worker gets any visitor's code.
 """
 
-from playground.features.sandbox.views import allows_sandbox
+from playground.infrastructure.security.headers import may_contain_frames
 
-__all__ = ["allows_sandbox"]
+__all__ = ["may_contain_frames"]

@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import cache
-from typing import Any, TypeVar, cast
 
-from csp.constants import SELF
-from csp.decorators import csp_update
 from django.http import HttpRequest, HttpResponse
 from django.templatetags.static import static
 from django.urls import reverse
@@ -24,13 +20,6 @@ from playground.features.sandbox.frame_page import (
 )
 from playground.features.sandbox.packed import Packed
 from playground.features.sandbox.standard_library import standard_library
-
-View = TypeVar("View", bound=Callable[..., Any])
-
-
-def allows_sandbox(view: View) -> View:
-    """Lets the view's page contain the frame. The frame cannot navigate to another site."""
-    return cast(View, csp_update({"frame-src": [SELF]})(view))
 
 
 @require_safe

@@ -7,7 +7,7 @@ that have been idle for longest forget theirs; it is simulated again when they n
 from __future__ import annotations
 
 from collections import OrderedDict
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 
 class Owner(Protocol):
@@ -18,10 +18,7 @@ class Owner(Protocol):
         """Whether the run is being sent at this moment."""
 
 
-K = TypeVar("K", bound=Owner)
-
-
-class RunMemory(Generic[K]):
+class RunMemory[K: Owner]:
     """How many bytes each owner keeps, the one that has been idle for longest first."""
 
     def __init__(self) -> None:

@@ -43,7 +43,7 @@ def workers() -> Iterator[Start]:
         cancelled = Event()
         arguments = loaded_source(), cancelled.is_set
         pool = ProcessPoolExecutor(cores, initializer=_begin, initargs=arguments)
-    except (ImportError, NotImplementedError, OSError):  # the system has no semaphores
+    except ImportError, NotImplementedError, OSError:  # the system has no semaphores
         yield lambda functions: map(call, functions)
         return
     try:

@@ -49,8 +49,7 @@ def checked_redis_url(url: str) -> str:
 def redis_client(url: str, connect_seconds: float, **options: Any) -> Redis:
     """A client that tries once and has no time limit for answers: callers use `asyncio.timeout`.
 
-    The client's own limit would close idle connections, and it uses `asyncio.wait_for`, which in
-    Python 3.11 may swallow a cancellation.
+    The client's own limit would close idle connections.
     """
     from redis.asyncio import Redis  # noqa: PLC0415 - may be missing, see above
     from redis.asyncio.retry import Retry  # noqa: PLC0415

@@ -16,7 +16,7 @@ from functools import cache, partial
 from selectors import EVENT_READ, DefaultSelector
 from threading import Lock
 from time import monotonic
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from django.db import DatabaseError, IntegrityError, InterfaceError, connections
 from django.db import connection as default
@@ -26,8 +26,6 @@ from playground.infrastructure.database.outage_log import OutageLog, Writes
 from playground.infrastructure.database.refusals import busy
 from playground.infrastructure.monitoring import metrics
 
-P = ParamSpec("P")
-R = TypeVar("R")
 MOMENT_S = 0.5
 """seconds after a failure during which nobody else is made to wait for one"""
 ABANDONED_S = 5.0
@@ -93,7 +91,7 @@ class Database:
         """Whether it failed a moment ago."""
         return monotonic() < self.silent_until
 
-    async def run(self, job: Callable[P, R], *args: P.args, **named: P.kwargs) -> R:
+    async def run[**P, R](self, job: Callable[P, R], *args: P.args, **named: P.kwargs) -> R:
         """The result of `job`. A job that took too long may still be done if a thread has begun it;
         because changes have ids, that does no harm. A job that was not begun is cancelled.
         """
@@ -105,7 +103,8 @@ class Database:
         future = asyncio.wrap_future(submitted)
         future.add_done_callback(self._done)
         try:
-            result = await _in_time(future)
+            # A timeout cancels the job only if it has not begun.
+            result = await asyncio.wait_for(future, database_limits.database_seconds)
         except (TimeoutError, DatabaseError, InterfaceError) as error:
             self.outages.failed(error, writes)
             self.failed += 1
@@ -124,19 +123,6 @@ class Database:
             future.exception()  # no warning if nobody waits for it any more
 
 
-async def _in_time(future: asyncio.Future[R]) -> R:
-    """`asyncio.wait_for` is not used: in Python 3.11 it forgets a cancellation when the result
-    comes at the same moment (python/cpython#86296).
-    """
-    try:
-        await asyncio.wait([future], timeout=database_limits.database_seconds)
-    finally:
-        future.cancel()  # only if it has not begun
-    if future.cancelled():
-        raise TimeoutError
-    return future.result()
-
-
 def _close_if_dead() -> None:
     """Close this thread's connection if PostgreSQL has ended it, as it does in a restart.
 
@@ -152,14 +138,14 @@ def _close_if_dead() -> None:
         default.close()
 
 
-def _guarded(job: Callable[[], R], connection: JobConnection, writes: Writes) -> R:
+def _guarded[R](job: Callable[[], R], connection: JobConnection, writes: Writes) -> R:
     """Close the connections after an error, so that the next job opens new ones."""
     try:
         with connection.in_use(), default.execute_wrapper(writes):
             return job()
     except IntegrityError:
         raise
-    except (DatabaseError, InterfaceError):
+    except DatabaseError, InterfaceError:
         connections.close_all()
         raise
 

@@ -96,7 +96,7 @@ class LongPolling:
             arguments = dict(parse_qsl(scope["query_string"].decode()))
             query = msgspec.convert(arguments, Query, strict=False)
             body = await _read_body(receive)
-        except (ValueError, msgspec.ValidationError):
+        except ValueError, msgspec.ValidationError:
             return HTTPStatus.BAD_REQUEST, Answer(closed=ABNORMAL_CLOSURE)
         watcher = asyncio.create_task(self._remove_on_disconnect(query.id, receive))
         try:

@@ -6,8 +6,11 @@ from collections.abc import Awaitable, Callable
 from inspect import iscoroutinefunction
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpResponseBase
+from django.utils.csp import CSP
 from django.utils.decorators import sync_and_async_middleware
+from django.views.decorators.csp import csp_override
 
 HEADERS = {
     # No other site may embed what we serve, images and scripts included.
@@ -35,3 +38,8 @@ def same_origin_resources(get_response: Answer) -> Answer:
 
         return later
     return lambda request: _marked(get_response(request))
+
+
+def may_contain_frames[View: Answer](view: View) -> View:
+    """Lets the view's page contain frames of this site, which cannot navigate to another one."""
+    return csp_override({**settings.SECURE_CSP, "frame-src": [CSP.SELF]})(view)

@@ -59,7 +59,7 @@ class Listener(FileDescriptor):
         for _ in range(ACCEPTS_MAX):
             try:
                 accepted, peer = self.socket.accept()
-            except (BlockingIOError, ConnectionError):
+            except BlockingIOError, ConnectionError:
                 return
             except OSError:
                 self.pauseProducing()

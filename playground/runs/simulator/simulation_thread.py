@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import Final, ParamSpec, TypeVar
+from typing import Final
 
 from playground.infrastructure.monitoring import metrics
 from playground.infrastructure.transport import socket_limits
@@ -21,8 +21,6 @@ from playground.runs.simulator.job_queue import Job, JobQueue
 from protocols import Run, Scenario
 from protocols.frontends.stage.stream import FIRST_EVENTS
 
-P = ParamSpec("P")
-R = TypeVar("R")
 UNSEEN_TURN_FACTOR: Final = 5
 _jobs = 0  # that have been given to the thread
 _thread = ThreadPoolExecutor(max_workers=1, thread_name_prefix="simulation")
@@ -53,12 +51,14 @@ class Pace:
             self.count = min(socket_limits.chunk_events_max, self.count * 2)
 
 
-async def perform(work: Callable[P, R], *args: P.args, **named: P.kwargs) -> tuple[R, float]:
+async def perform[**P, R](
+    work: Callable[P, R], *args: P.args, **named: P.kwargs
+) -> tuple[R, float]:
     """Do any work on runs on the thread; its result, and its seconds of processor time."""
     return await perform_on((), work, *args, **named)
 
 
-async def perform_on(
+async def perform_on[**P, R](
     scenarios: Iterable[Scenario], work: Callable[P, R], *args: P.args, **named: P.kwargs
 ) -> tuple[R, float]:
     """The same for work on the runs of these scenarios, with any interventions and any `until`.

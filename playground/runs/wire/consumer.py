@@ -36,7 +36,7 @@ class SocketConsumer(AsyncWebsocketConsumer):
         try:
             if not self.gone:
                 await self.send(text_data=text)
-        except (OSError, RuntimeError):
+        except OSError, RuntimeError:
             self.gone = True
 
     async def end(self, code: CloseCode) -> None:

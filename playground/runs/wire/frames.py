@@ -7,7 +7,7 @@ are refused, and whatever is wrong raises `Refused`, never another exception.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Annotated, Any, Final, Literal, TypeVar, cast
+from typing import Annotated, Any, Final, Literal, cast
 
 import msgspec
 from msgspec import UNSET, Meta, Raw, Struct, UnsetType
@@ -35,7 +35,6 @@ __all__ = [
     "write",
 ]
 
-S = TypeVar("S", bound=Struct)
 Id = Annotated[
     str, Meta(min_length=1, max_length=socket_limits.id_max_chars, pattern=r"^[A-Za-z0-9_.:-]+$")
 ]
@@ -224,7 +223,7 @@ def read_command(frame: str | bytes | None) -> Command:
     return command
 
 
-def asked_in(
+def asked_in[S: Struct](
     frame: str | bytes | None, decoder: msgspec.json.Decoder[S], names: Sequence[str], hint: str
 ) -> tuple[str, S]:
     """The command in a frame of any of our sockets, and which one of `names` it asks for.
@@ -248,7 +247,7 @@ def id_of(frame: str | bytes | None) -> str:
     """
     try:
         return str(_ids.decode(sized(frame)).id)
-    except (errors.Refused, msgspec.MsgspecError, UnicodeError, RecursionError):
+    except errors.Refused, msgspec.MsgspecError, UnicodeError, RecursionError:
         return ""
 
 

@@ -70,7 +70,10 @@ def count_consistent(
             if (steps := steps + len(choices)) > COUNTING_STEPS_MAX:
                 return None
             for low, high in choices:
-                narrowed[tuple(map(max, lows[1:], low)), tuple(map(min, highs[1:], high))] += ways
+                narrowed[
+                    tuple(map(max, lows[1:], low)),
+                    tuple(map(min, highs[1:], high)),
+                ] += ways
         ranges = narrowed
     return sum(ways * max(high - low + 1, 0) for ((low,), (high,)), ways in ranges.items())
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from types import ModuleType
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from protocols.kernel.authoring.diagram import DeclaredLabels, DeclaredPhases, DeclaredQuorums
 from protocols.kernel.authoring.evidence import DeclaredEvidence
@@ -17,8 +17,6 @@ from protocols.kernel.authoring.situation import DeclaredSituation
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.authoring.try_this import TryThis
 from protocols.kernel.common.errors import Misdeclared
-
-Declared = TypeVar("Declared")
 
 OF_PROTOCOL: Final = (
     FreePlay,
@@ -41,7 +39,7 @@ METHODS_OF_PARTS: Final = ("result_of", "outage_of")
 """functions without a decorator that a part gives to the class, because they only word a run"""
 
 
-def declared_in(protocol: type, kind: type[Declared]) -> Declared | None:
+def declared_in[Declared](protocol: type, kind: type[Declared]) -> Declared | None:
     """The declaration of that kind in the class, or else in a base class. It may have any name."""
     members = (one for base in protocol.__mro__ for one in vars(base).values())
     return next((one for one in members if isinstance(one, kind)), None)

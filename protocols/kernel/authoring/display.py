@@ -7,25 +7,20 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar, overload
+from typing import Any, overload
 
 from protocols.kernel.authoring.message import Arrow, Message, Sending
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.node_status import Status, Waits
 from protocols.kernel.common.errors import Misdeclared
 
-M = TypeVar("M", bound=Message)
-N = TypeVar("N", bound=Node[Any])
-S = TypeVar("S", bound=Status | None)
-W = TypeVar("W", bound=Waits | None)
-Function = TypeVar("Function", bound=Callable[..., Any])
-InWords = Callable[[M, Callable[[str], str]], str]
-DrawnAs = Callable[[M, Sending], Arrow]
-PlayerPrompt = Callable[[N, Any], str]
+type InWords[M: Message] = Callable[[M, Callable[[str], str]], str]
+type DrawnAs[M: Message] = Callable[[M, Sending], Arrow]
+type PlayerPrompt[N: Node[Any]] = Callable[[N, Any], str]
 
 
 @dataclass(frozen=True)
-class MessageDisplay(Generic[M]):
+class MessageDisplay[M: Message]:
     """One decorator for each display method of Message."""
 
     kind: type[M]
@@ -38,15 +33,15 @@ class MessageDisplay(Generic[M]):
 
 
 @dataclass(frozen=True)
-class RoleDisplay(Generic[N]):
+class RoleDisplay[N: Node[Any]]:
     """One decorator for each display method of Node."""
 
     role: type[N]
 
-    def shown_as(self, function: Callable[[N], S]) -> Callable[[N], S]:
+    def shown_as[S: Status | None](self, function: Callable[[N], S]) -> Callable[[N], S]:
         return _define(self.role, "shown_as", function)
 
-    def waits_for(self, function: Callable[[N], W]) -> Callable[[N], W]:
+    def waits_for[W: Waits | None](self, function: Callable[[N], W]) -> Callable[[N], W]:
         return _define(self.role, "waits_for", function)
 
     def player_prompt(self, function: PlayerPrompt[N]) -> PlayerPrompt[N]:
@@ -54,9 +49,9 @@ class RoleDisplay(Generic[N]):
 
 
 @overload
-def display_of(kind: type[M]) -> MessageDisplay[M]: ...
+def display_of[M: Message](kind: type[M]) -> MessageDisplay[M]: ...
 @overload
-def display_of(kind: type[N]) -> RoleDisplay[N]: ...
+def display_of[N: Node[Any]](kind: type[N]) -> RoleDisplay[N]: ...
 def display_of(kind: Any) -> MessageDisplay[Any] | RoleDisplay[Any]:
     """Declares a function as a display method of a message or a role: `@display_of(Vote).in_words`.
 
@@ -72,7 +67,7 @@ def display_of(kind: Any) -> MessageDisplay[Any] | RoleDisplay[Any]:
     raise Misdeclared(f"{said} Write `@display_of(Vote).in_words`, for example.")
 
 
-def _define(kind: type, method: str, function: Function) -> Function:
+def _define[Function: Callable[..., Any]](kind: type, method: str, function: Function) -> Function:
     name, package = kind.__name__, kind.__module__.rpartition(".")[0]
     if package.startswith("protocols.") and function.__module__.rpartition(".")[0] != package:
         said = f"Other protocols use {name} too, so its `{method}` cannot be replaced."

@@ -6,7 +6,7 @@ from typing import Any, cast
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import recovered, started, timeout
-from protocols.kernel.authoring.node import Node, P, SetTimer, durable
+from protocols.kernel.authoring.node import Node, SetTimer, durable
 from protocols.kernel.authoring.protocol import Protocol
 
 
@@ -16,7 +16,7 @@ def is_paced(protocol: Protocol) -> bool:
     return by_timers and protocol.budget().free >= {Fault.DROP, Fault.DELAY, Fault.PARTITION}
 
 
-class InEpochs(Node[P]):
+class InEpochs[P](Node[P]):
     """All nodes enter epoch e at tick (e - 1) * `epoch_ticks`, and `on_epoch` runs.
 
     The protocol has `epoch_ticks`, and may have `last_epoch`. Unlike a synchronous round, an epoch

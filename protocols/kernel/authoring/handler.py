@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import wraps
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.names import link_name, written_name
 
-Method = TypeVar("Method", bound=Callable[..., Any])
 MARK: Final = "_handles"
 # An argument's choices: fixed words, or a function of the node that is asked (not of its state).
 Choices = tuple[str, ...] | Callable[[Any], tuple[str, ...]]
@@ -82,7 +81,7 @@ class Handlers(NamedTuple):
     countdowns: dict[str, bool]
 
 
-def _marker(*mark: Any) -> Callable[[Method], Method]:
+def _marker[Method: Callable[..., Any]](*mark: Any) -> Callable[[Method], Method]:
     def decorate(method: Method) -> Method:
         vars(method).setdefault(MARK, []).append(mark)
         return method
@@ -90,12 +89,12 @@ def _marker(*mark: Any) -> Callable[[Method], Method]:
     return decorate
 
 
-def started(method: Method) -> Method:
+def started[Method: Callable[..., Any]](method: Method) -> Method:
     """Runs when the node starts, at tick 0."""
     return _marker("started")(method)
 
 
-def recovered(method: Method) -> Method:
+def recovered[Method: Callable[..., Any]](method: Method) -> Method:
     """Runs when the node restarts after a crash."""
     return _marker("recovered")(method)
 
@@ -104,14 +103,16 @@ def _is_message(kind: Any) -> bool:
     return isinstance(kind, type) and issubclass(kind, Message)
 
 
-def upon(*kinds: type[Message]) -> Callable[[Method], Method]:
+def upon[Method: Callable[..., Any]](*kinds: type[Message]) -> Callable[[Method], Method]:
     """Runs when a message of one of these kinds arrives: `def f(self, sender, message)`."""
     if not kinds or not all(map(_is_message, kinds)):
         raise Misdeclared("@upon needs a class of messages. Write `@upon(Ping)`, for example.")
     return _marker("upon", kinds)
 
 
-def timeout(*names: str, title: str = "", countdown: bool = False) -> Callable[[Method], Method]:
+def timeout[Method: Callable[..., Any]](
+    *names: str, title: str = "", countdown: bool = False
+) -> Callable[[Method], Method]:
     """Runs when the timer of that name fires. With several names, the method is told which one.
 
     `title` is the timer's name in sentences, such as “election timeout”; `{timer}` in it stands for
@@ -123,14 +124,16 @@ def timeout(*names: str, title: str = "", countdown: bool = False) -> Callable[[
     return _marker("timeout", names, title or "{timer} timer", countdown)
 
 
-def on_round(number: int = 0) -> Callable[[Method], Method]:
+def on_round[Method: Callable[..., Any]](number: int = 0) -> Callable[[Method], Method]:
     """Runs at the start of round `number` (0: of every round): `def f(self, number, inbox)`."""
     if not isinstance(number, int):
         raise Misdeclared("@on_round needs the round's number. Write `@on_round(1)`.")
     return _marker("round", number)
 
 
-def request(label: str, **args: Choices | tuple[str | range, ...]) -> Callable[[Method], Method]:
+def request[Method: Callable[..., Any]](
+    label: str, **args: Choices | tuple[str | range, ...]
+) -> Callable[[Method], Method]:
     """A request that users can make; each argument lists its choices.
 
     Choices that depend on the parameters are a function of the node: `to=lambda me: me.others`.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable
 from functools import cached_property
 from operator import itemgetter
-from typing import Any, ClassVar, NamedTuple, Self, SupportsIndex, TypeVar, dataclass_transform
+from typing import Any, ClassVar, NamedTuple, Self, SupportsIndex, dataclass_transform
 
 from protocols.kernel.common.values import (
     FrozenDict,
@@ -16,8 +16,6 @@ from protocols.kernel.common.values import (
     spoken,
     text,
 )
-
-M = TypeVar("M", bound="Message")
 
 
 class Domain(NamedTuple):
@@ -199,7 +197,7 @@ def instance_of(message: Message) -> int:
     return int(message[-1]) if len(message) > len(message.fields) + 1 else 1
 
 
-def with_instance(message: M, number: int) -> M:
+def with_instance[M: Message](message: M, number: int) -> M:
     """The number follows the fields. Messages of the first instance have none."""
     values = message[: len(message.fields) + 1]
     return tuple.__new__(type(message), values if number == 1 else (*values, number))

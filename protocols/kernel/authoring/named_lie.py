@@ -7,7 +7,7 @@ happened, and a protocol without `Fault.TRAITOR` reads it like that of any other
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.node import Node
@@ -15,7 +15,6 @@ from protocols.kernel.authoring.property import Roles, View
 from protocols.kernel.authoring.strategy import Lie
 from protocols.kernel.common.errors import Misdeclared
 
-Declared = TypeVar("Declared")
 Role = type[Node[Any]]
 Forge = Callable[[Lie], Message | Sequence[tuple[str, Message]] | None]
 Needs = Sequence[str] | Callable[[Any, View], Sequence[str]]
@@ -102,7 +101,7 @@ def roles_without_lie(protocol: type) -> list[NoLie]:
     return _all_declared(protocol, NoLie)
 
 
-def _all_declared(protocol: type, kind: type[Declared]) -> list[Declared]:
+def _all_declared[Declared](protocol: type, kind: type[Declared]) -> list[Declared]:
     return [one for base in protocol.__mro__ for one in vars(base).values() if type(one) is kind]
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import typing
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Final, Generic, Literal, NamedTuple, Self, TypeVar
+from typing import Any, Final, Literal, NamedTuple, Self
 
 from protocols.kernel.authoring.fault import Fault
 from protocols.kernel.authoring.handler import written_timer
@@ -17,12 +17,11 @@ from protocols.kernel.authoring.situation import Problem, WayOut
 from protocols.kernel.common.wording import capitalised, names_or_count, quantity
 
 REPAIR_MAX_CHARS: Final = 24  # of its button
-M = TypeVar("M", bound=Message)
 Named = Node[Any] | str
 """a node or its id"""
 
 
-class Sent(NamedTuple, Generic[M]):
+class Sent[M: Message](NamedTuple):
     """A message. For one that did not arrive, `cause` says why: “arrived while S2 was down”."""
 
     sender: str
@@ -31,7 +30,7 @@ class Sent(NamedTuple, Generic[M]):
     cause: str = ""
 
 
-class SentLie(NamedTuple, Generic[M]):
+class SentLie[M: Message](NamedTuple):
     """A message that a named lie has made or withheld.
 
     `goes_on`: its sender is a traitor that has not stopped lying, and not one of single messages.
@@ -116,15 +115,15 @@ class NetworkView(View):
         """Whether each of the two nodes reaches the other."""
         return self.reaches(one, other) and self.reaches(other, one)
 
-    def in_flight(self, kind: type[M]) -> list[Sent[M]]:
+    def in_flight[M: Message](self, kind: type[M]) -> list[Sent[M]]:
         """The messages of this class that are on their way or held back, the oldest first."""
         return list(self._traffic.in_flight(kind))
 
-    def lost(self, kind: type[M]) -> list[Sent[M]]:
+    def lost[M: Message](self, kind: type[M]) -> list[Sent[M]]:
         """For each channel, the latest message of this class that was dropped; the oldest first."""
         return list(self._traffic.lost(kind))
 
-    def lies(self, kind: type[M]) -> list[SentLie[M]]:
+    def lies[M: Message](self, kind: type[M]) -> list[SentLie[M]]:
         """For each channel, the latest named lie with a message of this class; the oldest first."""
         return list(self._traffic.lies(kind))
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
 from types import MethodType
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, Self, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, Self, cast
 
 from protocols.kernel.authoring.handler import Handlers, collect
 from protocols.kernel.authoring.message import Message
@@ -17,8 +17,6 @@ from protocols.kernel.common.errors import Misdeclared
 from protocols.kernel.common.names import link_name
 from protocols.kernel.common.values import ATOMS, freeze, new_tuple, thaw
 
-P = TypeVar("P")
-T = TypeVar("T")
 State = tuple[Hashable, ...]
 CONTEXT = frozenset({"id", "index", "title", "everyone", "titles", "protocol", "desk", "frozen"})
 
@@ -29,7 +27,7 @@ class Durable(NamedTuple):
     default: Any
 
 
-def durable(default: T) -> T:
+def durable[T](default: T) -> T:
     """A field that is persisted: a crash does not change it."""
     return cast(T, Durable(default))
 
@@ -40,7 +38,7 @@ class Buffered(NamedTuple):
     default: Any
 
 
-def buffered(default: T) -> T:
+def buffered[T](default: T) -> T:
     """A field that is written to a file without fsync: a crash does not change it.
 
     A power loss returns it to its value at the last `self.flush()`. `self.flush("log")` flushes
@@ -67,7 +65,7 @@ class HiddenName(str):
     __slots__ = ()
 
 
-def ghost(default: T, *, in_events: bool = True) -> T:
+def ghost[T](default: T, *, in_events: bool = True) -> T:
     """A history variable: a field that records the past for the properties.
 
     Handlers write it and never read it. A crash does not change it, although it is not persisted: a
@@ -214,7 +212,7 @@ class _LazyField:
         return value
 
 
-class Node(Generic[P]):
+class Node[P]:
     """Base class of all roles. Annotated fields are the state; no other attribute can be assigned.
 
     A handler may read `self.id`, `self.index`, `self.everyone` (all ids, in order), `self.others`,
@@ -371,7 +369,7 @@ class Node(Generic[P]):
         """Replaces the docstring's sentence for this step."""
         self._desk().said = sentence
 
-    def choose(self, name: str, options: Iterable[T]) -> T:
+    def choose[T](self, name: str, options: Iterable[T]) -> T:
         """A random choice from `options`, made by the seed, the user or the search."""
         frozen = tuple(freeze(option) for option in options)
         desk = self._desk()

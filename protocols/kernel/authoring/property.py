@@ -11,12 +11,11 @@ from collections.abc import Callable, Iterator, Mapping
 from enum import StrEnum
 from functools import wraps
 from inspect import signature
-from typing import Any, NamedTuple, Self, TypeVar
+from typing import Any, NamedTuple, Self
 
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.common.errors import Misdeclared
 
-N = TypeVar("N", bound=Node[Any])
 Judge = Callable[[Any, "View"], str | None]
 Premise = Callable[[Any, "View"], object]
 Roles = tuple[type[Node[Any]], ...]
@@ -93,29 +92,29 @@ class View(NamedTuple):
     quiet: bool
     idle: bool
 
-    def each(self, role: type[N]) -> Iterator[N]:
+    def each[N: Node[Any]](self, role: type[N]) -> Iterator[N]:
         """All nodes of a role, in order."""
         return iter([node for node in self.nodes.values() if isinstance(node, role)])
 
-    def up(self, role: type[N]) -> list[N]:
+    def up[N: Node[Any]](self, role: type[N]) -> list[N]:
         """The nodes of a role that are running and not traitors."""
         return self._without(role, self.down | self.traitors)
 
-    def honest(self, role: type[N]) -> list[N]:
+    def honest[N: Node[Any]](self, role: type[N]) -> list[N]:
         """The nodes of a role that are not traitors, also those that have crashed."""
         return self._without(role, self.traitors)
 
-    def correct(self, role: type[N]) -> list[N]:
+    def correct[N: Node[Any]](self, role: type[N]) -> list[N]:
         """The nodes of a role that have never crashed and are not traitors."""
         return self._without(role, self.faulty)
 
-    def get(self, node: str, role: type[N]) -> N:
+    def get[N: Node[Any]](self, node: str, role: type[N]) -> N:
         """One node by its id."""
         found = self.nodes[node]
         assert isinstance(found, role)
         return found
 
-    def _without(self, role: type[N], away: frozenset[str]) -> list[N]:
+    def _without[N: Node[Any]](self, role: type[N], away: frozenset[str]) -> list[N]:
         nodes = [one for one in self.nodes.values() if isinstance(one, role)]
         return [one for one in nodes if one.id not in away] if away else nodes
 
@@ -148,7 +147,7 @@ def _property(
 def _takes_two_arguments(given: Any) -> bool:
     try:
         signature(given).bind(None, None)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return False
     return True
 

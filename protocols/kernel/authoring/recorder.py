@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Hashable
 from typing import Any, Final
 
-from protocols.kernel.authoring.node import Node, P, ghost
+from protocols.kernel.authoring.node import Node, ghost
 
 UNNUMBERED: Final = 0
 
 
-class Recorder(Node[P]):
+class Recorder[P](Node[P]):
     """A role that records what happens to it, for properties that need the order in real time.
 
     `records` is a history variable of pairs `(number, entry)`. The records of all nodes together

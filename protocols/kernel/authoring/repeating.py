@@ -8,11 +8,11 @@ from typing import Any, ClassVar, cast
 
 from protocols.kernel.authoring.free_play import FreePlay, free_play_of
 from protocols.kernel.authoring.message import Message, instance_of, with_instance
-from protocols.kernel.authoring.node import Explanation, Node, P, State, durable
+from protocols.kernel.authoring.node import Explanation, Node, State, durable
 from protocols.kernel.common.values import thaw
 
 
-class Repeating(Node[P], added=("instance",)):
+class Repeating[P](Node[P], added=("instance",)):
     """The handlers are written for one instance of the algorithm. Instances have numbers from 1.
 
     Each message carries the instance of its sender. A message of a later instance moves its

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple, Self, TypeVar
+from typing import Any, NamedTuple, Self
 
 from protocols.kernel.authoring.message import Message
-from protocols.kernel.authoring.property import N, View
-
-T = TypeVar("T")
+from protocols.kernel.authoring.node import Node
+from protocols.kernel.authoring.property import View
 
 
 class Transfer(NamedTuple):
@@ -67,7 +66,7 @@ class Scene(View):
         received = self.received(node)
         return received[-1].message if received else None
 
-    def by_node(self, role: type[N], row_of: Callable[[N], T]) -> dict[str, T]:
+    def by_node[N: Node[Any], T](self, role: type[N], row_of: Callable[[N], T]) -> dict[str, T]:
         """`{node.id: row_of(node)}` for a role, computed again only for nodes that have changed.
 
         `row_of` is a function or a method that reads nothing but its node. Later calls return the

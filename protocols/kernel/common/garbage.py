@@ -9,9 +9,8 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Final, TypeVar
+from typing import Final
 
-T = TypeVar("T")
 COLLECT_EVERY_OBJECTS: Final = 20_000
 
 
@@ -29,7 +28,7 @@ def collecting_rarely() -> Iterator[None]:
             gc.set_threshold(*before)
 
 
-def uncollected(search: Iterator[T]) -> Iterator[T]:
+def uncollected[T](search: Iterator[T]) -> Iterator[T]:
     """The same items, none of which may be None. The collector runs only between two of them."""
     while True:
         on = gc.isenabled()

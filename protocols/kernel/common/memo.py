@@ -6,13 +6,9 @@ A result that is known costs one look-up in a dict, without a function call.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
-class Memo(dict[K, V]):
+class Memo[K, V](dict[K, V]):
     """The results known so far, and the function that computes the others."""
 
     __slots__ = ("work_out",)

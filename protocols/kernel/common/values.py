@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Hashable, Iterator
 from functools import lru_cache
 from itertools import chain, compress, count, islice, repeat
 from operator import is_, is_not, itemgetter
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 
 class FrozenList(tuple[Any, ...]):
@@ -38,7 +38,6 @@ _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
 _THAWED: Final[dict[type, Any]] = {FrozenList: list, FrozenDict: dict, frozenset: set, tuple: tuple}
 _FROZEN_KINDS: Final = frozenset(_THAWED)
-T = TypeVar("T")
 
 
 def json_writer(*, sort_keys: bool) -> Callable[[Any], str]:
@@ -56,7 +55,7 @@ canonical_json: Final = json_writer(sort_keys=True)
 """Equal JSON values get the same text."""
 
 
-def shallow_copy(original: T) -> T:
+def shallow_copy[T](original: T) -> T:
     """As `copy.copy` for an object with a `__dict__`, in a quarter of the time."""
     made = object.__new__(type(original))
     object.__setattr__(made, "__dict__", original.__dict__.copy())

@@ -120,7 +120,7 @@ class StateMachine:
         `toss` makes each random choice of the handler, in order.
         """
         # The type too: Started() and Recovered() are equal as tuples.
-        known = (node, state, type(stimulus), stimulus)
+        known: tuple[Any, ...] = (node, state, type(stimulus), stimulus)
         found = self._steps.get(known, self)
         if type(found) is Step or found is None:  # nearly always
             return found

@@ -97,7 +97,8 @@ class Notes:
 def declared_of(values: Mapping[str, Any]) -> Declared:
     """Takes what JSON has of a Declared."""
     given = {name: values[name] for name in Declared._fields if name in values}
-    return Declared(**given | {"cells": tuple(given.get("cells", ()))})
+    given["cells"] = tuple(given.get("cells", ()))
+    return Declared(**given)
 
 
 def _declaring_fields(declared: Declared) -> Iterator[str]:

@@ -223,7 +223,8 @@ class Crdt(Protocol, parts=(display, lies, situation)):
         title="Correct value", premise=_has_update)  # fmt: skip
     def right_value(self, view: View) -> str | None:
         """Computes the result from the updates themselves, not from the states that were sent."""
-        made = {one.id: one.made for one in view.each(Replica)} | {NO_REPLICA: []}
+        made = {one.id: one.made for one in view.each(Replica)}
+        made[NO_REPLICA] = []
         for one in view.honest(Replica):
             if any(one.seen.get(traitor) for traitor in view.traitors):
                 continue  # which updates a traitor has made is unknown

@@ -186,7 +186,8 @@ class ORSet(Replica):
 
 def larger(one: Entries, other: Entries) -> Entries:
     """The larger value of each entry: the same in any order and after any repetition."""
-    return one | {key: max(value, one.get(key, value)) for key, value in other.items()}
+    merged = {key: max(value, one[key]) for key, value in other.items() if key in one}
+    return one | other | merged
 
 
 def added(one: Entries, other: Entries) -> Entries:

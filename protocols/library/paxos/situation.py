@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from protocols.kernel import (
     Message,
@@ -22,8 +22,6 @@ from .rules import ASKED, ASKING, DONE, IDLE, PROPOSING, REFUSED, Proposer
 
 if TYPE_CHECKING:
     from . import Paxos
-
-Answer = TypeVar("Answer", Promise, Accepted)
 
 
 @situation
@@ -108,7 +106,9 @@ def _may_finish(protocol: Paxos, view: NetworkView, me: Proposer) -> bool:
     return len(promising) >= promises and (len(near) >= votes or bool(protocol.learners))
 
 
-def _answering(view: NetworkView, me: Proposer, kind: type[Answer]) -> list[str]:
+def _answering[Answer: (Promise, Accepted)](
+    view: NetworkView, me: Proposer, kind: type[Answer]
+) -> list[str]:
     mine = (one for one in view.in_flight(kind) if one.receiver == me.id)
     return [one.sender for one in mine if one.message.ballot == me.ballot]
 

@@ -212,15 +212,15 @@ class Server(RaftServer["RaftKv"]):
         super().on_heartbeat_timeout()
 
     def send_append(self, follower: str, append: raft_core.AppendEntries, why: Explanation) -> None:
-        fields = dict(append.pairs(), round=self.round, for_read=bool(self.round_reads))
-        self.send(follower, AppendEntries(**fields), why)
+        fields, for_read = dict(append.pairs()), bool(self.round_reads)
+        self.send(follower, AppendEntries(**fields, round=self.round, for_read=for_read), why)
 
     def answer(
         self, leader: str, asked: Message, reply: raft_core.AppendReply, why: Explanation
     ) -> None:
         """A round of an earlier term is not repeated: its sender may lead the current term too."""
         echo = asked.round if isinstance(asked, AppendEntries) and asked.term == self.term else 0
-        super().answer(leader, asked, AppendReply(**dict(reply.pairs(), round=echo)), why)
+        super().answer(leader, asked, AppendReply(**dict(reply.pairs()), round=echo), why)
 
     @upon(AppendReply)
     def on_append_reply_with_round(self, sender: str, reply: AppendReply) -> None:

@@ -226,7 +226,8 @@ def wrong_verdicts(view: View) -> list[tuple[Member, Member]]:
 @state_view("Who suspects whom?", columns="about")
 def membership(protocol: Swim, view: Scene) -> Grid:
     """A member that is down has no membership list."""
-    rows = view.by_node(Member, _member_cells) | {one: {} for one in view.down}
+    rows = view.by_node(Member, _member_cells)
+    rows |= {one: {} for one in view.down}
     for judge, member in wrong_verdicts(view):
         cell = rows[judge.id][member.id]._replace(colour=WRONGLY_DEAD)
         if protocol.n <= WORDED_MEMBERS_MAX:  # a violation repeats the cell on the judge's line

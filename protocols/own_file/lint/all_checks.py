@@ -12,7 +12,7 @@ from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.authoring.unused_declarations import unused_declarations
 from protocols.kernel.common.errors import ProtocolWarning
 from protocols.own_file.lint.captions import wrong_captions
-from protocols.own_file.lint.declarations import initialisers, special_dicts, undefined_annotations
+from protocols.own_file.lint.declarations import initialisers, special_dicts
 from protocols.own_file.lint.hidden_views import hidden_views
 from protocols.own_file.lint.link_names import choice_outcomes, link_names
 from protocols.own_file.lint.outside_values import outside_values
@@ -33,7 +33,7 @@ def warnings_for(
     types = ValueTypes(program)
     checks = (
         shared_state(program), outside_values(program, types), set_order(program, types),
-        special_dicts(program), initialisers(program), undefined_annotations(program),
+        special_dicts(program), initialisers(program),
         choice_outcomes(program), *map(link_names, protocols), *map(missing_from_faults, protocols),
         unused_declarations(protocols) if protocols else (), *map(hidden_views, protocols),
         *map(wrong_captions, protocols),

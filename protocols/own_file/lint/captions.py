@@ -49,7 +49,7 @@ def caption_mistakes(protocol: type[Protocol], preset: Preset) -> list[Mistake]:
         return mistakes
     try:
         return mistakes + _mistakes_in_run(captions, scenario_of(protocol, preset))
-    except (Exception, SystemExit):
+    except Exception, SystemExit:
         return mistakes  # the run that the author opens reports the error
 
 

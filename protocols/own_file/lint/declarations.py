@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import builtins
 from collections.abc import Iterator
 from typing import Final
 
@@ -53,32 +52,3 @@ def initialisers(program: Program) -> Iterator[ProtocolWarning]:
             )
             better = "such as `total: int = 0`, and compute first values under `@started`."
             yield program.warning(function, f"{said} {better}")
-
-
-def undefined_annotations(program: Program) -> Iterator[ProtocolWarning]:
-    """Names that only load because Python 3.14, as in the browser, evaluates annotations late."""
-    postponed = {
-        program.module_of(one)
-        for one in program.every(ast.ImportFrom)
-        if one.module == "__future__" and any(alias.name == "annotations" for alias in one.names)
-    }
-    for function in program.every(ast.FunctionDef):
-        module = program.module_of(function)
-        if module in postponed or program.function_of(function):
-            continue
-        parameters = (one for one in ast.walk(function.args) if isinstance(one, ast.arg))
-        hints = filter(None, [function.returns, *(one.annotation for one in parameters)])
-        known = {*vars(module), *vars(builtins), *vars(program.class_of(function))}
-        known |= {one.name for one in getattr(function, "type_params", ())}
-        later = {
-            one.name
-            for one in program.every(ast.ClassDef)
-            if program.module_of(one) is module and (one.end_lineno or 0) >= function.lineno
-        }
-        for name in (one for hint in hints for one in ast.walk(hint) if isinstance(one, ast.Name)):
-            if name.id not in known - later:
-                said = (
-                    f"`{name.id}` is not defined here, so Python before 3.14 cannot load this file."
-                )
-                better = f'Write `"{name.id}"`, in quotes.' if name.id in later else "Import it."
-                yield program.warning(name, f"{said} {better}")

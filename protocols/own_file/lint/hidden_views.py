@@ -32,7 +32,7 @@ def hidden_views(protocol: type[Protocol]) -> Iterator[ProtocolWarning]:
             if not hidden:
                 return
             hidden = _still_hidden(scenario, hidden)
-    except (Exception, SystemExit):
+    except Exception, SystemExit:
         return  # the run that the author opens reports the mistake
     for view in protocol.state_views:
         if view.name in hidden:

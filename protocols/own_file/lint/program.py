@@ -11,14 +11,13 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from inspect import getattr_static
 from types import ModuleType
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from protocols.kernel.authoring.node import Node
 from protocols.kernel.authoring.protocol import Protocol
 from protocols.kernel.common.author_lines import source
 from protocols.kernel.common.errors import ProtocolWarning
 
-T = TypeVar("T", bound=ast.AST)
 Function = ast.FunctionDef | ast.Lambda
 Comprehension = ast.ListComp | ast.SetComp | ast.DictComp | ast.GeneratorExp
 UNKNOWN: Final = object()
@@ -82,7 +81,7 @@ class Program:
                     self.parent[child] = node
                     waiting.append(child)
 
-    def every(self, kind: type[T]) -> list[T]:
+    def every[T: ast.AST](self, kind: type[T]) -> list[T]:
         """All nodes of exactly this class."""
         return self._by_type[kind]
 

@@ -128,7 +128,7 @@ def _kinds(role: type[Node[Any]], name: str) -> set[type]:
     # An author's annotation need not be valid, because the kernel never evaluates it.
     try:
         hint = get_type_hints(role)[name]
-    except (AttributeError, NameError, SyntaxError, TypeError):
+    except AttributeError, NameError, SyntaxError, TypeError:
         return {object if default is NoneType else default}
     members = get_args(hint) if get_origin(hint) in (Union, UnionType) else (hint,)
     origins = (get_origin(one) or one for one in members)

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from protocols.search.guided.novelty import Features
 from protocols.search.random_walk.random_stream import RandomStream
 
-T = TypeVar("T")
 FRESH_PERCENT: Final = 10
 """stretches that start at the beginning"""
 SHALLOW_PERCENT: Final = 25
@@ -30,7 +29,7 @@ LONGER_FACTOR: Final = 1.5
 
 
 @dataclass(slots=True)
-class _Entry(Generic[T]):
+class _Entry[T]:
     """`starts` counts the stretches from this checkpoint, and `all_starts` also those from the
     checkpoints that it has replaced. `visits` adds the stretches that have shown the feature.
     """
@@ -52,7 +51,7 @@ class _Entry(Generic[T]):
         return (1 + self.all_starts) * self.length**3
 
 
-class Archive(Generic[T]):
+class Archive[T]:
     """Checkpoints of any kind, by the features that they have shown."""
 
     def __init__(self, features: Features) -> None:

@@ -6,11 +6,10 @@ Only the choice of runs uses it. Within a run, `common/randomness.py` computes e
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from protocols.kernel.common.randomness import WORD, keyed
 
-T = TypeVar("T")
 STEP: Final = 0x9E3779B97F4A7C15
 
 
@@ -28,11 +27,11 @@ class RandomStream:
         mixed = (mixed ^ mixed >> 27) * 0x94D049BB133111EB % WORD
         return (mixed ^ mixed >> 31) % bound
 
-    def choice(self, options: Sequence[T]) -> T:
+    def choice[T](self, options: Sequence[T]) -> T:
         """One of the options."""
         return options[self.below(len(options))]
 
-    def shuffled(self, items: Iterable[T]) -> list[T]:
+    def shuffled[T](self, items: Iterable[T]) -> list[T]:
         """The items in a random order."""
         left = list(items)
         return [left.pop(self.below(count)) for count in range(len(left), 0, -1)]

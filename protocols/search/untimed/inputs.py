@@ -54,7 +54,7 @@ class Inputs:
     def __init__(self, machine: StateMachine, features: Features, stream: RandomStream) -> None:
         """`stream` makes the random choices, once for each input and state."""
         self.machine, self._features, self._stream = machine, features, stream
-        self._known: dict[Hashable, Input] = {}
+        self._known: dict[tuple[str, type, Stimulus | AnyFault], Input] = {}
         self._lies: dict[tuple[Input, int], Input] = {}
 
     def of(self, node: str, cause: Stimulus | AnyFault) -> Input:

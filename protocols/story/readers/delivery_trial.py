@@ -43,7 +43,7 @@ def message_on_its_way(describe: Describe, protocol: Protocol, view: NetworkView
                     return _in_words(view, message)
     except Interrupted:
         raise
-    except (Exception, SystemExit):
+    except Exception, SystemExit:
         return ""  # the run reports the mistake if it gets there
     return ""
 
@@ -59,7 +59,7 @@ def is_stuck_after_heal(describe: Describe, protocol: Protocol, view: NetworkVie
             stated = describe(protocol, last)
     except Interrupted:
         raise
-    except (Exception, SystemExit):
+    except Exception, SystemExit:
         return False  # no message has an effect, or the run reports the mistake if it gets there
     return last.idle and isinstance(stated, Problem) and stated.word == "Stuck"
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from typing import Any, Final, NamedTuple, Self, TypeVar
+from typing import Any, Final, NamedTuple, Self
 
 from protocols.kernel.authoring.message import Message
 from protocols.kernel.authoring.named_lie import NamedLie, fitting_lie
@@ -31,7 +31,6 @@ from protocols.story.words.events import request_label
 from protocols.views.past import Past
 
 Json = dict[str, Any]
-Result = TypeVar("Result")
 WAIT_TICKS: Final = 30
 """after the switch, for a button that the lie needs and that cannot be pressed yet"""
 MESSAGES_KEPT_MAX: Final = 64
@@ -125,13 +124,13 @@ class LieOffers:
         fits = self._tried(fitting_lie, {named.name: named}, lie.node)
         return bool(fits and self._tried(told, named, lie))
 
-    def _tried(self, function: Callable[..., Result], *args: Any) -> Result | None:
+    def _tried[Result](self, function: Callable[..., Result], *args: Any) -> Result | None:
         try:
             with muted(type(self._protocol)):
                 return function(*args)
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             return None
 
     def _needs(self, named: NamedLie, node: str, now: int) -> Wanted:

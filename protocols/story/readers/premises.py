@@ -106,7 +106,7 @@ class Premises:
             return one.judge(self._protocol, view) is None
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             return False  # Authors write properties for the end of a tick.
 
 

@@ -123,7 +123,7 @@ class RequestTrials:
             return None if is_local_event or _has_acted(node, desk) else _reason(node, desk)
         except Interrupted:
             self._endless.add(request)
-        except (_Acted, Toss, Exception, SystemExit):
+        except _Acted, Toss, Exception, SystemExit:
             return None
         finally:
             del node.__dict__["_thaw"]  # a cycle would keep the thawed fields in memory

@@ -230,7 +230,7 @@ class SituationReader:
             stated = self._own(self._moments.moment())
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             return None  # the run reports the mistake if it gets there
         return _key_of(stated) if isinstance(stated, Problem) else None
 
@@ -254,7 +254,7 @@ class SituationReader:
                 again = self._declared.describe(self._protocol, with_all_repaired(view))
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             return False  # no run need ever be in that state
         if not (isinstance(stated, Problem) and isinstance(again, Problem)):
             return False
@@ -274,7 +274,7 @@ class SituationReader:
                 stated, self._verdict = general_situation(moments, view, count, self._verdict)
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             # Authors write properties and `result_of` for the end of a tick. If they fail there
             # too, the run reports it.
             return self._stated
@@ -300,7 +300,7 @@ class SituationReader:
             reason = one.judge(self._protocol, self._moments.moment())
         except Interrupted:
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             return old  # as in `_general`
         if not reason:
             return old._replace(is_over=True)

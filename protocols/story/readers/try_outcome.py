@@ -36,7 +36,7 @@ class Outcome(NamedTuple):
                 holds, stays = _judged(text, moments, view, situation)
             except Interrupted:
                 raise
-            except (Exception, SystemExit):  # authors write properties for the end of a tick
+            except Exception, SystemExit:  # authors write properties for the end of a tick
                 holds = stays = False
             is_met &= holds
             seen.update([text] if holds and stays else [])

@@ -194,7 +194,7 @@ def failure(protocol: Protocol, nature: Nature, view: View) -> str:
 def _is_safe(protocol: Protocol, view: View) -> bool:
     try:
         return not failure(protocol, Nature.SAFETY, view)
-    except (LookupError, ValueError):  # a property looks for what only the other copy has
+    except LookupError, ValueError:  # a property looks for what only the other copy has
         return False
 
 

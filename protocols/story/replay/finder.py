@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import wraps
 from itertools import groupby, pairwise
-from typing import Any, Concatenate, Final, ParamSpec, TypeVar
+from typing import Any, Concatenate, Final
 
 from protocols.kernel.common.limits import ticks_max
 from protocols.kernel.simulation.event import lie_named
@@ -43,11 +43,9 @@ from protocols.story.replay.reactions import (
 from protocols.story.replay.replays import Tick, Unanswered
 
 HISTORIES_KEPT: Final = 8
-P = ParamSpec("P")
-R = TypeVar("R")
 
 
-def _kept(
+def _kept[**P, R](
     method: Callable[Concatenate[Finder, int, P], R],
 ) -> Callable[Concatenate[Finder, int, P], R]:
     """Makes a method remember its results in `Finder.results`.

@@ -205,7 +205,7 @@ class Replay:
         except Interrupted:
             owner.forget()  # this replay has stopped in the middle of a tick
             raise
-        except (Exception, SystemExit):
+        except Exception, SystemExit:
             self.reached = max(self.reached, self.ticks[-1].at)
             return
         self._has_failed = False

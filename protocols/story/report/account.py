@@ -280,7 +280,7 @@ def line_json(line: Line) -> Json:
     """As the page gets it."""
     label = REPAIR_LABELS.get(line.repair.partition(":")[0])
     repair = label and {"label": label, "do": [line.repair]}
-    made = line._asdict() | {"changes": list(line.changes), "repair": repair}
+    made: Json = line._asdict() | {"changes": list(line.changes), "repair": repair}
     optional = {key: made.pop(key) for key in ("is_over", "is_unexpected", "warning")}
     optional["parts"] = list(made.pop("parts"))
     return made | {key: value for key, value in optional.items() if value}

@@ -35,6 +35,6 @@ def keeps_going(protocol: type[Protocol]) -> bool:
             trial = Simulation(scenario, StateMachine(scenario.protocol))
             while len(trial.events) < RESTS_WITHIN_EVENTS and trial.advance():
                 pass
-    except (ProtocolBug, ProtocolMistake):
+    except ProtocolBug, ProtocolMistake:
         return False  # the run reports the mistake
     return trial.live.world.ended != "quiescence"

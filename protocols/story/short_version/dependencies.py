@@ -269,7 +269,7 @@ class Dependencies:
                 method(place.thawed(cast("State", reads), desk), *arguments)
         except Interrupted:
             raise
-        except (Exception, SystemExit, Toss):  # noqa: S110 (the fields read so far still count)
+        except Exception, SystemExit, Toss:  # noqa: S110 (the fields read so far still count)
             pass
         fields = place.seat.role.fields
         return [fields[number].name for number in reads if not fields[number].ghost]

@@ -4,21 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Generator
 from itertools import count
-from typing import Final, TypeVar
+from typing import Final
 
 from protocols.kernel.common.garbage import collecting_rarely
 from protocols.run import Run, account_of
 from protocols.story.facts.account import Account
 
-T = TypeVar("T")
-Work = Generator[None, None, T]
+type Work[T] = Generator[None, None, T]
 """Yields after each piece, and returns its result."""
 
 PIECE_EVENTS: Final = 64
 """that one piece simulates, annotates or replays"""
 
 
-def completed(work: Work[T]) -> T:
+def completed[T](work: Work[T]) -> T:
     """The result, without a break."""
     with collecting_rarely():
         while True:

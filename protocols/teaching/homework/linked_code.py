@@ -28,7 +28,7 @@ def texts_in(encoded: str) -> frozenset[str] | None:
         content = zlib.decompressobj(-zlib.MAX_WBITS).decompress(deflated, SOURCE_MAX_BYTES)
         source = json.loads(content)
         return comparable(source["main"], source["files"])
-    except (ValueError, zlib.error, LookupError, TypeError, AttributeError, RecursionError):
+    except ValueError, zlib.error, LookupError, TypeError, AttributeError, RecursionError:
         return None
 
 

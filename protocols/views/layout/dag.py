@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from itertools import accumulate
 from math import ceil
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from protocols.kernel.authoring.state_view import StateView
 from protocols.kernel.common.values import text
@@ -41,7 +41,6 @@ RELATED_LINE_PX: Final = parts.WIDTH_PX - 24  # the page puts a sample before it
 COLUMNS_MIN: Final = 5  # empty slots fill up to so many columns
 COLUMNS_MAX: Final = 6
 NAMED_BLOCKS_MAX: Final = 16  # of one related group
-V = TypeVar("V")
 
 
 class Columns(NamedTuple):
@@ -185,7 +184,7 @@ def block_names(state: ViewState) -> dict[Any, str]:
     return names
 
 
-def _found(values: Mapping[Any, V], keys: Keys) -> tuple[V, ...]:
+def _found[V](values: Mapping[Any, V], keys: Keys) -> tuple[V, ...]:
     return tuple(filter(None, map(values.get, keys)))
 
 

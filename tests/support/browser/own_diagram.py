@@ -19,7 +19,7 @@ Place = tuple[str, float]
 class Drawing:
     page: Page
 
-    def open(self, link: str) -> "Drawing":
+    def open(self, link: str) -> Drawing:
         self.page.goto(link)
         expect(self.page.locator(".od-head").first).to_be_visible()
         self.settle()

@@ -146,7 +146,7 @@ class Stage:
 
     # --- What was heard and what is seen
 
-    def open(self, link: str) -> "Stage":
+    def open(self, link: str) -> Stage:
         self.frames.clear()
         self.socket = None
         self.page.goto(link)
@@ -157,7 +157,7 @@ class Stage:
             self.page.keyboard.press("Escape")
         return self
 
-    def settle(self) -> "Stage":
+    def settle(self) -> Stage:
         """All that was asked for has come, and is on the page."""
 
         def has_arrived() -> bool:
@@ -213,7 +213,7 @@ class Stage:
     def digest(self) -> str:
         return self.settle().last()["digest"]
 
-    def after(self, act: Callable[[], Any]) -> "Stage":
+    def after(self, act: Callable[[], Any]) -> Stage:
         """Does it, and waits for the run that comes of it."""
         heard = len(self.traces())
         until = self.last().get("until") if heard else None
@@ -283,7 +283,7 @@ class Stage:
     def row(self, intervention: str) -> Locator:
         return self.page.locator(f'#account [data-changes~="{intervention}"]')
 
-    def remove(self, intervention: str) -> "Stage":
+    def remove(self, intervention: str) -> Stage:
         """Clicks its × in the list."""
         if self.page.locator(f'#other-changes [data-changes="{intervention}"]').count():
             choose(self.page, "#changes-open")

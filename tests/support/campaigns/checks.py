@@ -167,7 +167,7 @@ class Checked:
     def _has_served(self, tick):
         try:
             return progress_of(self.run.scenario.slug).has_served(self.run, tick)
-        except (LookupError, StopIteration):  # the request has not changed what it usually does
+        except LookupError, StopIteration:  # the request has not changed what it usually does
             return False
 
     def _read_page(self):

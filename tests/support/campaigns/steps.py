@@ -35,7 +35,7 @@ class Sent(NamedTuple):
     receiver: str
     message: Message
     number: int
-    answers: "Sent | None"
+    answers: Sent | None
 
 
 @dataclass

@@ -76,13 +76,13 @@ class Player:
         pairs = zip(self.scenario.protocol.properties, self.run.world.verdicts, strict=True)
         return [one.name for one, verdict in pairs if one.nature == "liveness" and verdict]
 
-    def wait(self, ticks: int) -> "Player":
+    def wait(self, ticks: int) -> Player:
         return self._open(self.scenario._replace(until=self.now + ticks))
 
-    def do(self, *without_ticks: str) -> "Player":
+    def do(self, *without_ticks: str) -> Player:
         return self.add(*(f"{one}@{self.now + 1}" for one in without_ticks)).wait(1)
 
-    def add(self, *interventions: str) -> "Player":
+    def add(self, *interventions: str) -> Player:
         scenario = self.scenario
         for one in interventions:
             scenario = scenario.add(one)
@@ -95,7 +95,7 @@ class Player:
             self.do(button["do"][0])
         return bool(button and button["do"])
 
-    def try_this(self, number: int) -> "Player":
+    def try_this(self, number: int) -> Player:
         tries = self.latest("tries")
         chosen = tries[number]
         assert chosen["do"], f"{chosen['label']}: {chosen['why_not']}\n{self}"
@@ -107,7 +107,7 @@ class Player:
             self._open(self._with_parameters(chosen["parameters"]))
         return self.add(*chosen["do"])
 
-    def way_out(self) -> "Player":
+    def way_out(self) -> Player:
         button = self.situation["way_out"]
         assert button, f"There is no way out.\n{self}"
         self.remove(button["remove"])
@@ -131,7 +131,7 @@ class Player:
         self.do(*repairs)
         return bool(repairs)
 
-    def fork(self) -> "Player":
+    def fork(self) -> Player:
         """Another player at the same moment."""
         made = object.__new__(Player)
         made.run = self.run
@@ -155,7 +155,7 @@ class Player:
     def remove(self, texts: Iterable[str]) -> None:
         self._open(self.scenario.doing(one for one in self.scenario.do if str(one) not in texts))
 
-    def _open(self, scenario: Scenario) -> "Player":
+    def _open(self, scenario: Scenario) -> Player:
         if scenario != self.scenario:
             self.run = self.run.branch(scenario)[0].finish()
         return self

@@ -155,7 +155,7 @@ class Follower:
     def now(self) -> int:
         return self._simulation.live.until
 
-    def fork(self, *interventions: str) -> "Follower":
+    def fork(self, *interventions: str) -> Follower:
         """Gives a copy with these interventions in place of all that have had no effect yet."""
         made, world, moments = copy(self), self.world, self._reader.moments
         past = self.scenario.doing(one for one in self.scenario.do if str(one) in world.effective)
@@ -168,7 +168,7 @@ class Follower:
         made.shown = list(self.shown)
         return made
 
-    def go_to(self, tick: int) -> "Follower":
+    def go_to(self, tick: int) -> Follower:
         simulation = self._simulation
         simulation.raise_until(tick)
         while not simulation.done:

@@ -6,8 +6,6 @@ from functools import cache
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from csp.constants import SELF
-from csp.decorators import csp_update
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -36,6 +34,7 @@ from playground.features.pages.protocol_list import (
     families,
 )
 from playground.features.pages.tour_list import tour_cards
+from playground.infrastructure.security.headers import may_contain_frames
 from protocols import __version__
 from protocols.search.comparison.rows import rows
 from protocols.story import glossary
@@ -47,7 +46,7 @@ SCENARIOS_PER_PAGE: Final = 12
 """also the most presets that one search simulates"""
 
 
-@csp_update({"frame-src": [SELF]})
+@may_contain_frames
 @require_safe
 @vary_on_headers("HX-Request")
 def catalogue(request: HttpRequest) -> HttpResponse:

@@ -81,5 +81,5 @@ def read_token(text: str) -> Ticket | None:
     try:
         found: Any = signing.loads(text, salt=SALT)
         return Ticket(*found)
-    except (signing.BadSignature, TypeError, ValueError):
+    except signing.BadSignature, TypeError, ValueError:
         return None

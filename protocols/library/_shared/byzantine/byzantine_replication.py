@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, ClassVar, Final, TypeVar
+from typing import Any, ClassVar, Final
 
 from protocols.kernel import (
     Arrow,
@@ -34,8 +34,6 @@ from protocols.services import quorums
 
 from ..texts.shortened_lists import all_or_named, listed_or_counted
 
-A = TypeVar("A", bound=Protocol)
-P = TypeVar("P", bound="ReplicatedService")
 CLIENT: Final = "client"
 OPERATIONS: Final = ("a", "b", "c")
 CLIENT_RULES: Final = "Castro & Liskov 1999, §4.1"
@@ -105,7 +103,7 @@ def cost(text: str, source: str, of: Callable[[int], float]) -> Formula:
     return declared(lambda one: of(quorums.nodes_needed(one.f)) * one.requests)
 
 
-class Executor(Node[A]):
+class Executor[A: Protocol](Node[A]):
     """A replica with the operations that it has executed, in order."""
 
     chips: ClassVar[tuple[str, ...]] = ("executed",)
@@ -118,7 +116,7 @@ class Executor(Node[A]):
         return self.executed
 
 
-class Client(Node[P]):
+class Client[P: ReplicatedService](Node[P]):
     """Requests one operation after the other."""
 
     chips: ClassVar[tuple[str, ...]] = ("results",)
@@ -213,27 +211,29 @@ class Client(Node[P]):
             self.set_timer("retry", ticks, why=why)
 
 
-def _why_request_later(me: Client[P], number: int) -> str:
+def _why_request_later[P: ReplicatedService](me: Client[P], number: int) -> str:
     later = f"operation {_operation(number)} after operation {_operation(number - 1)}"
     return f"{me.title} will request {later}."
 
 
-def _why_note_reply(me: Client[P], sender: str, reply: Reply) -> str:
+def _why_note_reply[P: ReplicatedService](me: Client[P], sender: str, reply: Reply) -> str:
     result = f"result {reply.result} for operation {reply.op}"
     return f"{me.title} receives {result} from {me.name_of(sender)}."
 
 
-def _why_count_reply(me: Client[P], reply: Reply, equal: int, need: int) -> str:
+def _why_count_reply[P: ReplicatedService](
+    me: Client[P], reply: Reply, equal: int, need: int
+) -> str:
     have = f"{me.title} has result {reply.result} from {quantity(equal, 'replica')}"
     return f"{have}, and needs the same result from at least {need}"
 
 
-def _why_time_out(me: Client[P]) -> str:
+def _why_time_out[P: ReplicatedService](me: Client[P]) -> str:
     again = f"sends the request for operation {me._current} to all replicas"
     return f"{me.title} times out and {again}."
 
 
-def _why_ask_all(me: Client[P]) -> str:
+def _why_ask_all[P: ReplicatedService](me: Client[P]) -> str:
     need = f"{quorums.one_honest(me.protocol.f)} equal replies"
     return f"{me.title} has not received {need} for operation {me._current} in time"
 

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from itertools import combinations
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from protocols.kernel import NetworkView, Node, Problem, View, Violation, WayOut, durable, ghost
 
 from ..texts.shortened_lists import all_or_named, named_or_counted, still_missing
 
-P = TypeVar("P")
 Columns = tuple[list[str], dict[str, int]]
 """the headings and the levels of a Tree"""
 PAGE_BLOCKS: Final = 32
@@ -24,7 +23,7 @@ CACHED_VIEWS: Final = 64
 """Most steps only tell a validator what another one knows, and leave a joint view as it is."""
 
 
-class Finaliser(Node[P]):
+class Finaliser[P](Node[P]):
     """Persists the names of its final blocks. Positions count from 1.
 
     An event repeats each field that it changes, so older blocks move to `archive`, page by page.
@@ -73,7 +72,7 @@ def has_correct_validator(_: object, view: View) -> bool:
     return bool(view.correct(Finaliser))
 
 
-def differences(one: Finaliser[P], two: Finaliser[P]) -> list[tuple[str, str]]:
+def differences[P](one: Finaliser[P], two: Finaliser[P]) -> list[tuple[str, str]]:
     """The different blocks that the two have at the same position."""
     if one.final == two.final and one.archive == two.archive:
         return []

@@ -8,19 +8,17 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from protocols.kernel import Message
 
-T = TypeVar("T")
 
-
-def record_of(records: Mapping[int, T], number: int, empty: T) -> T:
+def record_of[T](records: Mapping[int, T], number: int, empty: T) -> T:
     """Several instances share the result, so copy it before changing it."""
     return records.get(max(filter(number.__ge__, records), default=0), empty)
 
 
-def store_record(records: dict[int, T], number: int, record: T, empty: T) -> None:
+def store_record[T](records: dict[int, T], number: int, record: T, empty: T) -> None:
     """Changes the record of that instance only."""
     records[number + 1] = record_of(records, number + 1, empty)
     records[number] = record

@@ -6,7 +6,7 @@ A protocol's messages round the ring have one field, `number`. Its role has the 
 
 from __future__ import annotations
 
-from typing import Any, ClassVar, Final, TypeVar
+from typing import Any, ClassVar, Final
 
 from protocols.kernel import (
     FINAL,
@@ -31,7 +31,6 @@ from protocols.kernel import (
 
 from ..texts.shortened_lists import nodes_with_verb
 
-_P = TypeVar("_P", bound="ElectionRing")
 _TIMEOUT_MIN_TICKS: Final = 3  # longer than a message and its Ack take
 _TOO_FEW: Final = "Needs two running nodes."
 
@@ -40,7 +39,9 @@ class Ack(Message, says="I am running and take part in this election", reply=Tru
     """A node confirms the first message of an election, so that the sender does not skip it."""
 
 
-class RingMember(Repeating[_P], added=("skipped", "unconfirmed", "is_linked", "heard_from")):
+class RingMember[P: ElectionRing](
+    Repeating[P], added=("skipped", "unconfirmed", "is_linked", "heard_from")
+):
     """Finds its neighbours anew in each election, so a restarted node takes part in the next one.
 
     It accepts messages from only one node in an election. A number of a skipped node therefore

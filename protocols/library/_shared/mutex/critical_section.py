@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Hashable, Sequence
 from itertools import product
 from operator import attrgetter
-from typing import Any, ClassVar, Final, TypeVar
+from typing import Any, ClassVar, Final
 
 from protocols.kernel import (
     Accident,
@@ -36,9 +36,7 @@ from protocols.kernel import (
 
 from ..texts.shortened_lists import named_or_counted, nodes_with_verb
 
-P = TypeVar("P", bound="MutualExclusionProtocol")
 _TICK = attrgetter("at")
-M = TypeVar("M", bound=Message)
 OUTSIDE: Final = "outside"
 WAITING: Final = "waits"
 INSIDE: Final = "inside"
@@ -68,7 +66,7 @@ class ToRequester(Message):
         return super().drawn_as(sending)._replace(colour=colour)
 
 
-def undelivered(view: Scene, node: str, kind: type[M]) -> tuple[str, M] | None:
+def undelivered[M: Message](view: Scene, node: str, kind: type[M]) -> tuple[str, M] | None:
     """The receiver and the node's latest message of this kind, if that is on its way or lost."""
     for sent in reversed(view.sent(node)):
         if isinstance(sent.message, kind):
@@ -124,7 +122,7 @@ def entered_in_turn(nodes: Sequence[Node[Any]]) -> str:
     return f"{nodes[0].title} has entered and left the critical section." if nodes else ""
 
 
-class Requester(Node[P]):
+class Requester[P: MutualExclusionProtocol](Node[P]):
     """Requests the critical section from time to time. Its protocol decides when it may enter."""
 
     chips: ClassVar[tuple[str, ...]] = ("section",)

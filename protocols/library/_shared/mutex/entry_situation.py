@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 from protocols.kernel import Message, NetworkView, Problem, as_far_as_fits
 
@@ -16,14 +16,12 @@ from .critical_section import (
     unfinished_requests,
 )
 
-_R = TypeVar("_R", bound=Requester[Any])
 
-
-def entry_situation(
+def entry_situation[R: Requester[Any]](
     view: NetworkView,
-    role: type[_R],
-    needs: Callable[[_R], Iterable[str]],
-    obstacle: Callable[[NetworkView, _R], str],
+    role: type[R],
+    needs: Callable[[R], Iterable[str]],
+    obstacle: Callable[[NetworkView, R], str],
 ) -> str | Problem | None:
     """`needs(node)` gives the nodes that the node must reach in order to enter.
 
@@ -55,8 +53,8 @@ def entry_situation(
     return f"No node waits. To enter, {who} would need a node that cannot answer."
 
 
-def _kept_out(
-    view: NetworkView, nodes: list[_R], obstacle: Callable[[NetworkView, _R], str]
+def _kept_out[R: Requester[Any]](
+    view: NetworkView, nodes: list[R], obstacle: Callable[[NetworkView, R], str]
 ) -> tuple[str, str, str] | None:
     """The obstacle of the first node that has one, the nodes with it, and those with another."""
     found = {one: clause for one in nodes if (clause := obstacle(view, one))}
@@ -77,7 +75,7 @@ def _is_held_up_by_pauses(view: NetworkView) -> bool:
     return all(one.receiver in view.paused for one in view.in_flight(Message))
 
 
-def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
+def _at_rest[R: Requester[Any]](view: NetworkView, waiting: list[R]) -> Problem | None:
     """Nodes wait although nothing moves. None leaves mixed faults to the kernel's trial runs."""
     who = nodes_with_verb(waiting, "waits", "wait")
     for one in view.up(Requester):
@@ -98,7 +96,7 @@ def _at_rest(view: NetworkView, waiting: list[_R]) -> Problem | None:
     return _deadlock(waiting)
 
 
-def _deadlocked(view: NetworkView, nodes: list[_R]) -> list[_R]:
+def _deadlocked[R: Requester[Any]](view: NetworkView, nodes: list[R]) -> list[R]:
     """At rest, those of the nodes that wait for one of them that can never enter."""
     if not view.idle or view.in_flight(Message):
         return []
@@ -107,7 +105,7 @@ def _deadlocked(view: NetworkView, nodes: list[_R]) -> list[_R]:
     return nodes if left == nodes else _deadlocked(view, left)
 
 
-def _deadlock(nodes: list[_R]) -> Problem:
+def _deadlock[R: Requester[Any]](nodes: list[R]) -> Problem:
     said = f"{nodes_with_verb(nodes, 'waits', 'wait')} for each other in a deadlock."
     return Problem("Stuck", said, kind="deadlock")
 

@@ -7,7 +7,7 @@ Acceptors follow Lamport 2001, §2.2. The common implementation mistakes are in
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import ClassVar, Final, TypeVar
+from typing import ClassVar, Final
 
 from protocols.kernel import (
     Arrow,
@@ -128,10 +128,7 @@ class AcceptorProtocol(Protocol):
         raise NotImplementedError
 
 
-S = TypeVar("S", bound=AcceptorProtocol)
-
-
-class Acceptor(Node[S]):
+class Acceptor[S: AcceptorProtocol](Node[S]):
     """Promises ballots and accepts values; saves both to disk before it answers."""
 
     chips: ClassVar[tuple[str, ...]] = ("promised", "accepted")
@@ -196,7 +193,7 @@ class Acceptor(Node[S]):
             self.send(sender, Nack(ballot, self.promised), why, REFUSAL)
 
 
-class Learner(Node[S]):
+class Learner[S: AcceptorProtocol](Node[S]):
     """Counts the votes of the acceptors, and learns the value that a quorum has accepted."""
 
     heard: dict[Vote, list[str]] = {}
@@ -226,11 +223,11 @@ class Learner(Node[S]):
 # Narration: the sentences for the steps above. None of them decides anything.
 
 
-def _why_forget_promise(me: Acceptor[S]) -> str:
+def _why_forget_promise[S: AcceptorProtocol](me: Acceptor[S]) -> str:
     return f"{me.title} restarts and has forgotten that it promised ballot {me.promised}."
 
 
-def _why_vote(me: Acceptor[S], accept: Accept) -> tuple[str, str]:
+def _why_vote[S: AcceptorProtocol](me: Acceptor[S], accept: Accept) -> tuple[str, str]:
     """The reason and its rule; a deliberate bug has no rule to cite."""
     if me.promised > accept.ballot:
         return why_broken_promise(me.title, me.promised, accept.ballot), ""
@@ -240,12 +237,12 @@ def _why_vote(me: Acceptor[S], accept: Accept) -> tuple[str, str]:
     return why_accept(me.title, accept.ballot, f"value {accept.value}"), VOTE
 
 
-def _why_count_vote(me: Learner[S], vote: Vote) -> str:
+def _why_count_vote[S: AcceptorProtocol](me: Learner[S], vote: Vote) -> str:
     voters = [me.name_of(one) for one in me.heard[vote]]
     return count_votes(voters, vote_in_words(vote), f"value {vote[1]}", me.protocol.quorum)
 
 
-def _why_learn(me: Learner[S], vote: Vote) -> str:
+def _why_learn[S: AcceptorProtocol](me: Learner[S], vote: Vote) -> str:
     ballot, value = vote
     return f"{me.title} learns that value {value} is chosen in ballot {ballot}."
 

@@ -6,7 +6,7 @@ While a leader reaches a majority, only that leader's log is read, so a long log
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from protocols.kernel import NetworkView, Problem, as_far_as_fits, quantity, sentence_parts
 from protocols.services import quorums
@@ -24,12 +24,11 @@ from ..common.leader_situation import (
 from ..texts.shortened_lists import all_or_named
 from ..texts.verb_agreement import with_verb
 
-S = TypeVar("S", bound=Any)
 """a node with the fields `role`, `term`, `commit` and `log`"""
 _NO_LEADER = "There is no leader."
 
 
-class RaftCluster(Generic[S]):
+class RaftCluster[S: Any]:
     """The servers at one moment. `leader` is the running leader with the highest term.
 
     With `is_sticky`, a server that hears a leader supports no candidate. With `checks_quorum`, a

@@ -7,16 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Self
 
 from protocols.kernel import Message, Repeating, View, Violation, durable
 
 from ..common.instances import distinct_instances, record_of, store_record
 
-P = TypeVar("P")
 
-
-class OrderKeeper(Repeating[P], added=("other_orders",)):
+class OrderKeeper[P](Repeating[P], added=("other_orders",)):
     """Handlers are written for one order. The fields in `per_order` are its record.
 
     A record starts with the defaults of the class. The records of the other orders are kept, so a
@@ -81,7 +79,7 @@ def view_of_order(view: View, order: int) -> View:
     return View(nodes, *view[1:])
 
 
-def for_each_order(judge: Callable[[P, View], str | None]) -> Callable[[P, View], str | None]:
+def for_each_order[P](judge: Callable[[P, View], str | None]) -> Callable[[P, View], str | None]:
     """Applies a property of one order to every order, and reports the latest one that it finds.
 
     Of consecutive orders with equal records it judges one, so a property must not read the number.

@@ -1,8 +1,7 @@
 """Background tasks end when they are cancelled, even if a result comes at the same moment.
 
-`asyncio.wait_for` of Python 3.11 returns the result then and forgets the cancellation
-(python/cpython#86296), and the process would never end. How many turns of the event loop "the same
-moment" is depends on the implementation, so each number is tried.
+A task that returns the result and forgets the cancellation keeps the process from ending. How many
+turns of the event loop "the same moment" is depends on the implementation, so each number is tried.
 """
 
 import asyncio

@@ -16,7 +16,7 @@ from protocols import Refused, Run
 from protocols.run import short_version_at
 from tests.support.library.long_play import after_each_press, free_play
 from tests.support.rooms.late_loss import LATE_LOSS, LATE_LOSS_TICKS
-from tests.support.stage_in_node import NODE, SCRIPTS
+from tests.support.stage_in_node import SCRIPTS
 
 UNLIKE = ["raft", "pbft", "streamlet", "swim", "kafka"]
 EVENTS = 2_500
@@ -69,7 +69,7 @@ def skipped(found):
 def screens(slug, **given):
     """Pairs what two phones show, for each count."""
     given["description"] = protocols.describe(slug)
-    command = [NODE, SCRIPTS / "screens.mjs"]
+    command = ["node", SCRIPTS / "screens.mjs"]
     shown = subprocess.run(
         command, input=json.dumps(given), capture_output=True, text=True, check=False
     )

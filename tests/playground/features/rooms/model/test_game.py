@@ -68,7 +68,7 @@ class Table:
         assert header(run.scenario)["text"] == self.state.scenario
         return [*(line.decode() for line in run.lines), *run.texts, run.digest()]
 
-    def begin(self, **about: Any) -> "Table":
+    def begin(self, **about: Any) -> Table:
         self.do(HOST, "play", RoomPlay(**{"seats": self.seats, **about}))
         return self
 
@@ -89,7 +89,7 @@ class Table:
         turn = frontier_of(self.game.game).turns[node]
         return self.do(self.seat_of(node), "act", RoomAct(turn.at, words or turn.right))
 
-    def finish(self) -> "Table":
+    def finish(self) -> Table:
         while turns := frontier_of(self.game.game).turns:
             self.act(min(turns))
         return self
