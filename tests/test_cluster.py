@@ -163,7 +163,8 @@ def status(url: str, number: int = 0) -> int:
         with urllib.request.urlopen(claim, timeout=5) as answer:
             return int(answer.status)
     except urllib.error.HTTPError as error:
-        return error.code
+        with error:
+            return error.code
 
 
 def alive(pids: set[int]) -> list[str]:

@@ -94,11 +94,11 @@ class GuardedSocket(WebSocketProtocol):
         else:
             self.serverClose(int(CloseCode.FLOOD))
 
-    def serverClose(self, code: int | None = None) -> None:  # noqa: N802
+    def serverClose(self, code: int | None = None, reason: str | None = None) -> None:  # noqa: N802
         """Close the socket and ignore what still comes."""
         if self.sender:
             self.sender.flush()
-        super().serverClose(code)
+        super().serverClose(code, reason)
         self.shut = True
 
     def ignore(self) -> None:

@@ -5,6 +5,7 @@ import csv
 import json
 import sqlite3
 from collections import Counter
+from contextlib import closing
 from io import StringIO
 from typing import Any
 
@@ -110,13 +111,14 @@ async def test_a_vote_counts_once_and_the_last_choice_counts(site: Site):
 
 def kept(site: Site, code: str) -> list[int]:
     """How many questions and votes of this room the database has; none where there is no room."""
-    base = sqlite3.connect(site.log.with_suffix(".sqlite3"))
-    (room,) = base.execute("SELECT MAX(id) FROM playground_room WHERE code = ?", [code]).fetchone()
+    newest = "SELECT MAX(id) FROM playground_room WHERE code = ?"
     stray = "room_id = ? OR room_id NOT IN (SELECT id FROM playground_room)"
-    return [
-        base.execute(f"SELECT COUNT(*) FROM {table} WHERE {stray}", [room]).fetchone()[0]
-        for table in ("playground_poll", "playground_vote")
-    ]
+    with closing(sqlite3.connect(site.log.with_suffix(".sqlite3"))) as base:
+        (room,) = base.execute(newest, [code]).fetchone()
+        return [
+            base.execute(f"SELECT COUNT(*) FROM {table} WHERE {stray}", [room]).fetchone()[0]
+            for table in ("playground_poll", "playground_vote")
+        ]
 
 
 async def test_who_comes_late_is_told_no_more_than_the_others(site: Site):

@@ -35,7 +35,8 @@ def fetch(url: str, **headers: str) -> tuple[int, str]:
         with urllib.request.urlopen(urllib.request.Request(url, headers=headers)) as answer:
             return answer.status, answer.read().decode()
     except urllib.error.HTTPError as error:
-        return error.code, ""
+        with error:
+            return error.code, ""
 
 
 def figures(site: Site) -> dict[str, float]:
