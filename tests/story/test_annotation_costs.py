@@ -12,7 +12,8 @@ def calls(link: str, function: str = "") -> float:
     """For each event, of the functions with this name, or of all."""
     run, profile = Run(protocols.parse(link)).finish(), Profile(builtins=False)
     profile.runcall(run.beside, len(run.events) - 1)
-    counted = (one for one in profile.getstats() if function in ("", one.code.co_name))
+    in_python = (one for one in profile.getstats() if not isinstance(one.code, str))
+    counted = (one for one in in_python if function in ("", one.code.co_name))
     return sum(one.callcount for one in counted) / len(run.events)
 
 

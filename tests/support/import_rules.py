@@ -273,7 +273,7 @@ FEATURES: dict[str, tuple[str, ...]] = {
     "playground.features.lessons": (*infrastructure("security"), *RENDERING),
     "playground.features.sandbox": (*infrastructure("config", "static_files"), WIRE),
     "playground.features.pages": (*RUNS, *RENDERING, *features("sandbox")),
-    "playground.features.pages.catalogue": (*BASE, *features("pages")),
+    "playground.features.pages.catalogue": (*BASE, *infrastructure("security"), *features("pages")),
     "playground.features.history": (*infrastructure("security"), *RENDERING, *features("pages")),
     "playground.features.pictures": (*RUNS, *RENDERING, *features("pages")),
     "playground.features.rooms.model": (*BASE, WIRE),

@@ -12,7 +12,7 @@ from playground.features.pages.page_cache import cached_page
 from playground.features.pages.parameter_form import ScenarioForm
 from playground.features.pages.protocol_list import description, families
 from playground.features.pages.source_files import FirstSource, library_source
-from playground.features.sandbox import may_contain_frames
+from playground.infrastructure.security.headers import may_contain_frames
 from protocols import catalogue, own_slugs
 from protocols.own_file.migration_table import TABLE
 from protocols.own_file.template import protocol_text

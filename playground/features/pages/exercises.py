@@ -11,7 +11,7 @@ from playground.features.pages.editor import sandbox_stage
 from playground.features.pages.errors import not_found
 from playground.features.pages.page_cache import cached_page
 from playground.features.pages.tracks import offered_tracks
-from playground.features.sandbox import may_contain_frames
+from playground.infrastructure.security.headers import may_contain_frames
 from protocols.exercises.worksheet import NAMES, worksheets
 
 OWN: Final = "own"

@@ -12,9 +12,9 @@ from django.views.decorators.http import require_safe
 
 from playground.features.pages.markdown import render_markdown
 from playground.features.pages.page_cache import KNOWN_GZIP_LEVEL, cached_page, conditional_response
-from playground.features.sandbox import may_contain_frames
 from playground.infrastructure.body_store import Body, compressed
 from playground.infrastructure.config.folders import folders
+from playground.infrastructure.security.headers import may_contain_frames
 from protocols.frontends.reference import definitions
 
 FORMER_ANCHORS: Final = {

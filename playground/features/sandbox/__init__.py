@@ -4,7 +4,3 @@ A module's bytecode is sent only if the digests of its source and of Pyodide mat
 keeps Python's files and a snapshot of its memory, about 70 MB. The snapshot has up to eight
 unedited protocols, and is taken before a worker gets any visitor's code.
 """
-
-from playground.infrastructure.security.headers import may_contain_frames
-
-__all__ = ["may_contain_frames"]

@@ -89,7 +89,7 @@ export function listenToDrags({ paper, scroller, layers }, shownNow, editor, exp
   // A touch's events go to the element where it began, even after a redraw has removed that from the paper.
   /** @param {Event} event */
   const preventFling = (event) => press?.isDrag && event.preventDefault();
-  /** @param {TouchEvent} event */
+  /** @param {Event} event */
   const followTouch = ({ target }) => target?.addEventListener("touchmove", preventFling, { passive: false });
   paper.addEventListener("touchstart", followTouch, { passive: false });
   /** @param {KeyboardEvent} event */

@@ -98,7 +98,8 @@ class WrongCodes:
 
 def key_of(address: str) -> str:
     """The Redis key for this address, from which the address cannot be found."""
-    return "parley:wrong:" + salted_hmac("parley.wrong", address).hexdigest()[:32]
+    digest = salted_hmac("parley.wrong", address, algorithm="sha256").hexdigest()
+    return f"parley:wrong:{digest[:32]}"
 
 
 class JoinLimits:

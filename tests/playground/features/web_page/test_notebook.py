@@ -195,11 +195,11 @@ settings.configure(LANGUAGE_CODE="de", USE_THOUSAND_SEPARATOR=True, DEBUG=True)
 django.setup()
 """
 SHOWING = """
-import asyncio, logging, signal, sys, threading
+import logging, signal, sys, threading
 from django.conf import settings
 def state():
     return (settings.configured, [*logging.root.handlers], logging.root.level, sys.stdout,
-        asyncio.get_event_loop_policy(), signal.getsignal(signal.SIGINT), threading.enumerate())
+        signal.getsignal(signal.SIGINT), threading.enumerate())
 before = state()
 import playground
 sys.stdout.buffer.write(playground.show("bully")._repr_html_().encode())
