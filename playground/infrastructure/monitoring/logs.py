@@ -71,8 +71,7 @@ class WithoutCancellations(logging.Filter):
 
     def filter(self, record: logging.LogRecord) -> bool:
         """Whether the record is logged."""
-        is_unread = record.getMessage().startswith("Future exception was never retrieved")
-        return not (is_unread and record.exc_info and record.exc_info[0] is CancelledError)
+        return not (record.exc_info and record.exc_info[0] is CancelledError)
 
 
 @sync_and_async_middleware

@@ -112,6 +112,16 @@ def test_what_others_would_write_is_struck_out(line: str, left: str) -> None:
     assert not {"request", "client"} & set(told)
 
 
+async def test_a_cancelled_request_is_no_error_if_its_thread_ends_later(caplog):
+    for error in (asyncio.CancelledError(), lost := OSError("disk full")):
+        thread = asyncio.get_running_loop().create_future()
+        asyncio.shield(thread).cancel()
+        await asyncio.sleep(0)
+        thread.set_exception(error)
+        await asyncio.sleep(0)
+    assert [one.exc_info[1] for one in caplog.records if one.exc_info] == [lost]
+
+
 def test_a_cancelled_request_is_no_error_but_any_other_unread_exception_is(caplog):
     with closing(asyncio.new_event_loop()) as loop:
         for error in (asyncio.CancelledError(), lost := OSError("disk full")):
