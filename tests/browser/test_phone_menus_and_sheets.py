@@ -57,7 +57,7 @@ def test_each_control_of_each_menu_sheet_and_dialog_can_be_reached(person, link,
     page = phone(person, *size)
     page.goto(link, wait_until="networkidle")
     if link == "/bully/":  # the scenario's card replaces the line of its fault when that arrives
-        expect(page.locator("#newest-fault")).to_have_attribute("data-tint", re.compile(""))
+        expect(page.locator("#newest-fault[data-tint]")).to_be_attached()
     open_everything(page)
 
 
