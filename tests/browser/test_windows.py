@@ -1,8 +1,7 @@
 """An installed Parley in Python for Windows, under Wine. `./dev soak` installs both.
 
-The packages are the pinned ones. Neither pipx nor a Python after 3.11 runs under Wine 8. Wine
-ignores the memory limit of a job object, so only the second guard is tested: a thread that ends a
-process at that limit.
+The packages are the pinned ones. pipx does not run under Wine 8. Wine ignores the memory limit of a
+job object, so only the second guard is tested: a thread that ends a process at that limit.
 """
 
 import asyncio

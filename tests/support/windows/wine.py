@@ -127,7 +127,7 @@ class Windows:
         self.run(PYTHON, "-m", "venv", "venv")
         run(
             *(sys.executable, "-m", "uv", "pip", "install", "--target=venv/Lib/site-packages"),
-            *("--python-platform=windows", "--python-version=3.11", "--only-binary=:all:"),
+            *("--python-platform=windows", "--python-version=3.14", "--only-binary=:all:"),
             *("--require-hashes", "-r", ROOT / "requirements.txt"),
             cwd=self.home,
         )
