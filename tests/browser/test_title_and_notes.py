@@ -6,6 +6,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import expect
 
+from protocols.kernel.scenario.link_notes import read_notes
 from tests.browser.test_save_web_page import dropped_on_the_catalogue, save
 from tests.browser.test_share_and_import import copied, drop, saved
 from tests.support.browser.share import open_share
@@ -86,6 +87,17 @@ def test_a_change_hides_the_title_and_later_notes_until_it_is_undone(page):
     page.locator("#undo").click()
     expect(page).to_have_url(re.compile("#title=Zebra&note=10:early&note=50:late&e="))
     expect(page).to_have_title(re.compile("^Zebra"))
+
+
+def test_a_link_that_a_chat_has_cut_says_so_and_shows_no_half_note(page, person):
+    Stage(page).open(f"{RUN}#note=10:{'early+' * 60}on&note=50:S1+does+not+lead&e=9999")
+    expect(page).to_have_url(re.compile("&b="))
+    expect(page.locator(".toast", has_text="cut off")).to_have_count(0)
+    reader = person()
+    Stage(reader).open(page.url.partition("+not")[0])
+    expect(reader.locator(".toast")).to_contain_text("The link is cut off.")
+    expect(reader).to_have_url(re.compile("&b="))
+    assert list(read_notes(reader.url).notes) == ["10"]
 
 
 def test_each_entry_of_the_history_keeps_its_whole_fragment(page):

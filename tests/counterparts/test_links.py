@@ -36,6 +36,23 @@ def test_python_reads_the_title_that_the_page_writes():
     assert [read_notes(link).title for link in links] == titles
 
 
+def test_both_notice_wherever_a_long_link_is_cut_within_its_words():
+    title, texts = "Größe", {"3": "S1 does not commit. " * 25 + "End", "5": "It waits.\nWhy?"}
+    write = """([title, texts]) => page.withNotes("/raft/?n=3#e=9", { title,
+        notes: new Map(Object.entries(texts).map(([key, text]) => [key, { text, start: 1 }])) })"""
+    (link,) = answers_of_script("text/link-notes.js", write, [[title, texts]])
+    ends = range(link.index("&title="), link.index("&e=9"))
+    links = [*(link[:end] for end in ends), link]
+    *cut, whole = map(read_notes, links)
+    assert (whole.title, whole.notes, whole.problems) == (title, texts, ())
+    assert {one.problems for one in cut} == {("The link is cut off. Ask for the whole link.",)}
+    assert all(one.title in ("", title) and one.notes.items() <= texts.items() for one in cut)
+    read = """(link) => { const { title, notes, problems } = page.readNotes(link.split("#")[1]);
+        return [title, [...notes.keys()], problems]; }"""
+    expected = [[one.title, list(one.notes), list(one.problems)] for one in (*cut, whole)]
+    assert answers_of_script("text/link-notes.js", read, links) == expected
+
+
 def test_both_name_the_scenario_that_a_run_was_made_from():
     presets = describe("raft")["presets"]
     runs = []

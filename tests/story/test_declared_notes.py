@@ -154,4 +154,5 @@ def test_five_steps_of_forty_words_fit_a_link():
     }
     pictures = dict(zip(texts, (one.declared for one in captions), strict=True))
     fields = Notes("Why the longest log does not win", texts, pictures=pictures).fields
-    assert len(f"https://parley.example/{ROLL_BACK}#{fields}&e=620&b=1a2b3c4d") < 2_500
+    fragment = f"note.all=begin&{fields}&note.all=end&e=620&b=1a2b3c4d"
+    assert len(f"https://parley.example/{ROLL_BACK}#{fragment}") < 2_500

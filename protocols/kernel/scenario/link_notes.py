@@ -24,6 +24,10 @@ DECLARED_MAX_CHARS: Final = 600
 """of one field that declares a part of a picture"""
 CELLS_MAX: Final = 40
 """patterns of one note"""
+WORDS_BEGIN: Final = "note.all=begin"
+WORDS_END: Final = "note.all=end"
+"""The page encloses the words of a long link in these, so that its reader notices a cut."""
+CUT_OFF: Final = "The link is cut off. Ask for the whole link."
 
 FRAGMENT_START: Final = re.compile(
     r"(?<!&)#|%(?:25)*23(?=(?:goal|with|locked|src|sees|vs|title|note|name|label|e|b)\b)"
@@ -110,10 +114,13 @@ def _declaring_fields(declared: Declared) -> Iterator[str]:
 
 def read_notes(link: str) -> Notes:
     """Of a link or a `#fragment`. Of two titles, or two notes on one fault, the first counts."""
-    fields = [one.split("=", 1) for one in fragment_parts(link) if is_text_field(one)]
+    parts = [one for one in fragment_parts(link) if one]
+    is_cut = WORDS_BEGIN in parts and WORDS_END not in parts
+    whole = parts[:-1] if is_cut else parts
+    fields = [one.split("=", 1) for one in whole if is_text_field(one) and one != WORDS_END]
     titles = (value for name, value in fields if name == "title")
     title, problem = read_text(next(titles, ""), "The title", TITLE_MAX_CHARS)
-    problems = [problem]
+    problems = [CUT_OFF if is_cut else "", problem]
     notes: dict[str, str] = {}
     pictures: dict[str, Declared] = {}
     key = ""  # of the note that the next fields describe

@@ -131,7 +131,7 @@ def _choice(fields: Mapping[str, str], key: str, known: Sequence[str]) -> str:
 
 def _note(fragment: str) -> tuple[str, Declared] | None:
     """Reads `note=KEY` and the fields such as `note.start=3` after it."""
-    parts = [part for part in fragment.split("&") if re.match("note[=.]", part)]
+    parts = [part for part in fragment.split("&") if re.match(r"note(=|\.(?!all=))", part)]
     if not parts:
         return None
     first, *fields = parts

@@ -32,6 +32,11 @@ const NOTHING_DECLARED = {
 /** @type {Notes} */
 export const NO_NOTES = Object.freeze({ title: "", notes: new Map() });
 
+/** These enclose the words of a long link, so that its reader notices if a chat program has cut it. */
+const [WORDS_BEGIN, WORDS_END] = ["note.all=begin", "note.all=end"];
+const SHORT_LINK_MAX_CHARS = 400;
+const CUT_OFF = "The link is cut off. Ask for the whole link.";
+
 const NOTE = /^(\d{1,9}(?:[a-z][a-z\d]{0,7})?)(?::(.*))?$/s;
 /** What is invisible, reverses the text around it, or is not allowed in XML. Joiners stay, for emoji and Persian. */
 const UNSAFE = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff\ufffe\uffff\p{Cs}]/gu;
@@ -98,9 +103,9 @@ export function writeNotes({ title, notes, names }) {
  * @param {string} fragment as `fragmentOf` gives it
  * @returns {Notes & {problems: string[]}} `problems` says what was left out, and never quotes it */
 export function readNotes(fragment) {
-  const fields = fragment.replace(/^#/, "").split("&");
+  const { fields, isCut } = wholeFields(fragment);
   const title = readText(fields.find((one) => one.startsWith("title="))?.slice(6) ?? "", "The title", TITLE_MAX_CHARS);
-  const problems = new Set([title.problem]);
+  const problems = new Set([isCut ? CUT_OFF : "", title.problem]);
   /** @type {Map<string, Note>} */
   const notes = new Map();
   let key = ""; // of the note that the next fields describe
@@ -119,6 +124,13 @@ export function readNotes(fragment) {
     }
   }
   return { title: title.text, notes, problems: [...problems].filter(Boolean) };
+}
+
+/** Leaves out the field at which a link is cut. @param {string} fragment */
+function wholeFields(fragment) {
+  const fields = fragment.replace(/^#/, "").split("&").filter(Boolean);
+  const isCut = fields.includes(WORDS_BEGIN) && !fields.includes(WORDS_END);
+  return { fields: (isCut ? fields.slice(0, -1) : fields).filter((one) => one !== WORDS_END), isCut };
 }
 
 /** `key` is empty if the note is left out. @param {string} value @param {Notes["notes"]} known */
@@ -161,7 +173,11 @@ export function withoutNotes(address) {
  * which follows the link does not become a part of them. @param {string} address @param {Notes} written */
 export function withNotes(address, written) {
   const [place, fragment = ""] = withoutNotes(address).split("#");
-  const joined = `&${fragment}`.replace(/(?=&e=)|$/, () => `&${writeNotes(written)}`);
+  const words = writeNotes(written);
+  const isLong = words && place.length + fragment.length + words.length > SHORT_LINK_MAX_CHARS;
+  const joined = `&${fragment}`.replace(/(?=&e=)|$/, () =>
+    isLong ? `&${WORDS_BEGIN}&${words}&${WORDS_END}` : `&${words}`,
+  );
   const fields = joined.split("&").filter(Boolean);
   return fields.length > 0 ? `${place}#${fields.join("&")}` : place;
 }

@@ -25,6 +25,12 @@ def test_steps_have_the_pictures_and_playheads_of_the_same_notes():
     assert [one["moment"]["count"] for one in steps] == [one.count for one in wanted]
 
 
+def test_a_long_link_from_the_address_bar_declares_the_same_picture():
+    read = read_lesson(tour(NOTES[0], f"note.all=begin&{NOTES[0]}&note.all=end"))
+    first, second = read["lesson"]["steps"]
+    assert first["picture"] == second["picture"]
+
+
 def test_two_steps_may_declare_other_pictures_with_one_key():
     steps = read_lesson(tour("note=5&note.start=0", "note=5&note.fields=1"))["lesson"]["steps"]
     assert [one["picture"]["declared"]["fields"] for one in steps] == [False, True]
