@@ -10,6 +10,7 @@ import pytest
 import protocols
 from protocols.kernel.common.event_kinds import SENDS
 from protocols.kernel.common.twins import identity
+from protocols.run import short_version_at
 from tests.support.library.captions import captioned, run_and_steps
 
 SLUGS = [slug for slug in protocols.catalogue() if captioned(slug)]
@@ -112,6 +113,40 @@ def test_a_remark_stands_for_the_lost_attempts_that_the_last_step_leaves_out():
     lost = [seq for seq, event in enumerate(run.events) if event.kind == "message-dropped"]
     assert len(lost) == 12
     assert [seq for seq in lost if seq in steps[-1].events] == [lost[0]] == [remark.seq]
+
+
+def test_the_last_step_of_a_long_story_has_the_message_at_which_the_bug_acts():
+    run, steps = run_and_steps("zab", "zookeeper-4643")
+    acting = run.events[short_version_at(run, steps[-1].count).bug]
+    assert acting.kind == "message-delivered"
+    assert acting.message in Reader(run, steps[-1].events).seen
+
+
+def test_the_last_step_adds_no_arrow_that_would_end_in_the_air():
+    run, steps = run_and_steps("crdt", "forgets-tombstones")
+    arrived = {one.message for one in run.events[: steps[-1].count] if one.kind not in SENDS}
+    assert not Reader(run, range(steps[-1].count)).seen <= arrived
+    assert Reader(run, steps[-1].events).seen <= arrived
+
+
+def test_the_last_step_leaves_out_earlier_steps_whose_texts_have_no_room():
+    run, steps = run_and_steps("tendermint", "this-round-only")
+    last = Reader(run, steps[-1].events).seen
+    assert Reader(run, steps[-2].events).seen <= last
+    assert not Reader(run, steps[0].events).seen <= last
+
+
+def test_the_remark_on_votes_stands_below_the_arrows_and_names_their_tick():
+    _, steps = run_and_steps("sentinel", "lost-write")
+    (remark,) = steps[-1].remarks
+    assert remark.seq == steps[-1].count - 1
+    assert "(tick 14)" in remark.text
+
+
+def test_a_heartbeat_is_not_the_request_of_a_reply_that_was_put_off():
+    run, steps = run_and_steps("zab", "elected")
+    drawn = [run.events[seq].body.kind for seq in steps[2].events if run.events[seq].body]
+    assert "Ping" not in drawn and "NewLeader" in drawn
 
 
 def test_the_last_step_keeps_the_earlier_arrows_and_completes_their_broadcasts():

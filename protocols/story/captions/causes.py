@@ -146,6 +146,7 @@ class Causes:
         if weight == "quiet":
             return None
         requests = [one for one in asked if not is_reply(graph, one)]
+        requests = [one for one in requests if not graph.is_quiet(one)] or requests
         if requests and not (handled and self._is_answered(requests[-1], message)):
             return requests[-1]
         passes_on = handled and (requests or not self.votes_of(step))

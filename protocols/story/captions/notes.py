@@ -30,7 +30,6 @@ from protocols.story.captions.extent import extent_of
 from protocols.story.captions.first_effect import fault_and_effect
 from protocols.story.captions.remarks import on_fields
 from protocols.story.captions.steps import CaptionStep, ViewsAt, step_of
-from protocols.story.captions.whole_story import Size
 from protocols.story.short_version.dependencies import Dependencies, Window
 from protocols.story.short_version.short_version import ShortVersion
 from protocols.story.words.account import Line
@@ -43,7 +42,8 @@ BEFORE_TICKS: Final = 30
 """before a step or a fault, in which a message that it meets may have left"""
 BEFORE_EFFECT_TICKS: Final = 2
 """whose other messages the step of a fault draws too"""
-UNDECLARED: Final = Size(ticks=7, arrows=24)
+UNDECLARED_TICKS: Final = 7
+UNDECLARED_ARROWS: Final = 24
 """of a step in a story that declares no picture: nobody has seen whether more would fit"""
 NOT_IN_RUN: Final = "This step names a message or a cell that the run does not have there."
 
@@ -182,7 +182,7 @@ def _step_in(
 def _legible(part: Part, caption: Caption, step: CaptionStep) -> Caption:
     """Shortens a long step. One without messages gets the last heartbeats."""
     if not any(part.window.events[seq].kind in SENDS for seq in step.events) and caption.tick:
-        start = max(caption.tick - UNDECLARED.ticks // 2, 0)
+        start = max(caption.tick - UNDECLARED_TICKS // 2, 0)
         return caption._replace(start=start, messages=f"*@{start}-{caption.tick - 1}")
     start = _fitting_start(part, step)
     return caption._replace(start=max(start, caption.start or 0)) if start > step.start else caption
@@ -191,11 +191,11 @@ def _legible(part: Part, caption: Caption, step: CaptionStep) -> Caption:
 def _fitting_start(part: Part, step: CaptionStep) -> int:
     """Finds the earliest tick from which the step's events are few enough."""
     events = [part.window.events[seq] for seq in step.events]
-    ticks = sorted({one.at for one in events})[-UNDECLARED.ticks - 1 :]
+    ticks = sorted({one.at for one in events})[-UNDECLARED_TICKS - 1 :]
     sends = [one.at for one in events if one.kind in SENDS]
-    if len(ticks) <= UNDECLARED.ticks and len(sends) <= UNDECLARED.arrows:
+    if len(ticks) <= UNDECLARED_TICKS and len(sends) <= UNDECLARED_ARROWS:
         return step.start
-    few = (at for at in ticks[1:] if len(sends) - bisect_left(sends, at - 1) <= UNDECLARED.arrows)
+    few = (at for at in ticks[1:] if len(sends) - bisect_left(sends, at - 1) <= UNDECLARED_ARROWS)
     return next(few, step.tick)
 
 

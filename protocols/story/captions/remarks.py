@@ -36,14 +36,15 @@ def on_alike_decisions(
     """Gives one remark if the votes of another node stand for those of a newly drawn decision.
 
     It avoids “decide”, which in a consensus protocol says more than that a node has enough votes.
+    It stands below the picture, where it covers no arrow.
     """
     known, events = drawn | earlier, causes.graph.events
+    last = causes.graph.window.stop - 1
     alike = defaultdict(list)
     for step in causes.decisions(drawn - earlier):
         if not causes.has_votes(step, known) and (one := causes.example(step, known)) is not None:
             alike[one].append(step)
     if len(alike) > 1:
-        last = max(map(max, alike.values()))
         yield Remark(last, "Where nodes count alike, only one node's votes are drawn")
     elif alike:
         ((example, steps),) = alike.items()
@@ -52,8 +53,8 @@ def on_alike_decisions(
         )
         who = listed(sorted(others)) if len(others) <= NAMED_NODES_MAX else f"{len(others)} others"
         count = "counts" if len(others) == 1 else "count"
-        shown = _title(causes.graph.window, events[example].node)
-        yield Remark(max(steps), f"Votes are drawn for {shown}; {who} {count} alike")
+        shown = f"{_title(causes.graph.window, events[example].node)} (tick {events[example].at})"
+        yield Remark(last, f"Votes are drawn for {shown}; {who} {count} alike")
 
 
 def on_lost_attempts(graph: Dependencies, drawn: AbstractSet[int]) -> Iterator[Remark]:

@@ -206,6 +206,8 @@ def _needed(
 ) -> frozenset[int]:
     """Finds what the last step cannot do without: the faults, and how the harm comes about."""
     harm = [*short.sides, *(seq for _, seq in short.causes)] if short else []
+    if short and short.bug is not None:
+        harm += [short.bug, *graph.inbox.get(short.bug, ())]
     return own.intersection([*_faults(graph, first), *harm])
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from typing import Final, NamedTuple
 
@@ -15,15 +15,16 @@ from protocols.story.short_version.selection import has_words
 
 
 class Size(NamedTuple):
-    """The ticks in which a picture has events, and its arrows."""
+    """The ticks in which a picture has events, its arrows, and its labels and marks."""
 
     ticks: int
     arrows: int
+    texts: int
 
 
-COMFORTABLE: Final = Size(ticks=12, arrows=30)
+COMFORTABLE: Final = Size(ticks=12, arrows=30, texts=18)
 """on a laptop; up to this size, a picture gets more than its caption asks for"""
-LARGEST: Final = Size(ticks=18, arrows=44)
+LARGEST: Final = Size(ticks=18, arrows=44, texts=36)
 """beyond which the causes displace a part of what the caption asks for"""
 
 
@@ -48,9 +49,11 @@ def whole_story(
     room = _at_least(COMFORTABLE, _size(graph, drawn))
     kept = [events - repeated for events in reversed(earlier)]
     drawn = _with_wishes(causes, drawn, kept, room)
-    drawn = _with_wishes(causes, drawn, _marks(graph, drawn.union(*kept)), room)
+    drawn = _with_wishes(causes, drawn, _marks(causes, drawn, drawn.union(*kept)), room)
     drawn = _with_wishes(causes, drawn, _alike_decisions(causes, drawn), room)
     drawn = _with_wishes(causes, drawn, _broadcasts(graph, drawn), room)
+    # Without its timeout or request, an arrow would leave for no reason.
+    room = room._replace(texts=max(room.texts, LARGEST.texts))
     return _with_wishes(causes, drawn, _sending_steps(graph, drawn), room)
 
 
@@ -67,11 +70,24 @@ def _with_wishes(
 
 def _size(graph: Dependencies, drawn: AbstractSet[int]) -> Size:
     events = [graph.events[seq] for seq in drawn]
-    return Size(len({one.at for one in events}), sum(one.kind in SENDS for one in events))
+    texts = {(graph.events[seq].at, text) for seq in drawn for text in _texts(graph, seq)}
+    ticks = {one.at for one in events}
+    return Size(len(ticks), sum(one.kind in SENDS for one in events), len(texts))
+
+
+def _texts(graph: Dependencies, seq: int) -> Iterator[Hashable]:
+    """Equal ones of one tick are written once. A lie also says what it replaces."""
+    event = graph.events[seq]
+    if event.kind in SENDS:
+        yield graph.look(seq)["label"]
+        if event.honest:
+            yield graph.look(seq)["label"], event.honest
+    elif has_words(graph, seq):
+        yield event.kind, graph.window.beside(seq).get("note"), type(event.body)
 
 
 def _at_least(one: Size, other: Size) -> Size:
-    return Size(max(one.ticks, other.ticks), max(one.arrows, other.arrows))
+    return Size(*map(max, one, other))
 
 
 def _fits(graph: Dependencies, drawn: AbstractSet[int], room: Size) -> bool:
@@ -99,27 +115,33 @@ def _by_tick(graph: Dependencies, events: AbstractSet[int]) -> list[set[int]]:
     return list(groups.values())
 
 
-def _marks(graph: Dependencies, events: AbstractSet[int]) -> Iterator[set[int]]:
-    """Wishes for each mark, with the message that causes it unless a quorum does."""
+def _marks(causes: Causes, drawn: AbstractSet[int], events: AbstractSet[int]) -> Iterator[set[int]]:
+    """Wishes for each mark, with the message that causes it. A new one comes with its votes."""
+    graph = causes.graph
     for seq in sorted(graph.labelled.intersection(events), reverse=True):
         has_one_cause = graph.events[seq].body and "quorum" not in graph.window.beside(seq)
-        yield {seq, *(graph.inbox.get(seq, ()) if has_one_cause else ())}
+        votes = () if seq in drawn else causes.votes_of(seq)
+        yield {seq, *(graph.inbox.get(seq, ()) if has_one_cause else votes)}
 
 
 def _alike_decisions(causes: Causes, drawn: AbstractSet[int]) -> Iterator[set[int]]:
     """Without their marks, it would seem that only one node decides."""
-    marked = [seq for seq in causes.graph.labelled if causes.votes_of(seq)]
+    first = min(drawn, default=0)
+    marked = [seq for seq in causes.graph.labelled if seq >= first and causes.votes_of(seq)]
     for step in reversed(causes.decisions(drawn)):
         yield {other for other in marked if causes.are_alike(step, other)}
 
 
 def _broadcasts(graph: Dependencies, drawn: AbstractSet[int]) -> list[set[int]]:
-    """Equal broadcasts of one tick are completed together, or some nodes would seem to differ."""
+    """Equal broadcasts of one tick are completed together, or some nodes would seem to differ.
+
+    A message that has not arrived would end in the air.
+    """
     groups = defaultdict(set)
     for seq in sorted(drawn):
         event = graph.events[seq]
         if event.kind in SENDS and not graph.is_quiet(seq):
-            groups[event.at, type(event.body)].update(graph.broadcast_of(seq))
+            groups[event.at, type(event.body)].update(graph.end.keys() & graph.broadcast_of(seq))
     return sorted(groups.values(), key=lambda group: len(group - drawn))
 
 
