@@ -24,6 +24,7 @@ function described({ marks, zoom }, view) {
   return {
     zoom,
     lifelines: marks.lanes.ids,
+    heights: marks.scale.y,
     sends: arrows.map(({ seq }) => seq),
     weights: arrows.map(({ weight }) => weight),
     unlabelled: labels.filter(({ tight }) => tight).map(({ text }) => text),

@@ -149,6 +149,23 @@ def test_a_heartbeat_is_not_the_request_of_a_reply_that_was_put_off():
     assert "Ping" not in drawn and "NewLeader" in drawn
 
 
+def test_a_step_draws_the_withheld_messages_that_its_caption_names():
+    run, steps = run_and_steps("signed-generals", "passed-along")
+    drawn = [run.events[seq] for seq in steps[1].events]
+    assert [one.receiver for one in drawn if one.kind == "message-withheld"] == ["1", "2"]
+
+
+def test_a_step_counts_what_it_leaves_out_also_in_the_ticks_of_its_causes():
+    run, steps = run_and_steps("tendermint", "two-faced")
+    step = steps[2]
+    sends = {
+        seq
+        for seq, event in enumerate(run.events[: step.count])
+        if event.kind in SENDS and step.start <= event.at < step.tick
+    }
+    assert sends - set(step.events) <= set(step.others)
+
+
 def test_the_last_step_keeps_the_earlier_arrows_and_completes_their_broadcasts():
     run, steps = run_and_steps("ricart-agrawala", "put-off")
     sends = [seq for seq, event in enumerate(run.events) if event.kind in SENDS]

@@ -51,6 +51,17 @@ def test_a_long_last_step_is_not_cut_in_present(scenario: str) -> None:
     )
 
 
+def test_a_status_that_changes_in_an_undrawn_event_changes_at_its_tick() -> None:
+    run = recorded_run(protocols.preset("pbft", "skipped-number"))
+    events, step = run["frames"][0]["events"], steps_in(run)[2]
+    heights = close_ups(run)[2]["laptop"]["heights"]
+    of_tick = [seq for seq, event in enumerate(events) if event["at"] == 11]
+    first_drawn = min(set(of_tick) & set(step["events"]))
+    changes = [seq for seq in of_tick if seq < first_drawn and "status" in events[seq]]
+    assert changes
+    assert {heights[seq] for seq in changes} == {heights[first_drawn]}
+
+
 def test_a_remark_has_room_in_each_window() -> None:
     run = recorded_run(protocols.preset("raft", "elected"))
     step = steps_in(run)[1]

@@ -12,7 +12,7 @@ PASSED_ALONG = (
         "In round 2, each lieutenant should sign his order and send it to all the others. "
         "Lieutenant 3 (L3) sends “retreat” only to Lieutenant 4, and withholds it from the loyal "
         "lieutenants (the two red stubs).",
-        start=6, messages="3~4.Signed@6 1~2.Signed@6 2~1.Signed@6", cells="[124]/retreat"),
+        start=6, messages="3~*.Signed@6 1~2.Signed@6 2~1.Signed@6", cells="[124]/retreat"),
     Caption(17,
         "In round 3, the last, an order needs three signatures, and the three traitors can supply "
         "them all. Lieutenant 4 sends “retreat” only to Lieutenant 1, who must accept the order "
@@ -67,7 +67,8 @@ HALF_TRAITORS = (
         "In round 2, each lieutenant should sign and forward his order; “C, L3” lists the signers. "
         "Traitors withhold some messages (red stubs), but cannot stop the loyal lieutenants from "
         "telling each other. All four now hold both orders.",
-        start=6, messages="4~[13].Signed@6 3~[24].Signed@6", cells=("[13]/attack", "[24]/retreat")),
+        start=6, messages="4~[13].Signed@6 3~[24].Signed@6 6~[34].Signed@6",
+        cells=("[13]/attack", "[24]/retreat")),
     Caption(18,
         "Loyal lieutenants sign and forward every new order. What if traitors reveal one only in "
         "round 5, the last? It then needs five signatures, which nobody can forge. With only four "

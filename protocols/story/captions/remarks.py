@@ -45,7 +45,7 @@ def on_alike_decisions(
         if not causes.has_votes(step, known) and (one := causes.example(step, known)) is not None:
             alike[one].append(step)
     if len(alike) > 1:
-        yield Remark(last, "Where nodes count alike, only one node's votes are drawn")
+        yield Remark(last, "Where nodes count alike, all votes are drawn for one of them")
     elif alike:
         ((example, steps),) = alike.items()
         others = list(
@@ -54,7 +54,7 @@ def on_alike_decisions(
         who = listed(sorted(others)) if len(others) <= NAMED_NODES_MAX else f"{len(others)} others"
         count = "counts" if len(others) == 1 else "count"
         shown = f"{_title(causes.graph.window, events[example].node)} (tick {events[example].at})"
-        yield Remark(last, f"Votes are drawn for {shown}; {who} {count} alike")
+        yield Remark(last, f"All votes are drawn for {shown}; {who} {count} alike")
 
 
 def on_lost_attempts(graph: Dependencies, drawn: AbstractSet[int]) -> Iterator[Remark]:

@@ -130,17 +130,18 @@ def step_of(
         events |= round_starts(graph, set(events))
     views = views_at(max(window.stop, 1) - 1)
     view, cells, unknown = _view_and_cells(caption, views)
+    start = min(
+        [start, *(graph.events[seq].at for seq in (named | also | events - own) - set(usual))]
+    )
     step = CaptionStep(
         number=place + 1,
         total=len(captions),
         text=" ".join(caption.text.split()),
-        start=min(
-            [start, *(graph.events[seq].at for seq in (named | also | events - own) - set(usual))]
-        ),
+        start=start,
         tick=caption.tick,
         count=window.stop,
         events=tuple(sorted(events)),
-        others=tuple(send for send in usual if send not in events),
+        others=_left_out(graph, caption, start, usual, events),
         quorums=() if is_last else _quorums(causes, events, seen),
         view=view,
         cells=cells,
@@ -151,6 +152,18 @@ def step_of(
     )
     sentences = filter(None, (extent.mistake, *said, *unknown))
     return step, [Mistake(caption.text, sentence) for sentence in sentences]
+
+
+def _left_out(
+    graph: Dependencies, caption: Caption, start: int, usual: Sequence[int], drawn: frozenset[int]
+) -> tuple[int, ...]:
+    """A picture that draws causes begins before its caption's ticks, and omits messages there."""
+    earlier = (
+        send
+        for send in graph.messages.values()
+        if start <= graph.events[send].at and _is_usual(graph, send, graph.window.start, caption)
+    )
+    return tuple(sorted({*usual, *earlier} - drawn))
 
 
 def _declared_by(caption: Caption, *, is_whole: bool) -> Declared:

@@ -135,14 +135,19 @@ def _alike_decisions(causes: Causes, drawn: AbstractSet[int]) -> Iterator[set[in
 def _broadcasts(graph: Dependencies, drawn: AbstractSet[int]) -> list[set[int]]:
     """Equal broadcasts of one tick are completed together, or some nodes would seem to differ.
 
-    A message that has not arrived would end in the air.
+    A message in flight would end in the air.
     """
     groups = defaultdict(set)
     for seq in sorted(drawn):
         event = graph.events[seq]
         if event.kind in SENDS and not graph.is_quiet(seq):
-            groups[event.at, type(event.body)].update(graph.end.keys() & graph.broadcast_of(seq))
+            sends = (one for one in graph.broadcast_of(seq) if not _is_in_flight(graph, one))
+            groups[event.at, type(event.body)].update(sends)
     return sorted(groups.values(), key=lambda group: len(group - drawn))
+
+
+def _is_in_flight(graph: Dependencies, send: int) -> bool:
+    return send not in graph.end and graph.events[send].kind != "message-withheld"
 
 
 def _sending_steps(graph: Dependencies, drawn: AbstractSet[int]) -> Iterator[set[int]]:

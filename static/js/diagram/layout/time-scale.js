@@ -68,6 +68,7 @@ export function extendScale(scale, hasChip) {
     if (!part) place(scale, event, seq, { cell: cellsAt(scale.events, seq).length > 0, chip: hasChip(event) });
     else if (part.sort === "round") placeInRound(scale, part, seq);
     else placeBand(scale, part, seq);
+    if (scale.only?.isCloseUp) lowerLeftOut(scale, scale.only.events, seq);
     seq = scale.y.length - 1;
   }
   if (scale.only?.sentences) reserveSentences(scale, scale.events.length);
@@ -85,6 +86,13 @@ function leaveOut(scale, seq, count) {
   if (seq === count) y = Math.max(y + AFTER_PLAYHEAD_PX, scale.only?.isCloseUp ? closeUpFoot(scale) : 0);
   scale.y.push(y);
   times.push(y);
+}
+
+/** Moves the omitted events before a drawn one of their tick to its line, or a status would seem to change a tick early.
+ * @param {Scale} scale @param {ReadonlySet<number>} drawn @param {number} seq */
+function lowerLeftOut({ events, y, line }, drawn, seq) {
+  for (let before = seq - 1; events[before]?.at === events[seq].at && !drawn.has(before); before -= 1)
+    y[before] = Math.max(y[before], line.y);
 }
 
 /** @param {Scale} scale @returns {import("./scale-types.js").Checkpoint} */
