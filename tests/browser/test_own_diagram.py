@@ -233,6 +233,7 @@ def test_an_incident_is_told_in_steps_without_python(person, accessible):
         drawing.after(drawing.event(letter).click)
         page.locator("#transport").get_by_role("button", name="Add a step").click()
         page.get_by_role("textbox", name="Text of this step").fill(text)
+        expect(page.locator(".step-hint")).to_contain_text("a faint one to add it.")  # no cells
         expect(own).to_have_text(labels)
         if letter == "e":
             for shown in (["credit"], labels):

@@ -17,7 +17,7 @@ import { button, el, set, setText, show } from "../ui/dom.js";
  */
 
 const PICTURES = { diagram: "Diagram", view: "State view", map: "Map" };
-const HINT = "Select arrows and cells to add or remove them.";
+const HINT = { arrows: "Select a strong arrow to remove it, a faint one to add it", cells: ", or a cell to ring it" };
 
 /** @param {Hands} hands */
 export function createStepForm({ write, declare, showView, showLeftOut, done, addNext, remove }) {
@@ -44,6 +44,7 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
   const view = checkbox("State view", showView);
   view.label.classList.add("step-view-option");
   const leftOut = checkbox("", showLeftOut);
+  const hint = el("p", { class: "step-hint" });
   const problem = el("p", { class: "step-problem", role: "alert" });
   const root = el(
     "div",
@@ -60,7 +61,7 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
       leftOut.label,
     ),
     text,
-    el("p", { class: "step-hint" }, HINT),
+    hint,
     problem,
     el(
       "div",
@@ -114,6 +115,7 @@ export function createStepForm({ write, declare, showView, showLeftOut, done, ad
       picture.options[1].disabled = !run.hasViews;
       view.input.checked = step.view !== "";
       show(view.label, run.hasViews);
+      setText(hint, `${HINT.arrows}${run.hasViews ? HINT.cells : ""}.`);
       fields.input.checked = Boolean(note.fields);
       whole.input.checked = Boolean(note.whole);
       show(whole.label, step.number === step.total && step.total > 1);
