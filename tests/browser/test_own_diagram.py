@@ -108,6 +108,15 @@ def write(page, text):
     page.keyboard.press("Enter")
 
 
+def test_a_click_on_an_arrow_offers_to_drop_it_and_keeps_the_typed_label(page):
+    drawing = Drawing(page).open("/diagram/?n=3")
+    drawing.drag(("A", 3), ("B", 4))
+    page.mouse.click(*drawing.between(("A", 3), ("B", 4)))
+    page.keyboard.type("paid")
+    page.get_by_role("button", name="Drop the message", exact=True).click()
+    expect(drawing.event("a")).to_have_attribute(*labelled("“paid” to B (never received)"))
+
+
 def test_names_and_labels_follow_edits_undo_and_the_link(person, accessible):
     page = person(viewport={"width": 1366, "height": 768})
     sent = []

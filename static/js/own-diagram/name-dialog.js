@@ -3,12 +3,13 @@ import { lengthOf, plainLine } from "../text/link-notes.js";
 import { button, el, fill, set } from "../ui/dom.js";
 import { openModal } from "../ui/modal.js";
 import { LABEL_MAX_CHARS, NAME_MAX_CHARS, nodeOf } from "./names.js";
-import { idOf, labelEvent, labelMessage, renameProcess } from "./sketch.js";
+import { dropMessagesAt, idOf, labelEvent, labelMessage, renameProcess } from "./sketch.js";
 
 /** @typedef {import("../wire.js").Figure} Figure */
 /** @typedef {import("./editor.js").Editor} Editor */
 /** @typedef {import("./sketch.js").Sketch} Sketch */
 /** @typedef {{label: string, text: string, placeholder?: string, change: (sketch: Sketch, text: string) => Sketch}} Field */
+/** @typedef {(sketch: Sketch) => Sketch} Drop */
 
 /** @param {Figure} figure @param {number} process @param {Editor} editor */
 export function openNameDialog({ processes }, process, editor) {
@@ -20,7 +21,10 @@ export function openNameDialog({ processes }, process, editor) {
 
 /** @param {Figure} figure @param {import("../wire.js").FigureMessage} message @param {Editor} editor */
 export function openMessageDialog(figure, message, editor) {
-  openForm("Label the message", [messageField(figure, message)], LABEL_MAX_CHARS, editor);
+  const { receipt } = message;
+  /** @type {Drop | undefined} */
+  const drop = receipt === null ? undefined : (sketch) => dropMessagesAt(sketch, idOf(figure.events[receipt]));
+  openForm("Label the message", [messageField(figure, message)], LABEL_MAX_CHARS, editor, drop);
 }
 
 /** For the selected event and its messages, if there is one. @param {Figure} figure @param {Editor} editor */
@@ -52,8 +56,10 @@ const messageField = ({ events, processes }, { send, receiver, text }) => ({
 export const lengthProblem = (text, maxChars) =>
   lengthOf(text) > maxChars ? `This text has ${lengthOf(text)} characters; the limit is ${maxChars}.` : "";
 
-/** @param {string} title @param {Field[]} fields @param {number} maxChars @param {Editor} editor */
-function openForm(title, fields, maxChars, editor) {
+/** @param {string} title @param {Field[]} fields @param {number} maxChars @param {Editor} editor
+ * @param {Drop} [drop] a second button saves the texts and does this too */
+function openForm(title, fields, maxChars, editor, drop) {
+  const dropButton = drop && el("button", { class: "button" }, "Drop the message");
   const inputs = fields.map(({ text, placeholder }) =>
     el("input", { class: "field", value: text, placeholder, dir: "auto", autocomplete: "off" }),
   );
@@ -69,6 +75,8 @@ function openForm(title, fields, maxChars, editor) {
       {},
       el("button", { class: "button button-main" }, "Save"),
       " ",
+      dropButton,
+      " ",
       button({ class: "button" }, () => dialog.close(), "Cancel"),
     ),
   );
@@ -80,7 +88,10 @@ function openForm(title, fields, maxChars, editor) {
     inputs[problems.findIndex(Boolean)]?.focus();
     const refusal =
       problems.find(Boolean) ??
-      editor.attempt((sketch) => fields.reduce((changed, { change }, index) => change(changed, texts[index]), sketch));
+      editor.attempt((sketch) => {
+        const labelled = fields.reduce((changed, { change }, index) => change(changed, texts[index]), sketch);
+        return drop && event.submitter === dropButton ? drop(labelled) : labelled;
+      });
     if (refusal) fill(problem, refusal);
     else dialog.close();
   });

@@ -173,8 +173,11 @@ export function deleteSelected(sketch) {
 }
 
 /** The messages of the selected send or receipt are never received. @param {Sketch} sketch @returns {Sketch} */
-export function dropSelected(sketch) {
-  const dropped = sketch.messages.filter(({ send, receipt }) => [send, receipt].includes(sketch.selected));
+export const dropSelected = (sketch) => dropMessagesAt(sketch, sketch.selected);
+
+/** @param {Sketch} sketch @param {Sketch["selected"]} event a send or a receipt @returns {Sketch} */
+export function dropMessagesAt(sketch, event) {
+  const dropped = sketch.messages.filter(({ send, receipt }) => [send, receipt].includes(event));
   return {
     ...sketch,
     events: sketch.events.filter(({ id }) => !dropped.some(({ receipt }) => receipt === id)),
