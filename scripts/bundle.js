@@ -1,6 +1,7 @@
 // Writes static/bundles/ from static/js/ and static/css/. With --check it only compares.
 // With --modules it prints the sources in each bundle, as JSON.
 // The same sources and the same version of esbuild give the same bytes.
+// Templates name the sources in static/js/pages/, which PARLEY_DEBUG=1 serves, so there are no source maps.
 import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";

@@ -141,7 +141,6 @@ def test_the_example_protocol_joins_the_library_by_the_steps_of_the_manual(tmp_p
     )  # fmt: skip
     assert ran.returncode == 0, ran.stdout + ran.stderr
     assert {name for name, _ in before ^ contents(tmp_path)} == {
-        "docs/protocols.md",
         "tests/golden/captions/stop-and-wait.txt",
         "tests/golden/defaults/stop-and-wait.txt",
         "tests/golden/presets/stop-and-wait/lost-ack.txt",

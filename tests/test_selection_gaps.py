@@ -84,12 +84,11 @@ def test_no_folder_relies_on_files_without_a_short_test():
     )
 
 
-def test_a_change_in_either_language_selects_the_comparison_that_the_architecture_names():
-    page = (ROOT / "docs/architecture.md").read_text("utf-8")
-    section = page.partition("## Rules in both languages")[2].partition("\n## ")[0]
+def test_a_change_in_either_language_selects_the_comparison_that_the_table_names():
+    page = (ROOT / "tests/counterparts/README.md").read_text("utf-8")
     rows = [
         re.findall("`(.+?)`", line)
-        for line in section.splitlines()
+        for line in page.splitlines()
         if "`tests/" in line and line.startswith("|")
     ]
     assert rows
@@ -97,7 +96,7 @@ def test_a_change_in_either_language_selects_the_comparison_that_the_architectur
     for *sources, test in rows:
         for source in sources:
             name = source if source.endswith(".py") else f"static/js/{source}"
-            assert (ROOT / name).exists(), f"Correct {source} in docs/architecture.md."
+            assert (ROOT / name).exists(), f"Correct {source} in its table."
             changed = f"{name}any.js" if name.endswith("/") else name
             chosen = choose([changed], {test: texts[test]})
             named = [one.partition("::")[0] for one in chosen.named_tests]

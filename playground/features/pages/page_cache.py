@@ -2,6 +2,7 @@
 
 Views call it after they have read the address. So all spellings of a link share one page, and the
 middleware checks the host and sets the security headers as for any other answer.
+nginx caches these pages too. Browsers revalidate them by a hash of the HTML, so all workers agree.
 """
 
 from __future__ import annotations

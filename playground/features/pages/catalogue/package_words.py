@@ -12,7 +12,12 @@ from protocols import own_slugs
 
 
 class PackageWords(NamedTuple):
-    """docs/adding-to-the-library.md describes the file."""
+    """Each field is an optional key of the file.
+
+    `names`, such as “ZooKeeper”, favour all scenarios of the protocol alike. `subjects` favour it
+    less, and most the scenarios that mention them. The table `scenarios` has phrases by the name of
+    a preset, as in `stale-read = "outdated znode data, lagging follower"`.
+    """
 
     names: Sequence[str] = ()
     subjects: Sequence[str] = ()
