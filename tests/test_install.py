@@ -58,15 +58,16 @@ def test_the_command_runs(installed: InstalledParley):
 
 
 @pytest.mark.slow
-def test_the_command_exports_web_pages_and_writes_nothing_else(installed: InstalledParley):
-    before = set(installed.home.rglob("*"))
+def test_the_command_exports_web_pages_and_writes_nothing_else(installed, tmp_path):
+    # In the shared home, the server of other tests creates files while it runs.
+    installed = InstalledParley(installed.folder, tmp_path)
     forms = {"run": [], "embed": ["--embed"], "python": ["--changes"]}
     for name, options in forms.items():
         said = installed.parley("export", "bully", "--output", f"{name}.html", *options)
         assert said.startswith(f"Wrote {name}.html (")
         data = data_of((installed.home / f"{name}.html").read_text("utf-8"))
         assert (data["description"]["slug"], data["python"]) == ("bully", name == "python")
-    assert {one.stem for one in set(installed.home.rglob("*")) - before} == set(forms)
+    assert {one.stem for one in installed.home.rglob("*")} == set(forms)
 
 
 def page_with_files(url: str, path: str) -> str:

@@ -95,12 +95,16 @@ async def test_the_turn_passes_to_a_connected_player_of_the_node(two_workers: li
 
     async with people(host, staying):
         async with people(leaving):
-            await host.do(play={"seats": [leaving.welcome["seat"]], "who": ["0"]})
+            seat = leaving.welcome["seat"]
+            await host.do(play={"seats": [seat], "who": ["0"]})
             await host.do(cast={"seat": staying.welcome["seat"], "node": "0"})
             await leaving.until(lambda: has_turn(leaving))
         await staying.until(lambda: has_turn(staying), 15)
+        await host.until(lambda: seat in host.crowd.get("away", ()))
         back = Person(urls, room["code"], token=leaving.token)
         async with people(back):
+            # Until the next count has seen the player, a worker would pass its new turn on too.
+            await host.until(lambda: seat in host.crowd.get("seats", ()))
             await back.until(lambda: asked(back) == 0)
             move = {"at": 0, "words": [["nothing", "nothing"]]}
             assert "refusal" in await back.do(act=move), "the other may have begun to choose"
