@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from typing import Final, NamedTuple
 
@@ -75,7 +75,7 @@ def _size(graph: Dependencies, drawn: AbstractSet[int]) -> Size:
     return Size(len(ticks), sum(one.kind in SENDS for one in events), len(texts))
 
 
-def _texts(graph: Dependencies, seq: int) -> Iterator[Hashable]:
+def _texts(graph: Dependencies, seq: int) -> Iterator[object]:
     """Equal ones of one tick are written once. A lie also says what it replaces."""
     event = graph.events[seq]
     if event.kind in SENDS:
@@ -137,7 +137,7 @@ def _broadcasts(graph: Dependencies, drawn: AbstractSet[int]) -> list[set[int]]:
 
     A message in flight would end in the air.
     """
-    groups = defaultdict(set)
+    groups: defaultdict[tuple[int, type], set[int]] = defaultdict(set)
     for seq in sorted(drawn):
         event = graph.events[seq]
         if event.kind in SENDS and not graph.is_quiet(seq):
