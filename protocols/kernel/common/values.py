@@ -38,6 +38,12 @@ _key: Final = itemgetter(0)
 _item: Final = itemgetter(1)
 _THAWED: Final[dict[type, Any]] = {FrozenList: list, FrozenDict: dict, frozenset: set, tuple: tuple}
 _FROZEN_KINDS: Final = frozenset(_THAWED)
+RECENTLY_THAWED_MAX: Final = 512
+_Outer = tuple[Any, Any, Callable[[Any], Any] | None]
+"""A frozen value, its outermost container thawed, and the function that thaws the items."""
+# By id, because equal values may thaw differently: (1,) == FrozenList([True]). An entry holds its
+# value, so no other object gets that id.
+_recently_thawed: Final[dict[int, _Outer]] = {}
 
 
 def json_writer(*, sort_keys: bool) -> Callable[[Any], str]:
@@ -150,14 +156,26 @@ def thaw(value: Any, new_set: type[set[Any]] = set) -> Any:
         return value
     if kind is frozenset:
         return new_set(value)
-    made = _THAWED[kind](value)
-    items = made.values() if kind is FrozenDict else value
-    is_flat = _FROZEN_KINDS.isdisjoint(map(type, items))
-    convert = None if is_flat else _conversion(items)
+    _, outer, convert = _recently_thawed.get(id(value)) or _thaw_outer(value)
     if convert is None:
-        return made
+        return outer if kind is tuple else outer.copy()
+    items = outer.values() if kind is FrozenDict else value
     thawed = map(thaw, items, repeat(new_set)) if convert is thaw else map(convert, items)
-    return _THAWED[kind](zip(made, thawed, strict=True) if kind is FrozenDict else thawed)
+    return _THAWED[kind](zip(outer, thawed, strict=True) if kind is FrozenDict else thawed)
+
+
+def _thaw_outer(value: Any) -> _Outer:
+    """Thaws only the outermost container, and keeps it for `thaw` to copy.
+
+    A handler, the properties, the labels and each view all read their own copy of a value.
+    """
+    outer = _THAWED[type(value)](value)
+    items = outer.values() if type(outer) is dict else value
+    is_flat = _FROZEN_KINDS.isdisjoint(map(type, items))
+    if len(_recently_thawed) >= RECENTLY_THAWED_MAX:
+        _recently_thawed.clear()
+    made = _recently_thawed[id(value)] = (value, outer, None if is_flat else _conversion(items))
+    return made
 
 
 def _conversion(items: Collection[Any]) -> Callable[[Any], Any] | None:

@@ -35,6 +35,7 @@ def test_a_thawed_value_shares_nothing_that_can_change(value):
     before = repr(frozen)
     _scribble(thaw(frozen))
     assert repr(frozen) == before
+    assert thaw(frozen) == value
 
 
 def _scribble(value):
