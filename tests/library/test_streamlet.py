@@ -103,5 +103,12 @@ def test_a_network_that_is_slower_than_the_epochs_is_stuck():
     assert player.way_out().wait(20).word == ""
 
 
+@pytest.mark.slow
+def test_no_message_seems_to_end_a_wait_that_short_epochs_cause():
+    player = Player("streamlet/?n=4&epoch_ticks=4&endless=1&net=1-6&seed=2&live=1&until=130")
+    assert player.word == "Stuck"
+    assert not [text for *_, text in player.situations() if "on its way" in text]
+
+
 def test_the_comparison_table_states_the_rule_of_three_epochs():
     assert "Three adjacent notarised blocks from consecutive epochs" in ROW.command.delays_note
