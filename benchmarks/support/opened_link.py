@@ -13,7 +13,7 @@ import os
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
-from time import process_time
+from time import perf_counter, process_time
 from typing import Any, Final
 
 import django
@@ -35,16 +35,17 @@ class Turns:
     """Measures the stretches in which no other visitor's job could begin."""
 
     def __init__(self) -> None:
-        self.began = self.longest = 0.0
+        self.began = self.longest = self._due = 0.0
         if pauses := sys.modules.get("protocols.kernel.common.pauses"):  # 1.3.0 makes none
             pauses.DURING_PAUSE.set(self.pause)
 
     def pause(self) -> None:
-        if process_time() - self.began >= PAUSE_AFTER_S:
+        if perf_counter() >= self._due:  # the server's clock; the processor's is slow to read
             self.end()
 
     def end(self) -> None:
         self.longest, self.began = max(self.longest, process_time() - self.began), process_time()
+        self._due = perf_counter() + PAUSE_AFTER_S
 
 
 def simulated(link: str) -> tuple[float, int]:
