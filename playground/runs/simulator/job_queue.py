@@ -2,12 +2,13 @@
 
 A job that has run for `seconds` lets the waiting jobs run in its next pause, on the same thread.
 Only jobs that work on different runs do that, so no job ever sees a run in the middle of a step.
+The jobs of runs that keep the thread busy come last, so a click waits for one long link at most.
 """
 
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterable
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 from time import perf_counter, thread_time
@@ -17,6 +18,10 @@ from protocols.kernel.common.pauses import DURING_PAUSE
 
 PAUSED_MAX: Final = 8
 """jobs at once; each keeps its frames on the thread's stack"""
+BUSY_SECONDS: Final = 0.1
+"""of processor time since the thread was last idle, after which a run's jobs come last"""
+SUBJECTS_MAX: Final = 1_000
+"""whose times are kept, in case the thread is never idle"""
 
 
 @dataclass(eq=False)
@@ -41,15 +46,25 @@ class JobQueue:
         self._waiting: deque[Job] = deque()
         self._begun: list[Job] = []
         self._turn_began = 0.0
+        self._used: dict[frozenset[Hashable], float] = {}  # seconds, by the subjects of jobs
 
     def add(self, job: Job) -> None:
         """Somebody must then call `do_next` once."""
         self._waiting.append(job)
 
     def do_next(self) -> None:
-        """Does the oldest job, unless all have been done in the pauses of others."""
-        if self._waiting:
-            self._do(self._waiting.popleft())
+        """Does one job, unless all have been done in the pauses of others."""
+        self._do_first_of(tuple(self._waiting))
+        if not self._waiting or len(self._used) > SUBJECTS_MAX:
+            self._used.clear()
+
+    def _do_first_of(self, jobs: Iterable[Job]) -> None:
+        if job := min(jobs, key=self._is_of_busy_run, default=None):
+            self._waiting.remove(job)
+            self._do(job)
+
+    def _is_of_busy_run(self, job: Job) -> bool:
+        return self._used.get(job.subjects, 0) > BUSY_SECONDS
 
     def _do(self, job: Job) -> None:
         if not job.outcome.set_running_or_notify_cancel():
@@ -63,7 +78,9 @@ class JobQueue:
         except BaseException as error:
             job.outcome.set_exception(error)
         else:
-            job.outcome.set_result((result, thread_time() - used - job.seconds_of_others))
+            seconds = thread_time() - used - job.seconds_of_others
+            self._used[job.subjects] = self._used.get(job.subjects, 0) + seconds
+            job.outcome.set_result((result, seconds))
         finally:
             self._on_turn(perf_counter() - self._turn_began)
             DURING_PAUSE.reset(outer)
@@ -74,10 +91,10 @@ class JobQueue:
             return
         self._on_turn(took)
         in_use, used = {one for job in self._begun for one in job.subjects}, thread_time()
-        for job in tuple(self._waiting):
-            # It may have been done in a pause of the job before it.
-            if job.subjects and job.subjects.isdisjoint(in_use) and job in tuple(self._waiting):
-                self._waiting.remove(job)
-                self._do(job)
+        for _ in range(len(self._waiting)):  # no more, so that the paused job goes on
+            free = [o for o in tuple(self._waiting) if o.subjects and o.subjects.isdisjoint(in_use)]
+            if not free:
+                break
+            self._do_first_of(free)
         self._begun[-1].seconds_of_others += thread_time() - used
         self._turn_began = perf_counter()

@@ -3,6 +3,7 @@
 import pytest
 
 import protocols
+from playground.runs.simulator import job_queue
 from playground.runs.simulator.job_queue import PAUSED_MAX, Job, JobQueue
 from protocols.kernel.common.pauses import pause
 from tests.support.reference_client import wire_account, wire_events
@@ -43,6 +44,19 @@ def order_of(*subjects):
 )
 def test_only_jobs_with_other_subjects_run_in_a_pause(subjects, order):
     assert order_of(*subjects) == order
+
+
+@pytest.mark.parametrize(("busy_seconds", "order"), [(0, "xyzxy"), (60, "xyxyz")])
+def test_a_job_goes_before_those_of_runs_that_keep_the_thread_busy(
+    monkeypatch, busy_seconds, order
+):
+    monkeypatch.setattr(job_queue, "BUSY_SECONDS", busy_seconds)
+    queue, log = JobQueue(seconds=60, on_turn=lambda _: None), []
+    for name in "xyxyz":
+        queue.add(Job(lambda n=name: log.append(n) or sum(range(9_999)), frozenset(name)))
+    for _ in order:
+        queue.do_next()
+    assert "".join(log) == order
 
 
 def test_a_failed_or_cancelled_job_leaves_the_paused_one_alone():
