@@ -12,8 +12,9 @@ import protocols
 from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.lesson import begin
 from tests.support.browser.reach import FIND_OPENERS, LAYERS, OPENERS, REACH, UNREACHABLE
+from tests.support.variants import in_soak
 
-SIZES = [(360, 640), (390, 844), (844, 390), (820, 1180)]
+SIZES = [(360, 640), (844, 390), *in_soak((390, 844), (820, 1180))]
 FREE_PLAY = "/raft/?n=5&t=6&h=3&seed=8&live=1"
 SPLIT_VOTE = "/raft/?n=3&t=12&h=5&logs=empty&seed=1#goal=split_vote"
 PAGES = [

@@ -14,6 +14,7 @@ from tests.support.variants import in_soak
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 WATCHED_TICKS = 40
+IN_CHECK = ("raft", "two-phase-commit", "payments")
 WORDS_SEEN = {
     "raft": {"Broken", "Waiting"},
     "two-phase-commit": {"Broken"},
@@ -115,7 +116,7 @@ def disturb_playing_run(page: Page, slug: str, fault: Callable[[Stage], bool]) -
 
 
 @pytest.mark.parametrize(
-    "slug", [*WORDS_SEEN, *in_soak(*sorted(set(protocols.catalogue()) - set(WORDS_SEEN)))]
+    "slug", [*IN_CHECK, *in_soak(*sorted(set(protocols.catalogue()) - set(IN_CHECK)))]
 )
 def test_a_reload_shows_the_problem_of_a_run_that_played(person: Callable[..., Page], slug: str):
     words = set()

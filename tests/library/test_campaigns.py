@@ -14,8 +14,10 @@ from tests.support.campaigns.buttons import buttons_of
 from tests.support.campaigns.random_faults import restartable
 from tests.support.campaigns.settings import free_play
 from tests.support.protocol_facts import where_to_say
+from tests.support.variants import sampled
 
-pytestmark = pytest.mark.parametrize("slug", protocols.catalogue())
+each_protocol = pytest.mark.parametrize("slug", protocols.catalogue())
+sampled_protocols = pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 
 
 def advice_for(finding):
@@ -61,6 +63,7 @@ def assert_effects(slug, counts, *, restarts=0.0, heals=0.0, requests=0.0):
         assert counts[kind] >= 0.8 * counts[f"{kind} drawn"], counts
 
 
+@each_protocol
 def test_random_faults_with_their_repairs(slug, scale):
     counts = checked(campaigns.random_runs, slug, scale)
     assert_effects(slug, counts, restarts=0.5, heals=0.3, requests=0.3)
@@ -73,29 +76,34 @@ def test_random_faults_with_their_repairs(slug, scale):
         assert counts[f"recover {protocol.places[node].seat.role.__name__}"], node
 
 
+@sampled_protocols
 def test_unusual_parameters_are_safe(slug, scale):
     counts = checked(campaigns.unusual_parameters, slug, scale)
     assert counts["runs"] >= 8 * scale
     assert_effects(slug, counts, restarts=0.2, heals=0.05, requests=0.1)
 
 
+@sampled_protocols
 def test_rolling_restarts(slug, scale):
     counts = checked(campaigns.rolling_restarts, slug, scale)
     if restartable(free_play(slug).protocol):
         assert_effects(slug, counts, restarts=2, heals=0.2, requests=0.2)
 
 
+@sampled_protocols
 def test_partition_stories_with_one_change(slug, scale):
     counts = checked(campaigns.partition_stories, slug, scale)
     if tolerates(slug, Fault.PARTITION):
         assert_effects(slug, counts, heals=1, requests=0.9)
 
 
+@sampled_protocols
 def test_a_node_that_is_cut_off_for_one_tick(slug, scale):
     counts = checked(campaigns.short_partitions, slug, scale)
     assert_effects(slug, counts, heals=1)
 
 
+@sampled_protocols
 def test_leader_changes_and_old_messages(slug, scale):
     counts = checked(campaigns.leader_changes, slug, scale)
     assert counts["runs"] >= 20 * scale
@@ -105,32 +113,38 @@ def test_leader_changes_and_old_messages(slug, scale):
         assert counts["deliver"] + counts["delay"] >= counts["runs"] / 2, counts
 
 
+@each_protocol
 def test_single_lies_to_single_receivers(slug, scale):
     counts = checked(campaigns.single_lies, slug, scale)
     assert counts["say"] >= counts["runs"] / 2, counts
 
 
+@each_protocol
 def test_later_requests_do_not_postpone_the_first(slug, scale):
     counts = checked(campaigns.steady_requests, slug, scale)
     assert counts["drop"] >= counts["runs"] / 4, counts
 
 
+@each_protocol
 def test_progress_while_the_tolerated_nodes_stay_down(slug, scale):
     counts = checked(campaigns.nodes_stay_down, slug, scale)
     assert counts["crash"] >= counts["runs"] / 2, counts
 
 
+@each_protocol
 def test_progress_under_its_own_condition_after_more_faults_than_the_budget(slug, scale):
     counts = checked(campaigns.beyond_budget, slug, scale)
     assert counts["beyond budget"] >= counts["runs"] / 8, counts
     assert counts["served"] >= counts["runs"] / 2, counts
 
 
+@each_protocol
 def test_schedules_for_rare_branches(slug, scale):
     counts = checked(campaigns.written_schedules, slug, scale)
     assert not counts["not tolerated"]
 
 
+@sampled_protocols
 def test_presets_with_one_late_or_duplicated_message(slug, scale):
     counts = checked(campaigns.changed_presets, slug, scale)
     assert counts["delay"] + counts["copy"] >= counts["runs"]

@@ -7,6 +7,7 @@ from protocols import Run
 from protocols.kernel.simulation.event import lie_named
 from tests.support.library import lying
 from tests.support.library.exception_campaign import EVENTS_MAX, show
+from tests.support.variants import sampled
 
 WITH_LIES = lying.with_lies()
 RUNS, SOAK_RUNS = 6, 120
@@ -36,7 +37,7 @@ def test_one_press_at_rest_gives_a_drawn_lie(slug, golden):
     golden(f"lies/{slug}.txt", "\n".join([*rows, ""]))
 
 
-@pytest.mark.parametrize("slug", WITH_LIES)
+@pytest.mark.parametrize("slug", sampled(WITH_LIES))
 def test_random_runs_with_lies_raise_nothing(slug, scale):
     told, runs = 0, RUNS if scale == 1 else SOAK_RUNS
     for number in range(runs):

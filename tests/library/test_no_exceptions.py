@@ -4,6 +4,7 @@ import pytest
 
 import protocols
 from tests.support.library.exception_campaign import disturbed_scenario, search, show, variants
+from tests.support.variants import sampled
 
 VARIANTS = [(slug, bug) for slug in protocols.catalogue() for bug in variants(slug)]
 RUNS_WITH_BUG, SOAK_RUNS_WITH_BUG = 1, 50
@@ -19,7 +20,7 @@ def test_random_runs_raise_nothing(slug, bug, scale):
         assert show(scenario) == [], scenario.text
 
 
-@pytest.mark.parametrize(("slug", "bug"), VARIANTS)
+@pytest.mark.parametrize(("slug", "bug"), sampled(VARIANTS))
 def test_short_searches_raise_nothing(slug, bug, scale):
     for seed in range(scale):
         for found in search(slug, bug, seed):

@@ -11,6 +11,7 @@ from protocols.kernel.scenario.validation import MENU
 from tests.support.library.optional_parts import has_part
 from tests.support.library.player import Player
 from tests.support.library.progress import FAULTS, progress_of
+from tests.support.variants import sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
 
@@ -171,7 +172,7 @@ def test_the_same_in_many_runs(slug):
         check_recovery(slug, seed)
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_the_situation_is_the_same_without_the_later_events(slug):
     player, _ = disturbed(slug, 0)
     early = Run(player.scenario).finish()

@@ -13,6 +13,7 @@ from protocols.story.short_version.short_version import ShortVersion
 from tests.support.library import lying
 from tests.support.library.preset_runs import annotated, annotated_presets, preset_run
 from tests.support.library.random_faults import disturbed
+from tests.support.variants import sampled
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 SENDS = ("message-sent", "message-withheld", "message-duplicated")
@@ -102,7 +103,7 @@ def test_each_scenario_that_breaks_has_its_causes_and_sides(slug):
             assert short_version_at(without_future(run, short), short.seq + 1) == short
 
 
-@pytest.mark.parametrize("slug", lying.with_lies())
+@pytest.mark.parametrize("slug", sampled(lying.with_lies()))
 def test_each_named_lie_that_does_harm_is_shown_with_what_was_true(slug):
     before = lying.at_rest(slug)
     nodes = {name: node for node, name in lying.switches(before).items()}

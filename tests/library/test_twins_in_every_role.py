@@ -12,6 +12,7 @@ from tests.support.library.twin_campaign import (
     twin_scenario,
 )
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 ROLES = [(slug, role) for slug in protocols.catalogue() for role in roles(slug)]
 SOAK_RUNS = 20  # of each kind, for each role
@@ -38,7 +39,7 @@ def test_many_random_runs_with_twins(slug, role):
         check(restless_scenario(slug, role, number))
 
 
-@pytest.mark.parametrize(("slug", "role"), ROLES)
+@pytest.mark.parametrize(("slug", "role"), sampled(ROLES))
 def test_a_role_may_have_no_honest_node(slug, role):
     scenario = protocols.parse(protocols.describe(slug)["free_play"])._replace(until=14)
     places = scenario.protocol.places

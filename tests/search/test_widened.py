@@ -20,6 +20,7 @@ from protocols.kernel.common.errors import Misdeclared, ProtocolMistake
 from protocols.search import turns
 from protocols.search.jobs import Find, run_job
 from tests.support.campaigns import settings
+from tests.support.variants import sampled
 
 
 def free_play(slug, bug=""):
@@ -126,7 +127,7 @@ def correct_protocol_is_safe(slug, runs):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_no_safety_violation_is_reported_for_a_correct_protocol(slug):
     correct_protocol_is_safe(slug, runs=20)
 

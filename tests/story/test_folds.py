@@ -13,6 +13,7 @@ from tests.support.kernel.campaign import EVERY, scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated
 from tests.support.library.random_faults import disturbed
+from tests.support.variants import sampled
 
 PARTITION = (
     "raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=80&do=cut:s1,s2,s3/s4,s5@30"
@@ -59,7 +60,7 @@ def assert_only_routine_is_folded(run: Run) -> None:
     assert all(one.stop <= after.start for one, after in pairwise(found))
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_no_fold_holds_a_fault_a_request_an_outcome_or_a_violation(slug):
     if slug in protocols.catalogue():
         player = Player(slug).wait(30)

@@ -18,9 +18,10 @@ def in_soak(*values: object) -> list[object]:
     return [pytest.param(value, marks=pytest.mark.soak) for value in values]
 
 
-def sampled(slugs: Iterable[str]) -> list[object]:
-    """For the parameter `slug`: only the soak and `--protocol` run the library's protocols
-    outside SAMPLE.
+def sampled(cases: Iterable[str | tuple]) -> list[object]:
+    """For the parameter `slug`, or parameters that begin with it: only the soak and `--protocol`
+    run the library's protocols outside SAMPLE.
     """
     later, others = pytest.mark.soak_or_protocol, set(catalogue()).difference(SAMPLE)
-    return [pytest.param(slug, marks=later) if slug in others else slug for slug in slugs]
+    rows = ((case,) if isinstance(case, str) else case for case in cases)
+    return [pytest.param(*row, marks=later if row[0] in others else ()) for row in rows]

@@ -24,8 +24,10 @@ from protocols.views.tracker import ViewTracker
 from tests.support.kernel.campaign import scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated, annotated_presets
+from tests.support.variants import sampled
 
-pytestmark = pytest.mark.parametrize("slug", protocols.catalogue())
+each_protocol = pytest.mark.parametrize("slug", protocols.catalogue())
+sampled_protocols = pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 EVENTS_MAX = 400
 
 
@@ -147,6 +149,7 @@ def samples_unlike_their_cells(view):
                 yield words
 
 
+@each_protocol
 def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
     player = Player(slug)
     player.wait(20).request()
@@ -166,6 +169,7 @@ def test_free_play_shows_the_rows_of_its_first_view_from_the_start(slug):
     assert_readable(player.run, len(player.run.events) - 1)
 
 
+@each_protocol
 def test_the_views_of_free_play_fit_with_a_twin_and_a_crash(slug):
     player = Player(slug).wait(10)
     first, twin, *others = player.run.machine.places
@@ -177,6 +181,7 @@ def test_the_views_of_free_play_fit_with_a_twin_and_a_crash(slug):
     assert_whole(run)
 
 
+@each_protocol
 def test_the_presets_have_readable_views(slug):
     assert protocols.get(slug).state_views
     for run in annotated_presets(slug):
@@ -187,6 +192,7 @@ def test_the_presets_have_readable_views(slug):
         assert_readable(run, end_of_tick(run, min(EVENTS_MAX, len(run.events))) - 1)
 
 
+@sampled_protocols
 def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
     for scenario in scenarios(slug, count=4 * scale):
         run = annotated(begun(scenario))
@@ -204,6 +210,7 @@ def test_a_view_is_the_same_whether_or_not_later_events_are_known(slug, scale):
         assert_readable(run, count - 1)
 
 
+@each_protocol
 def test_a_view_that_skips_events_shows_what_a_new_call_returns(slug, scale):
     for scenario in scenarios(slug, count=2 * scale):
         run = begun(scenario)
@@ -220,6 +227,7 @@ def test_a_view_that_skips_events_shows_what_a_new_call_returns(slug, scale):
                     assert shown == expected, f"{scenario.text}#e={number + 1}"
 
 
+@sampled_protocols
 def test_a_branch_has_the_views_of_a_new_run(slug, scale, monkeypatch):
     monkeypatch.setattr(annotations, "CHECKPOINT_EVENTS", 16)
     monkeypatch.setattr("protocols.run.SNAPSHOT_EVERY", 5)

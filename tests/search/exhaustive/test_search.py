@@ -9,6 +9,7 @@ from protocols.kernel.common.errors import Malformed, NotEnabled
 from protocols.kernel.scenario.link_parser import parse_scenario
 from protocols.search.exhaustive.fault_count import ENDLESS
 from tests.support.kernel import countable_protocol as asking
+from tests.support.variants import sampled
 
 
 def found_by(query: str, name: str, **faults: int) -> Exploration:
@@ -176,7 +177,7 @@ def test_the_classics_are_found_with_the_fewest_faults(text, faults, name, fewes
 SEARCHED = {Fault.DROP, Fault.CRASH, Fault.DUPLICATE, Fault.TIMER, Fault.TRAITOR}
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_whatever_is_found_is_real(slug: str):
     """One fault of each kind, few configurations: every violation happens in time as well."""
     scenario = parse(f"{slug}/?")

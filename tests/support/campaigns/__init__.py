@@ -249,7 +249,7 @@ CAMPAIGNS = {
     beyond_budget: 24,
     written_schedules: 100,
 }
-"""each with its number of runs for one protocol in `./dev check --all`"""
+"""each with its number of runs for one protocol outside the soak"""
 FINITE = (short_partitions, changed_presets, written_schedules)
 
 

@@ -1,4 +1,4 @@
-"""Measures which branches of each protocol's handlers the campaigns of `./dev check --all` reach.
+"""Measures which branches of each protocol's handlers the campaigns' usual samples reach.
 
     python -m tests.support.campaigns.reach [SLUG …] [--list] [--scale 10]
 

@@ -13,6 +13,7 @@ from protocols import catalogue, limits, parse
 from protocols.frontends.stage import final_report, rolling_run
 from tests.support.kernel.campaign import scenarios
 from tests.support.reference_client import Conversation, pump, whole, wire_account, wire_events
+from tests.support.variants import sampled
 
 RAFT = "raft/?n=5&seed=1&live=1"
 
@@ -251,7 +252,7 @@ def test_a_change_before_a_tick_without_events_takes_effect() -> None:
     assert_has_the_run(talk.finish())
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 @pytest.mark.parametrize("count", [1, pytest.param(6, marks=pytest.mark.soak)])
 def test_random_play_gives_the_run_of_the_link(slug: str, count: int) -> None:
     dice = Random(slug)
