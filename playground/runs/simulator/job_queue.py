@@ -1,13 +1,12 @@
-"""Does jobs in the order in which they came, except that a long one lets others pass.
+"""Does first the jobs of the runs that have lately used the least time, and lets others pass.
 
-A job that has run for `seconds` lets the waiting jobs run in its next pause, on the same thread.
+A job that has run for long lets the waiting jobs run in its next pause, on the same thread.
 Only jobs that work on different runs do that, so no job ever sees a run in the middle of a step.
-The jobs of runs that keep the thread busy come last, so a click waits for one long link at most.
 """
 
 from __future__ import annotations
 
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Callable, Hashable, Iterable
 from concurrent.futures import Future
 from dataclasses import dataclass, field
@@ -18,10 +17,11 @@ from protocols.kernel.common.pauses import DURING_PAUSE
 
 PAUSED_MAX: Final = 8
 """jobs at once; each keeps its frames on the thread's stack"""
-BUSY_SECONDS: Final = 0.1
-"""of processor time since the thread was last idle, after which a run's jobs come last"""
-SUBJECTS_MAX: Final = 1_000
-"""whose times are kept, in case the thread is never idle"""
+FIRST_TURN_FACTOR: Final = 3
+"""A paused job goes on only when those that passed it have ended. So a short one must not pause
+just because it has met a garbage collection, or has waited for the interpreter."""
+PERIOD_SECONDS: Final = 0.5
+"""of processor time, after which all runs count as equal again; so no job waits for long"""
 
 
 @dataclass(eq=False)
@@ -34,7 +34,12 @@ class Job:
     work: Callable[[], Any]
     subjects: frozenset[Hashable]
     outcome: Future[tuple[Any, float]] = field(default_factory=Future)
+    began: float = 0
     seconds_of_others: float = 0
+
+    def seconds(self) -> float:
+        """Gives its own processor time so far."""
+        return thread_time() - self.began - self.seconds_of_others
 
 
 class JobQueue:
@@ -46,7 +51,7 @@ class JobQueue:
         self._waiting: deque[Job] = deque()
         self._begun: list[Job] = []
         self._turn_began = 0.0
-        self._used: dict[frozenset[Hashable], float] = {}  # seconds, by the subjects of jobs
+        self._used = defaultdict[frozenset[Hashable], float](float)  # seconds, by subjects
 
     def add(self, job: Job) -> None:
         """Somebody must then call `do_next` once."""
@@ -55,16 +60,13 @@ class JobQueue:
     def do_next(self) -> None:
         """Does one job, unless all have been done in the pauses of others."""
         self._do_first_of(tuple(self._waiting))
-        if not self._waiting or len(self._used) > SUBJECTS_MAX:
-            self._used.clear()
 
     def _do_first_of(self, jobs: Iterable[Job]) -> None:
-        if job := min(jobs, key=self._is_of_busy_run, default=None):
+        if sum(self._used.values()) > PERIOD_SECONDS:
+            self._used.clear()
+        if job := min(jobs, key=lambda job: self._used[job.subjects], default=None):
             self._waiting.remove(job)
             self._do(job)
-
-    def _is_of_busy_run(self, job: Job) -> bool:
-        return self._used.get(job.subjects, 0) > BUSY_SECONDS
 
     def _do(self, job: Job) -> None:
         if not job.outcome.set_running_or_notify_cancel():
@@ -72,14 +74,14 @@ class JobQueue:
         self._begun.append(job)
         may_pause = job.subjects and len(self._begun) <= PAUSED_MAX
         outer = DURING_PAUSE.set(self._let_others_pass if may_pause else None)
-        self._turn_began, used = perf_counter(), thread_time()
+        self._turn_began, job.began = perf_counter(), thread_time()
         try:
             result = job.work()
         except BaseException as error:
             job.outcome.set_exception(error)
         else:
-            seconds = thread_time() - used - job.seconds_of_others
-            self._used[job.subjects] = self._used.get(job.subjects, 0) + seconds
+            seconds = job.seconds()
+            self._used[job.subjects] += seconds
             job.outcome.set_result((result, seconds))
         finally:
             self._on_turn(perf_counter() - self._turn_began)
@@ -88,6 +90,8 @@ class JobQueue:
 
     def _let_others_pass(self) -> None:
         if (took := perf_counter() - self._turn_began) < self._seconds:
+            return
+        if self._begun[-1].seconds() < FIRST_TURN_FACTOR * self._seconds:
             return
         self._on_turn(took)
         in_use, used = {one for job in self._begun for one in job.subjects}, thread_time()

@@ -46,13 +46,13 @@ def test_only_jobs_with_other_subjects_run_in_a_pause(subjects, order):
     assert order_of(*subjects) == order
 
 
-@pytest.mark.parametrize(("busy_seconds", "order"), [(0, "xyzxy"), (60, "xyxyz")])
-def test_a_job_goes_before_those_of_runs_that_keep_the_thread_busy(
-    monkeypatch, busy_seconds, order
+@pytest.mark.parametrize(("period_seconds", "order"), [(60, "xyzx"), (0, "xxyz")])
+def test_a_job_goes_before_those_of_runs_that_have_had_more_time(
+    monkeypatch, period_seconds, order
 ):
-    monkeypatch.setattr(job_queue, "BUSY_SECONDS", busy_seconds)
+    monkeypatch.setattr(job_queue, "PERIOD_SECONDS", period_seconds)
     queue, log = JobQueue(seconds=60, on_turn=lambda _: None), []
-    for name in "xyxyz":
+    for name in "xxyz":
         queue.add(Job(lambda n=name: log.append(n) or sum(range(9_999)), frozenset(name)))
     for _ in order:
         queue.do_next()
