@@ -41,9 +41,7 @@ _FROZEN_KINDS: Final = frozenset(_THAWED)
 RECENTLY_THAWED_MAX: Final = 512
 _Outer = tuple[Any, Any, Callable[[Any], Any] | None]
 """A frozen value, its outermost container thawed, and the function that thaws the items."""
-# By id, because equal values may thaw differently: (1,) == FrozenList([True]). An entry holds its
-# value, so no other object gets that id.
-_recently_thawed: Final[dict[int, _Outer]] = {}
+_recently_thawed: Final[dict[Hashable, _Outer]] = {}
 
 
 def json_writer(*, sort_keys: bool) -> Callable[[Any], str]:
@@ -156,7 +154,9 @@ def thaw(value: Any, new_set: type[set[Any]] = set) -> Any:
         return value
     if kind is frozenset:
         return new_set(value)
-    _, outer, convert = _recently_thawed.get(id(value)) or _thaw_outer(value)
+    known = _recently_thawed.get(value)
+    # Being equal is not enough: (1,) == FrozenList([True]).
+    _, outer, convert = known if known and known[0] is value else _thaw_outer(value)
     if convert is None:
         return outer if kind is tuple else outer.copy()
     items = outer.values() if kind is FrozenDict else value
@@ -174,7 +174,8 @@ def _thaw_outer(value: Any) -> _Outer:
     is_flat = _FROZEN_KINDS.isdisjoint(map(type, items))
     if len(_recently_thawed) >= RECENTLY_THAWED_MAX:
         _recently_thawed.clear()
-    made = _recently_thawed[id(value)] = (value, outer, None if is_flat else _conversion(items))
+    _recently_thawed.pop(value, None)  # or an equal key would stay, and be compared each time
+    made = _recently_thawed[value] = (value, outer, None if is_flat else _conversion(items))
     return made
 
 
