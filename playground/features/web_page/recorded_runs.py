@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final
 
-from protocols import Scenario, limits, parse
+from protocols import Run, Scenario, limits, parse
 from protocols.frontends.cli.progress import tick_progress
 from protocols.frontends.stage import Recording, record
 from protocols.frontends.stage.recording import EXTENSION_TICKS
@@ -32,17 +32,21 @@ def runs_to_record(
     return [scenario, *map(read, texts)]
 
 
-def recordings(scenarios: Iterable[Scenario], notes: Notes | None = None) -> dict[str, Recording]:
+def recordings(
+    scenarios: Iterable[Scenario], notes: Notes | None = None, first: Run | None = None
+) -> dict[str, Recording]:
     """By `recording_key`; of the runs with one key, the first counts. Raises like `record`.
 
-    The first run has the steps of the `notes`. A long run shows its progress on standard error.
+    The first scenario has the steps of the `notes`, and is simulated in the run `first`. A long run
+    shows its progress on standard error.
     """
     found: dict[str, Recording] = {}
     for scenario in scenarios:
         if (key := recording_key(scenario)) not in found:
             with tick_progress("Recording") as reached:
                 declared = notes.declared if notes and not found else None
-                found[key] = record(scenario, last_tick(scenario), reached, declared)
+                run = None if found else first
+                found[key] = record(scenario, last_tick(scenario), reached, declared, run)
     return found
 
 

@@ -18,12 +18,10 @@ import protocols
 from playground.features.sandbox.without_server import inline_python
 from playground.features.web_page.recorded_runs import recording_key, recordings, runs_to_record
 from playground.features.web_page.shell import shell
-from protocols import Refused, Scenario, pictures
+from protocols import Refused, Run, Scenario, pictures
 from protocols.exams.diagram.names import read_names
-from protocols.frontends.cli.progress import follow
-from protocols.frontends.stage import Recording
+from protocols.frontends.stage import Recording, run_to_record
 from protocols.own_file.loading import Source, loaded_source
-from protocols.pictures.preparation import prepare, run_for_export
 from protocols.teaching.link_fragment import fragment_fields, read_notes
 
 MARKER: Final = re.compile(r"<!--parley:(head|picture|run|python)-->")
@@ -88,8 +86,8 @@ def page_with_picture(subject: Subject, link: str, *, changes: bool, embed: bool
     if fields.get("vs"):
         runs.append(_compared(subject, fields["vs"]))
         fields["vs"] = runs[-1].query
-    notes = read_notes(link)
-    recorded = recordings(runs, notes)
+    notes, run = read_notes(link), run_to_record(scenario)
+    recorded = recordings(runs, notes, run)
     recording = recorded[recording_key(scenario)]
     if not recording["ends"][0]["digest"].startswith(fields.get("b", "")):
         del fields["b"]  # readers would be told of a difference that only the author can judge
@@ -103,7 +101,7 @@ def page_with_picture(subject: Subject, link: str, *, changes: bool, embed: bool
         "recordings": recorded,
         "python": changes,
     } | _about_code(subject, changes=changes)
-    picture = _picture(subject, _opening_count(subject, recording, fields.get("e", "")))
+    picture = _picture(run, scenario, _opening_count(subject, recording, fields.get("e", "")))
     parts = {
         "head": f'<meta name="parley-link" content="{escape(own_link)}">'
         f"<title>{escape(title_of(subject, notes.title))} · Parley</title>",
@@ -159,12 +157,11 @@ def _opening_count(subject: Subject, recording: Recording, position: str) -> int
     return sum(one["at"] <= ticks[0] for one in events) if ticks else None
 
 
-def _picture(subject: Subject, events: int | None) -> str:
+def _picture(recorded: Run, scenario: Scenario, events: int | None) -> str:
     """A slide, because it shows one moment and so does not grow with the run."""
-    run = run_for_export(subject.scenario, "slide.svg")
-    options = pictures.PictureOptions(events=events)
-    follow(prepare(run, "slide.svg", options), "Drawing a still picture", opening="")
-    return pictures.slide_svg(run, options)
+    # A live run is recorded beyond the end of its link.
+    run = recorded if recorded.scenario == scenario else recorded.branch(scenario)[0]
+    return pictures.slide_svg(run, pictures.PictureOptions(events=events))
 
 
 def _image(subject: Subject, svg: str) -> str:

@@ -28,7 +28,7 @@ from protocols.frontends.stage.digests import PrefixDigests
 from protocols.frontends.stage.kept_links import KeptLinks, live_link
 from protocols.frontends.stage.kept_run import KeptRun, run_without_layouts
 from protocols.frontends.stage.note_steps import step_json
-from protocols.frontends.stage.recording import Recording, record
+from protocols.frontends.stage.recording import Recording, record, run_to_record
 from protocols.frontends.stage.revisions import Revisions, branch_or_start
 from protocols.frontends.stage.rolling_run import have_same_settings
 from protocols.frontends.stage.short_past import ShortPast
@@ -74,6 +74,7 @@ __all__ = [
     "note_steps",
     "parse_changed",
     "record",
+    "run_to_record",
     "run_without_layouts",
     "step_json",
     "title_of_link",

@@ -14,9 +14,11 @@ from typing import Any, Final, NotRequired, TypedDict
 
 from protocols.frontends.stage.note_steps import step_json
 from protocols.frontends.stage.revisions import Revisions
+from protocols.frontends.stage.rolling_run import RollingRun
+from protocols.frontends.stage.stream import StartedRun
 from protocols.kernel.scenario.link_notes import Declared
 from protocols.kernel.scenario.scenario import Scenario
-from protocols.run import note_steps
+from protocols.run import Run, note_steps
 
 EXTENSION_TICKS: Final = 20
 """by which the page extends a live run at normal speed"""
@@ -45,18 +47,30 @@ class Recording(TypedDict):
     noted: NotRequired[dict[str, Any]]
 
 
+class _WholeRun(RollingRun):
+    def forget(self, received: int) -> None:
+        """Forgets nothing, or short versions and steps would simulate their events again."""
+
+
+def run_to_record(scenario: Scenario) -> Run:
+    """Makes a run for `record`. Afterwards, a picture can use its events and annotations."""
+    return _WholeRun(scenario) if scenario.live else Run(scenario)
+
+
 def record(
     scenario: Scenario,
     until: int = 0,
     progress: Callable[[int, int], None] | None = None,
     notes: Mapping[str, Declared] | None = None,
+    run: Run | None = None,
 ) -> Recording:
     """Simulates and records a run. Extends a live one as the page would, at least to tick `until`.
 
-    `progress` gets the tick of each frame, and the last tick. Raises Refused if a live run cannot
-    be that long, and whatever the protocol raises.
+    `progress` gets the tick of each frame, and the last tick. `run` is from `run_to_record`.
+    Raises Refused if a live run cannot be that long, and whatever the protocol raises.
     """
-    revisions = Revisions()
+    started = StartedRun(run or run_to_record(scenario), 0)
+    revisions = Revisions(start_first=lambda *_: started)
     revisions.open(scenario)
     recording = Recording(header={}, events=[], account=[], ends=[])
     report: dict[str, Any] = {}

@@ -13,6 +13,7 @@ import pytest
 
 import protocols
 from playground.__main__ import main
+from protocols import pictures
 from protocols.__main__ import main as protocols_main
 from protocols.own_file.template import protocol_text
 from tests.support.installed import environment
@@ -130,6 +131,13 @@ def test_the_still_picture_shows_the_moment_at_which_the_page_opens(fragment: st
     last = events[: int(fragment[3:]) or 1][-1] if fragment else violation
     picture = re.search('<img src="data:image/svg.*?,(.*?)"', exported(scenario.text + fragment))
     assert f"Raft, tick {last.at}." in b64decode(picture[1]).decode()
+
+
+@pytest.mark.slow
+def test_the_still_picture_ends_with_the_link_although_the_recording_goes_on():
+    scenario = protocols.parse("raft/?n=3&live=1&until=150&do=crash:s1@30&do=crash:s2@140")
+    picture = re.search('<img src="data:image/svg.*?,(.*?)"', exported(scenario.text))
+    assert b64decode(picture[1]).decode() == pictures.slide_svg(protocols.Run(scenario))
 
 
 @pytest.mark.slow
