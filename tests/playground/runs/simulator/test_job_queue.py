@@ -59,6 +59,18 @@ def test_a_job_goes_before_those_of_runs_that_have_had_more_time(
     assert "".join(log) == order
 
 
+@pytest.mark.parametrize(("turns", "is_passed"), [(2, False), (4, True)])
+def test_a_job_pauses_only_after_its_first_three_turns(monkeypatch, turns, is_passed):
+    clock = [0]
+    for name in ("perf_counter", "thread_time"):
+        monkeypatch.setattr(job_queue, name, lambda: clock[0])
+    queue, other = JobQueue(seconds=1, on_turn=lambda _: None), Job(tuple, frozenset("y"))
+    queue.add(Job(lambda: clock.insert(0, turns) or pause(), frozenset("x")))
+    queue.add(other)
+    queue.do_next()
+    assert other.outcome.done() == is_passed
+
+
 def test_a_failed_or_cancelled_job_leaves_the_paused_one_alone():
     long = Job(lambda: pause() or "result", frozenset("x"))
     failing, cancelled = (Job(lambda: 1 // 0, frozenset(one)) for one in "yz")
