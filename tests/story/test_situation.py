@@ -308,6 +308,15 @@ def test_a_trial_notices_a_later_change_of_whatever_the_situation_reads(play, wa
     assert player.situations()[1] == (0, "", "A message from the Client is still on its way to S1.")
 
 
+@pytest.mark.parametrize(("extends", "word"), [(False, ""), (True, "Waiting")])
+def test_only_a_way_out_that_extends_a_timeout_keeps_a_wait_that_a_message_would_end(
+    play, extends, word
+):
+    problem = f'Problem("Waiting", "No.", WayOut("Wait", (), "retry=0", extends_timeout={extends}))'
+    player = play("live=1&retry=1", declared(f'"Fine." if view.nodes["c"].answered else {problem}'))
+    assert player.situations()[1][:2] == (0, word)
+
+
 def test_a_message_is_in_flight_from_the_end_of_the_step_that_sends_it(play):
     count = 'f"{len(view.in_flight(Message))} {[one.cause for one in view.lost(Answer)]}"'
     texts = [text for *_, text in play("live=1&do=crash:c@2", declared(count)).situations()]

@@ -14,11 +14,14 @@ class WayOut(NamedTuple):
 
     `do` lists interventions without their ticks, which happen now: `("recover:s2", "heal")`.
     `parameters` changes parameters as a link writes them, `keys=1`, and keeps the faults.
+    `extends_timeout` says that the problem is a timer which fires before the answers arrive. Then
+    no message in flight hides the problem.
     """
 
     label: str
     do: tuple[str, ...] = ()
     parameters: str = ""
+    extends_timeout: bool = False
 
 
 class Problem(NamedTuple):
@@ -82,7 +85,8 @@ def situation(describe: Describe) -> DeclaredSituation:
     It returns a sentence if all is well, or a Problem. With None, Parley derives the situation from
     the properties and from what the nodes wait for. Waiting and Stuck are not shown while a message
     is in flight whose delivery would make the method return a sentence. To find out, Parley
-    delivers the messages in flight and their replies on trial, without timeouts.
+    delivers the messages in flight and their replies on trial, without timeouts. It makes no trial
+    if the way out has `extends_timeout`.
 
     A wait does not end with the repair. It ends when the nodes that have waited since their request
     return nothing from `waits_for`. Without such nodes, it ends when all liveness properties hold.

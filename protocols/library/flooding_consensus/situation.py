@@ -65,7 +65,7 @@ def _more_time(protocol: FloodingConsensus, view: NetworkView) -> WayOut | None:
     if protocol.rounds():
         return WayOut(f"Use {crashes + 1} rounds", parameters=f"f={crashes}")
     ticks = (crashes + 1) * protocol.d
-    return WayOut(f"Decide at tick {ticks}", parameters=f"timeout={ticks}")
+    return WayOut(f"Decide at tick {ticks}", parameters=f"timeout={ticks}", extends_timeout=True)
 
 
 def _from_the_winner(protocol: FloodingConsensus) -> list[str]:

@@ -21,7 +21,9 @@ USE_CONDITION = WayOut("Update conditionally", parameters="conditional=1")
 USE_KEY = WayOut("Use idempotency keys", parameters="key=1")
 COMPENSATE = WayOut("Turn on “Compensation”", parameters="compensation=1")
 LONG_TIMEOUT = 20
-WAIT_LONGER = WayOut("Use a longer timeout", parameters=f"timeout={LONG_TIMEOUT}")
+WAIT_LONGER = WayOut(
+    "Use a longer timeout", parameters=f"timeout={LONG_TIMEOUT}", extends_timeout=True
+)
 NO_PAYMENT = "“Payment” is turned off."
 FEW_CALLS = "A circuit breaker limits calls."
 

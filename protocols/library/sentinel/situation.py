@@ -135,7 +135,9 @@ def _short_timeout(protocol: RedisSentinel, view: NetworkView) -> Problem | None
     said = (
         f"Failovers keep failing: the answers arrive after the failover timeout of {ticks} ticks."
     )
-    longer = WayOut("Double the timeout", parameters=f"failover_timeout={2 * ticks}")
+    longer = WayOut(
+        "Double the timeout", parameters=f"failover_timeout={2 * ticks}", extends_timeout=True
+    )
     return Problem("Waiting", said, longer if 2 * ticks <= FAILOVER_MAX_TICKS else None, "timeout")
 
 

@@ -54,7 +54,9 @@ def _stalled(protocol: Streamlet, view: NetworkView) -> Problem | None:
         return None
     said = "No further block becomes final: no three consecutive epochs extend a notarised chain."
     ticks = min(3 * protocol.epoch_ticks, EPOCH_MAX_TICKS)
-    longer = WayOut("Make the epochs longer", parameters=f"epoch_ticks={ticks}")
+    longer = WayOut(
+        "Make the epochs longer", parameters=f"epoch_ticks={ticks}", extends_timeout=True
+    )
     may_help = not (view.traitors or view.lost(Vote)) and ticks > protocol.epoch_ticks
     return until_repaired(view, said, longer if may_help else None)
 

@@ -34,11 +34,6 @@ ENDINGS: Final = (
 )
 
 
-def sets_duration(parameters: str) -> bool:
-    """Tells whether a way out sets a timer's length, as `timeout=9` and `epoch_ticks=9` do."""
-    return "timeout=" in parameters or "_ticks=" in parameters
-
-
 @lru_cache(4_096)
 def in_plural(label: str) -> str:
     """“executes a” becomes “execute a”. Empty if the label does not seem to begin with a verb."""

@@ -25,7 +25,6 @@ from protocols.kernel.execution.liar_verdicts import among_honest_nodes
 from protocols.kernel.scenario.intervention_grammar import parse_intervention
 from protocols.kernel.scenario.validation import legal
 from protocols.kernel.simulation.event import Event
-from protocols.story.facts.guesses import sets_duration
 from protocols.story.facts.periods import periods
 from protocols.story.facts.violations import violated_later_in_tick
 from protocols.story.readers.delivery_trial import (
@@ -241,7 +240,7 @@ class SituationReader:
         So the trial would end each wait that a short timeout or only a traitor causes.
         """
         way_out = stated.way_out if isinstance(stated, Problem) else None
-        if way_out and sets_duration(way_out.parameters):
+        if way_out and way_out.extends_timeout:
             return False
         if not (view.liars or self._moments.past.liars):
             return True
@@ -418,7 +417,8 @@ class SituationReader:
 
 def way_out_json(way_out: WayOut) -> Json:
     """The button as the page gets it."""
-    return way_out._asdict() | {"do": list(way_out.do), "remove": []}
+    label, do, parameters, _ = way_out
+    return {"label": label, "do": list(do), "parameters": parameters, "remove": []}
 
 
 def _key_of(stated: Problem, broken: tuple[str, ...] = ()) -> ProblemKey:

@@ -12,7 +12,9 @@ from .workflow_orders import Server
 from .workflow_server import IN_A_ROW, TASK_TIMEOUT
 
 LONG_TIMEOUT: Final = 20
-WAIT_LONGER: Final = WayOut("Use a longer timeout", parameters=f"timeout={LONG_TIMEOUT}")
+WAIT_LONGER: Final = WayOut(
+    "Use a longer timeout", parameters=f"timeout={LONG_TIMEOUT}", extends_timeout=True
+)
 
 
 def answers_too_late(view: NetworkView) -> str | Problem:
