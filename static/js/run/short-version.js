@@ -15,6 +15,8 @@ export function shortVersionAt(trace, count) {
 /** The tick for which the page must ask, if Python has left that short version out.
  * @param {import("../types.js").Trace} trace @param {number} count */
 export function omittedShortAt(trace, count) {
+  // While the account is still coming, its latest harm is an earlier one.
+  if (trace.accountedTick < lastToldTick(trace.events, count)) return null;
   const account = accountWithShort(trace, count);
   return account?.omits_short ? account.tick : null;
 }
