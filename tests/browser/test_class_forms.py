@@ -1,5 +1,8 @@
 """A dialog of a class keeps what its teacher wrote, and says why nothing happens."""
 
+import json
+import re
+
 import pytest
 from playwright.sync_api import Locator, expect
 
@@ -50,6 +53,31 @@ def test_a_refused_question_stays_in_its_form(profile: Profile):
     expect(dialog).to_be_hidden()
     expect(host.page.locator("#question")).to_contain_text("no sir")
     expect(dialog.locator("#own-text")).to_have_value("")
+
+
+def test_a_switch_keeps_its_click_until_the_server_answers(profile: Profile):
+    lesson, held = begin(profile), []
+
+    def hold_switches(socket):
+        server = socket.connect_to_server()
+
+        def send(text):
+            is_switch = {"lock", "holds", "mode"} & json.loads(text).keys()
+            (held.append if is_switch else server.send)(text)
+
+        socket.on_message(send)
+
+    lesson.host.page.route_web_socket(re.compile("/ws/room/$"), hold_switches)
+    lesson.host.page.reload()
+    desk = lesson.desk()
+    switches = desk.locator(".room-rules input").all()
+    clicked = [not one.is_checked() for one in switches]
+    for one in switches:
+        one.click()
+    lesson.phone()
+    expect(desk.locator("#room-people li")).to_have_count(1)
+    assert [one.is_checked() for one in switches] == clicked
+    assert len(held) == len(switches) == 3
 
 
 def test_a_refused_tour_leaves_its_dialog_open(profile: Profile, watch: Watch):

@@ -125,6 +125,7 @@ export function enterRoom(stage, inRoom) {
       const dialog = [...page.querySelectorAll("dialog")].findLast(({ open }) => open);
       if (dialog && mode === "host") showInDialog(dialog, `${sentence} ${hint}`.trim());
       else stage.toast(sentence, { hint, bad: true });
+      desk?.draw(place);
       runSwitch?.refused();
       mine?.refused();
       questions.refused(command);

@@ -98,9 +98,9 @@ export function createHostPanel(parts) {
     results.told();
     if (!state || !me || !dialog.open) return;
     const host = me.role === "host";
-    inputById("room-lock").checked = state.locked;
-    inputById("room-holds").checked = state.holds;
-    inputById("room-together").checked = state.mode === "follow";
+    if (!socket.awaits("lock")) inputById("room-lock").checked = state.locked;
+    if (!socket.awaits("holds")) inputById("room-holds").checked = state.holds;
+    if (!socket.awaits("mode")) inputById("room-together").checked = state.mode === "follow";
     for (const id of ["room-delete", "room-cohost"]) show(byId(id), me.creator);
     show(byId("room-second"), me.creator && Boolean(keys.get().secret));
     setText(byId("room-crowd"), crowdWords(crowd));

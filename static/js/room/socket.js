@@ -106,6 +106,8 @@ export function createRoomSocket(options) {
   };
   return {
     command: room.unsaved.command,
+    /** Tells whether a command of this name has no answer yet. @param {string} name */
+    awaits: (name) => line.client.pending.some((one) => name in one),
     now: () => Date.now() + room.clock,
     close: () => {
       clearTimeout(room.soon);

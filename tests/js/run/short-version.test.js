@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+
 import { omittedShortAt } from "../../../static/js/run/short-version.js";
 
 test("an omitted short version is asked for only once the account has reached the playhead", () => {
