@@ -78,7 +78,8 @@ def test_no_folder_relies_on_files_without_a_short_test():
     with_short_tests = {line.partition("::")[0] for line in lines if "::" in line}
     assert folders_without_tests(with_short_tests) == [], f"Their tests are all slow. {ADVICE}"
     listed = {test for test in SOURCES_BY_TEST if is_test_file(test) and "/browser/" not in test}
-    with_sweeps = {test for test in listed if '("slug"' in (ROOT / test).read_text("utf-8")}
+    sweep = r'\("slug"|@each_protocol'
+    with_sweeps = {test for test in listed if re.search(sweep, (ROOT / test).read_text("utf-8"))}
     assert listed - with_sweeps <= with_short_tests, (
         f"Name a slow test of these in {TABLE}, as FILE::START."
     )

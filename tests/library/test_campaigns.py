@@ -7,17 +7,13 @@ from collections import Counter
 
 import pytest
 
-import protocols
 from protocols import Fault
 from tests.support import campaigns
 from tests.support.campaigns.buttons import buttons_of
 from tests.support.campaigns.random_faults import restartable
 from tests.support.campaigns.settings import free_play
 from tests.support.protocol_facts import where_to_say
-from tests.support.variants import sampled
-
-each_protocol = pytest.mark.parametrize("slug", protocols.catalogue())
-sampled_protocols = pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
+from tests.support.variants import each_protocol, sampled_protocols
 
 
 def advice_for(finding):

@@ -25,3 +25,7 @@ def sampled(cases: Iterable[str | tuple]) -> list[object]:
     later, others = pytest.mark.soak_or_protocol, set(catalogue()).difference(SAMPLE)
     rows = ((case,) if isinstance(case, str) else case for case in cases)
     return [pytest.param(*row, marks=later if row[0] in others else ()) for row in rows]
+
+
+each_protocol = pytest.mark.parametrize("slug", catalogue())
+sampled_protocols = pytest.mark.parametrize("slug", sampled(catalogue()))

@@ -7,7 +7,6 @@ from itertools import combinations
 from random import Random
 
 import msgspec
-import pytest
 
 import protocols
 from playground.runs.wire.view_shapes import ViewChange
@@ -24,10 +23,8 @@ from protocols.views.tracker import ViewTracker
 from tests.support.kernel.campaign import scenarios
 from tests.support.library.player import Player
 from tests.support.library.preset_runs import annotated, annotated_presets
-from tests.support.variants import sampled
+from tests.support.variants import each_protocol, sampled_protocols
 
-each_protocol = pytest.mark.parametrize("slug", protocols.catalogue())
-sampled_protocols = pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 EVENTS_MAX = 400
 
 

@@ -1,6 +1,7 @@
 """Writes the steps of a scenario as text, with each caption above what its picture shows."""
 
 from collections import defaultdict
+from functools import cache
 from textwrap import fill
 from unittest.mock import patch
 
@@ -18,8 +19,12 @@ def captioned(slug):
     return [preset for preset in protocols.get(slug).presets if preset.captions]
 
 
+@cache
 def run_and_steps(slug, name):
-    """Also if the run has changed since its captions were written, when the page shows none."""
+    """Also if the run has changed since its captions were written, when the page shows none.
+
+    All tests of a process share the result, so none may change it.
+    """
     run = Run(protocols.preset(slug, name)).finish()
     with patch.dict(LIBRARY_DIGESTS, clear=True):
         return run, caption_steps(run)
