@@ -17,9 +17,8 @@ TEXTS = [step.text for step in run_and_steps("raft", "figure-8-broken")[1]]
 EXPLAIN = "Explain step by step"
 WINDOWS = {"laptop": {"width": 1366, "height": 768}, "phone": {"width": 390, "height": 844}}
 UNLIKE = {
-    *("raft figure-8-broken", "paxos adopts-lowest", "pbft no-proof", "dynamo item-returns"),
-    *("byzantine-generals too-few-rounds", "mysticeti one-certificate", "token-ring partition"),
-    *("coffee-shop cancel-late", "streamlet ignores-gaps", "kafka kip-279"),
+    *("raft figure-8-broken", "pbft no-proof", "byzantine-generals too-few-rounds"),
+    *("mysticeti one-certificate", "token-ring partition", "coffee-shop cancel-late"),
 }
 SCENARIOS = [
     name if name in UNLIKE else pytest.param(name, marks=pytest.mark.soak)

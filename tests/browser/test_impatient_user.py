@@ -14,8 +14,9 @@ import protocols
 from tests.support.browser.live import changes
 from tests.support.browser.slow_connection import slow_connection
 from tests.support.browser.stage import Stage
+from tests.support.variants import in_soak
 
-SLUGS = ("raft", "paxos", "two-phase-commit", "pbft", "bully")
+SLUGS = ("raft", "two-phase-commit", "pbft", *in_soak("paxos", "bully"))
 COUNT_UNANSWERED = """{
     window.unanswered = new Set();
     const [send, ask] = [WebSocket.prototype.send, fetch];

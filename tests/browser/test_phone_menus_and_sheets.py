@@ -62,7 +62,7 @@ def test_each_control_of_each_menu_sheet_and_dialog_can_be_reached(person, link,
     open_everything(page)
 
 
-@pytest.mark.parametrize("size", [(360, 640), (844, 390)], ids=str)
+@pytest.mark.parametrize("size", [(360, 640), *in_soak((844, 390))], ids=str)
 @pytest.mark.parametrize("link", ["/exercises/answer-the-ping/", "/new/"])
 def test_each_control_of_the_pages_with_an_editor_can_be_reached(python_page, link, size):
     python_page.set_viewport_size({"width": size[0], "height": size[1]})

@@ -155,7 +155,7 @@ def test_a_long_link_has_its_state_view_far_from_where_it_opened(folder_page: Pa
     expect(view.first).to_be_visible()
 
 
-def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page: Page):
+def test_a_click_waits_for_python_and_undo_keeps_the_grown_run(folder_page: Page):
     page, stage = folder_page, Stage(folder_page)
     page.set_viewport_size({"width": 1366, "height": 768})
     release = hold_python(page)
@@ -184,8 +184,11 @@ def test_a_click_waits_for_python_and_then_the_raft_lecture_is_given(folder_page
     stage.until(lambda: "&do=" not in page.url)
     assert parse(stage.place()[0]).until >= parse(grown).until
 
-    page.evaluate("sessionStorage.clear()")
-    listed = give_raft_lecture(page).listed()
+
+@pytest.mark.soak
+def test_the_raft_lecture_is_given_without_a_server(folder_page: Page):
+    folder_page.set_viewport_size({"width": 1366, "height": 768})
+    listed = give_raft_lecture(folder_page).listed()
     requests = sum(one.startswith("request:") for one in listed)
     assert len(listed) - requests == 9
     assert requests >= 6  # a crash in an idle cluster adds one

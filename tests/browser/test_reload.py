@@ -14,7 +14,7 @@ from tests.support.variants import in_soak
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 WATCHED_TICKS = 40
-IN_CHECK = ("raft", "two-phase-commit", "payments")
+IN_CHECK = ("raft", "two-phase-commit")
 WORDS_SEEN = {
     "raft": {"Broken", "Waiting"},
     "two-phase-commit": {"Broken"},

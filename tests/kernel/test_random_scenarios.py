@@ -12,6 +12,7 @@ from tests.support.kernel.campaign import (
     print_of,
     scenarios,
 )
+from tests.support.variants import sampled
 
 SOAK = range(SIZE, 2_000, 100)
 
@@ -25,12 +26,12 @@ def identical(runs):
     assert not differing, "\n".join(differing)
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_every_process_tells_the_same(slug, scale):
     identical(campaign(slug)[: 10 * scale])  # each is simulated once more
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_the_books_are_exact_at_every_event(slug):
     for run in campaign(slug):
         audit(run)

@@ -10,6 +10,7 @@ from protocols import Run, Simulation, errors, limits
 from tests.support.kernel.campaign import EVERY, campaign, harsh_scenario
 from tests.support.kernel.toys import office, parse, run, told
 from tests.support.random_scenarios import MAKERS, Occurring, makers
+from tests.support.variants import sampled
 
 BRANCHES = 8  # ./dev soak: a thousand
 
@@ -118,7 +119,7 @@ def often(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_a_branch_is_a_fresh_run_byte_for_byte(slug, often):
     least = 30 if slug in ("disk-toy", "office") else 50  # their runs have few events
     assert branch_and_compare(slug, range(BRANCHES)) > least

@@ -37,6 +37,7 @@ from tests.support.library.random_faults import (
 )
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.reference_client import accounts_of
+from tests.support.variants import sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
 
@@ -155,7 +156,7 @@ def check(run):
     assert not [one for one in situations(run, -1, now) if not fits(one["text"], one["word"])]
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
     for seed in range(RUNS if scale == 1 else SOAK_RUNS):
         run = disturbed(slug, seed).run

@@ -7,13 +7,15 @@ import pytest
 
 from tests.support.library.branches import ROOT
 
-GROUPS = ("kafka", "raft-kv raft-membership", "sentinel", "viewstamped-replication", "zab")
-"""The protocols of a group share handlers."""
+SLUGS = ("kafka", "raft-kv", "raft-membership", "sentinel", "viewstamped-replication", "zab")
+SHARE_HANDLERS = ("raft-kv", "raft-membership")
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slugs", GROUPS)
-def test_a_preset_or_a_written_test_reaches_each_branch_of_the_handlers(slugs):
-    command = [sys.executable, "-m", "tests.support.library.branches", *slugs.split()]
+@pytest.mark.soak_or_protocol
+@pytest.mark.parametrize("slug", SLUGS)
+def test_a_preset_or_a_written_test_reaches_each_branch_of_the_handlers(slug):
+    slugs = SHARE_HANDLERS if slug in SHARE_HANDLERS else (slug,)
+    command = [sys.executable, "-m", "tests.support.library.branches", *slugs]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr

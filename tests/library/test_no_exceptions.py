@@ -11,7 +11,7 @@ RUNS_WITH_BUG, SOAK_RUNS_WITH_BUG = 1, 50
 RUNS_WITHOUT_BUG, SOAK_RUNS_WITHOUT_BUG = 6, 120
 
 
-@pytest.mark.parametrize(("slug", "bug"), VARIANTS)
+@pytest.mark.parametrize(("slug", "bug"), sampled(VARIANTS))
 def test_random_runs_raise_nothing(slug, bug, scale):
     with_bug = RUNS_WITH_BUG if scale == 1 else SOAK_RUNS_WITH_BUG
     without_bug = RUNS_WITHOUT_BUG if scale == 1 else SOAK_RUNS_WITHOUT_BUG

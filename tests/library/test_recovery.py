@@ -159,7 +159,7 @@ def annotations(run, key):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_a_request_after_all_repairs_is_served_or_the_run_is_stuck(slug):
     for seed in range(RUNS):
         check_recovery(slug, seed)

@@ -26,7 +26,7 @@ def check(scenario, *, with_causes=False):
     assert show(scenario, with_causes=with_causes) == [], scenario.text
 
 
-@pytest.mark.parametrize(("slug", "role"), ROLES)
+@pytest.mark.parametrize(("slug", "role"), sampled(ROLES))
 def test_a_random_run_with_a_twin(slug, role):
     check(twin_scenario(slug, role, len(role)))  # so that the kinds of runs vary among the roles
 

@@ -10,6 +10,7 @@ from protocols import Fault
 from tests.support.library import verdicts
 from tests.support.library.player import Player
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 RUNS = 24
 CHECKS = (
@@ -22,7 +23,7 @@ EFFECTS |= {"pause": Fault.PAUSE}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_each_verdict_holds_in_the_future_of_its_run(slug, scale):
     counts = Counter()
     kinds = [kind for kind, fault in EFFECTS.items() if fault in protocols.get(slug).faults]

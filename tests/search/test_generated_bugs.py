@@ -9,6 +9,7 @@ from benchmarks.support.line_changes import Change, applied, changes_of
 from protocols import describe, get
 from protocols.kernel.execution import state_machine
 from protocols.search.jobs import Find, run_job
+from tests.support.variants import sampled
 
 KEEPS_TIMER = next(
     bug.change
@@ -53,7 +54,8 @@ def test_a_link_does_not_confirm_another_claim():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("slug", "change"), [("paxos", EXAM_QUESTION.change), ("three-phase-commit", KEEPS_TIMER)]
+    ("slug", "change"),
+    sampled([("paxos", EXAM_QUESTION.change), ("three-phase-commit", KEEPS_TIMER)]),
 )
 def test_the_widened_search_finds_it(slug, change):
     """Each look at the clock counts as a second."""

@@ -26,6 +26,7 @@ from protocols.kernel import (
 from protocols.kernel.scenario.link_parser import parse_scenario
 from tests.support.kernel.campaign import EVERY, shorter_runs
 from tests.support.kernel.toys import SHELF, office
+from tests.support.variants import sampled
 
 
 class Ask(Message):
@@ -197,7 +198,7 @@ def test_a_fault_in_it_is_ours_and_names_the_scenario(monkeypatch: pytest.Monkey
         run.beside(0)
 
 
-@pytest.mark.parametrize("slug", [one for one in EVERY if one not in SHELF])
+@pytest.mark.parametrize("slug", sampled([one for one in EVERY if one not in SHELF]))
 def test_in_every_protocol_what_stands_beside_an_event_names_what_there_is(slug: str, scale):
     """Nodes that exist, events that came before; and a wait is news or not told."""
     for run in shorter_runs(slug, 8, scale):

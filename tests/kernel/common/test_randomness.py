@@ -11,6 +11,7 @@ from tests.support.kernel.campaign import EVERY, harsh_scenario
 from tests.support.kernel.divergence import difference, parted
 from tests.support.kernel.toys import parse
 from tests.support.random_scenarios import random_scenario
+from tests.support.variants import sampled
 
 PAIRS = 20  # ./dev soak: a thousand
 WITH_DROPS = [slug for slug in EVERY if slug not in catalogue() or Fault.DROP in get(slug).faults]
@@ -48,7 +49,7 @@ def check(slug, numbers):
     return seen
 
 
-@pytest.mark.parametrize("slug", WITH_DROPS)
+@pytest.mark.parametrize("slug", sampled(WITH_DROPS))
 def test_before_it_hears_of_the_drop_every_lifeline_is_the_same(slug):
     seen = check(slug, range(PAIRS))
     if not (seen["fifo"] and seen["free"]):  # few scenarios change the protocol's own order

@@ -125,7 +125,7 @@ def test_the_first_question_is_about_what_the_fault_changes(slug, number, ending
     assert reason in asked.because
 
 
-@pytest.mark.parametrize("slug", [one for one in catalogue() if tries_of(get(one))])
+@pytest.mark.parametrize("slug", sampled([one for one in catalogue() if tries_of(get(one))]))
 def test_every_protocol_has_a_question_with_a_reason_after_its_first_fault(slug: str):
     assert after_try_this(slug, progress_of(slug).first_fault)[0].because
 
