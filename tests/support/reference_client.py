@@ -41,12 +41,15 @@ def wire_events(run: Run) -> list[dict[str, Any]]:
 
 def wire_account(run: Run) -> list[dict[str, Any]]:
     """The changes of the account that a client must end up with."""
-    changes = account_of(run, len(run.events)).part(0, run.events[-1].at, 10**9)["changes"]
-    for change in changes:
-        short = short_version_at(run, count_after_tick(run, change["tick"]))
-        if short and run.events[short.seq].at == change["tick"]:
+    account, last = account_of(run, len(run.events)), run.events[-1].at
+    changes = {one["tick"]: one for one in account.part(0, last, 10**9)["changes"]}
+    # A short version can grow in a tick in which the account stays the same.
+    for tick in sorted({*changes, *(one.at for one in account.named_in(0, last))}):
+        short = short_version_at(run, count_after_tick(run, tick))
+        if short and run.events[short.seq].at == tick:
+            change = changes.setdefault(tick, account.unchanged_at(tick))
             change["short"] = json.loads(json.dumps(short._asdict()))
-    return changes
+    return [changes[tick] for tick in sorted(changes)]
 
 
 def accounts_of(changes: list[dict[str, Any]]) -> dict[int, tuple[str, list[dict[str, Any]]]]:
