@@ -43,6 +43,10 @@ FACTS = Facts(
         Unreached(
             "Master.on_restart", "if not self.protocol.rejoin:", "A restart without “Rejoin”."
         ),
+        Unreached("Server.on_restart", "if self.protocol.rejoin:", "A restart without “Rejoin”."),
+        Unreached(
+            "Client.on_restart", "if not self.protocol.rejoin:", "A restart without “Rejoin”."
+        ),
         Unreached(
             "Server.on_chain",
             "if self.protocol.rejoin and chain.number > self.number and self.id not in "

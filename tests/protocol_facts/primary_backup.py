@@ -29,6 +29,7 @@ FACTS = Facts(
         ),
     ),
     unreached=(
+        Unreached("Server.on_restart", "if self.protocol.rejoin:", "A restart without “Rejoin”."),
         Unreached(
             "Client.on_reply_timeout",
             "if self.tried == 2 and not self.protocol.rejoin:",

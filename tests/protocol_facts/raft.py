@@ -3,7 +3,7 @@
 from protocols.library.raft.rules import Server
 from tests.support.campaigns.stalls import quorum_runs
 from tests.support.library.served import raft_has_committed
-from tests.support.protocol_facts import Facts, Progress
+from tests.support.protocol_facts import Facts, Progress, Unreached
 
 FACTS = Facts(
     # The pending property also waits for servers that a working leader cannot reach.
@@ -16,4 +16,11 @@ FACTS = Facts(
     # The candidate asks n − 1 others, and n − 2 answer. Its announcement is a heartbeat.
     leader_messages=lambda n: (n - 1) + (n - 2),
     shows_catch=lambda run: run.status("split_vote") == "witnessed",
+    unreached=(
+        Unreached(
+            "RaftLog.term_at",
+            "start, term = self.log_start()",
+            "In Raft, only the reasons of rejections call it, for an entry of the log.",
+        ),
+    ),
 )

@@ -77,6 +77,14 @@ SCHEDULES = {
             "attempts=1&failover=query&timeout=6", 25, "delay:gateway~p1.Charge:10"
         ),
     },
+    "choreography": {
+        "the Inventory Service hears twice that shipping has failed": query(
+            "redelivery=1&dedup=1&compensation=1",
+            40,
+            "request:shipping:refuse@0",
+            "copy:broker~inventory.OrderShipped",
+        ),
+    },
     "orders": {
         "a client has more open orders than Order Service has timers for it": query(
             "breaker=0&asks=1&patience=10",
