@@ -215,3 +215,11 @@ def test_a_request_at_an_isolated_validator_waits():
     player = Player(f"tendermint/?endless=1&live=1&until=60&{faults}")
     assert player.word == "Waiting"
     assert player.situation["text"].startswith("Validator 0 gets too few votes for a new block")
+
+
+@pytest.mark.slow
+def test_a_wait_lasts_if_only_one_validator_counts_the_vote_of_a_traitor():
+    faults = "do=traitor:2:equivocate@6&do=cut:0,1,2/3@28"
+    requests = "do=request:0:submit@5&do=request:1:submit@27"
+    player = Player(f"tendermint/?n=4&endless=1&seed=1&live=1&until=160&{faults}&{requests}")
+    assert player.situations()[-1] == (86, "Waiting", "Too few honest validators vote.")

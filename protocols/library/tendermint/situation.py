@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from protocols.kernel import NetworkView, Problem, WayOut, as_far_as_fits, situation, try_this
+from protocols.services.vote_count import Votes, add_vote, most_votes
 
 from .._shared.byzantine import too_few_nodes
 from .._shared.byzantine.lagging_replicas import left_behind
@@ -91,27 +92,35 @@ def _deciding_by_gossip(protocol: Tendermint, view: NetworkView) -> list[Validat
             for peer in undecided
             if peer.height == validator.height and view.connected(validator, peer)
         ]
-        if _have_deciding_votes(protocol, peers, validator.round):
+        if _have_deciding_votes(protocol, validator, peers):
             deciding.append(validator)
     return deciding
 
 
-def _have_deciding_votes(protocol: Tendermint, peers: list[Validator], number: int) -> bool:
-    """Tells whether their votes of that round, and the precommits that follow, decide a value."""
-    prevoters: defaultdict[str, set[str]] = defaultdict(set)
-    precommitters: defaultdict[str, set[str]] = defaultdict(set)
+def _have_deciding_votes(
+    protocol: Tendermint, validator: Validator, peers: list[Validator]
+) -> bool:
+    """Tells whether their votes of its round, and the precommits that follow, let it decide."""
+    number = validator.round
+    precommits = _pooled(one.precommits.get(number, {}) for one in (validator, *peers))
     for peer in peers:
-        for pooled, votes in (prevoters, peer.prevotes), (precommitters, peer.precommits):
-            for value, known_voters in votes.get(number, {}).items():
-                pooled[value].update(known_voters)
-    yet_to_precommit = {
-        peer.id for peer in peers if peer.round == number and peer.step != PRECOMMIT
-    }
-    for value, voters in prevoters.items():
-        if len(voters) >= protocol.quorum:
-            precommitters[value] |= yet_to_precommit
-    counts = [len(voters) for value, voters in precommitters.items() if value != NIL]
-    return max(counts, default=0) >= protocol.quorum
+        if peer.round == number and peer.step != PRECOMMIT:
+            prevotes = _pooled(one.prevotes.get(number, {}) for one in (peer, *peers))
+            value, voters = most_votes(prevotes)
+            if len(voters) >= protocol.quorum:
+                add_vote(precommits, peer.id, value)
+    value, voters = most_votes(precommits)
+    return value != NIL and len(voters) >= protocol.quorum
+
+
+def _pooled(tallies: Iterable[Votes]) -> Votes:
+    """The first tally is the receiver's own, so it ignores a traitor's second vote."""
+    pooled: Votes = {}
+    for tally in tallies:
+        for value, voters in tally.items():
+            for voter in voters:
+                add_vote(pooled, voter, value)
+    return pooled
 
 
 def _unheard(protocol: Tendermint, view: NetworkView, voting: list[Validator]) -> Problem | None:
