@@ -369,3 +369,9 @@ def test_the_no_vote_of_a_site_in_doubt_is_explained():
 def test_an_ack_before_the_announcement_does_not_end_the_transaction():
     one = run("do=fire:p1.decision@3&do=fire:c.written@12&do=crash:c@8&do=recover:c@9&until=14")
     assert states(one) == "CCCC"
+
+
+def test_a_request_that_starts_no_transaction_has_a_label():
+    one = run("do=request:c:begin@0&do=request:c:begin@30")
+    requests = [at for at, event in enumerate(one.events) if event.kind == "request-made"]
+    assert [one.beside(at)["note"] for at in requests] == ["cannot start a transaction yet", ""]

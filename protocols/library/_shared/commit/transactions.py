@@ -152,6 +152,8 @@ def latest_transaction(view: Scene, first_message: type[Message]) -> tuple[Scene
 def site_label(step: Step) -> str | Cell | None:
     """For `@step_label`: words a request, and marks a decision that the node had not logged yet."""
     was, me = step.before, step.after
+    if step.request == "begin" and me.instance == was.instance:
+        return "cannot start a transaction yet"
     if step.request:
         return "will vote no" if step.request == "refuse" else ""
     if me.is_in_doubt() and was.instance == me.instance and was.other_logs != me.other_logs:
