@@ -21,6 +21,8 @@ from tests.support.recorded_layouts import answer_of, recorded_run
 from tests.support.variants import sampled
 
 RUNS = 6
+SCROLLING_SHARE_MAX = 0.05
+"""of the soak's steps. One with twenty messages in a tick, or a long chain of causes, scrolls."""
 QUIET = {"weight": "quiet"}
 DIAGRAM_PX = {"width": 390, "height": 480}
 ON_LIFELINE = ("crash", "powerloss", "pause", "cut", "hold", "twin")
@@ -90,7 +92,7 @@ def test_every_note_is_a_step_that_draws_its_subject_and_fits(slug: str, scale: 
     chosen = scenarios(slug, count=RUNS * scale)
     runs = [recorded(one) for one in chosen]
     told_runs = answer_of("note-steps.mjs", runs=runs, **DIAGRAM_PX)
-    wrong = []
+    wrong, too_high = [], []
     for scenario, run, told in zip(chosen, runs, told_runs, strict=True):
         notes = sorted(step["note"] for step in told["steps"])
         assert notes == sorted(f"About {key}" for key in told["keys"]), scenario.text
@@ -98,8 +100,10 @@ def test_every_note_is_a_step_that_draws_its_subject_and_fits(slug: str, scale: 
             if not draws_its_subject(step, run["frames"][0]["events"]):
                 wrong.append(f"{scenario.text}#note={step['key']}:x lacks {step['text']}")
             if step["height"] > DIAGRAM_PX["height"]:
-                wrong.append(f"{scenario.text}#note={step['key']}:x is {step['height']} px high")
+                too_high.append(f"{scenario.text}#note={step['key']}:x is {step['height']} px high")
     assert not wrong, "\n".join(wrong)
+    steps = sum(len(told["steps"]) for told in told_runs)
+    assert len(too_high) <= (scale > 1) * SCROLLING_SHARE_MAX * steps, "\n".join(too_high)
 
 
 def test_notes_simulate_the_forgotten_past_only_once():
