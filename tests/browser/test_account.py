@@ -250,3 +250,9 @@ def test_a_note_stands_with_its_fault_or_in_a_line_of_its_own(page: Page):
         expect(page.locator(".senders-note > span")).to_have_text(keys)
         expect(page.locator("[data-sort=fault] .senders-note > span")).to_have_text(with_a_fault)
         expect(open_share(page)).to_contain_text("The link has 5 steps.")
+
+
+def test_a_problem_that_only_a_setting_causes_has_its_rows_in_sight(person: Callable[..., Page]):
+    page = person(viewport={"width": 1366, "height": 768})
+    page.goto("/streamlet/?n=4&epoch_ticks=4&endless=1&net=1-6&seed=2&live=1&until=130#e=9999")
+    expect(page.locator("#account").get_by_text("Stuck since")).to_be_in_viewport(ratio=1)

@@ -72,13 +72,14 @@ export function createTryThis(store, { act, replay, chosen }) {
     drawn = JSON.stringify(rows);
     fill(byId("try-this-list"), ...rows.map((row, number) => row && item(row, number)));
   });
-  // The account needs the room once there is a fault, also one that is a scenario's setting.
+  // The account needs the room once there is a fault, also one that is a scenario's setting, or a problem.
   // The user may still open this again.
   store.watch(["trace"], (state) => {
     const { accounts, done, explaining } = state.trace;
-    const hasRow =
-      accounts.at(-1)?.lines.some(({ changes, number }) => changes.length > 0 || (number && openedPreset(state))) ??
-      false;
+    const lines = accounts.at(-1)?.lines ?? [];
+    const hasRow = lines.some(
+      ({ changes, number, word }) => changes.length > 0 || word || (number && openedPreset(state)),
+    );
     if (hasFault === hasRow || (hasFault && (explaining || !done))) return;
     hasFault = !hasFault;
     const root = byId("try-this");
