@@ -26,7 +26,7 @@ PICTURE = """() => [
     ...[...document.querySelectorAll("#state-views [data-group]")]
         .map((one) => [one.getAttribute("transform"), one.innerHTML].join()).sort(),
     ...[...document.querySelectorAll("#state-views [role=row]")].map((one) => one.textContent),
-    ...["situation", "account"].map((id) => document.getElementById(id).textContent),
+    ...["situation", "account-lines"].map((id) => document.getElementById(id).textContent),
 ]"""
 
 
