@@ -74,7 +74,7 @@ class ImpatientUser:
         self.connection.round_trip_s = 0
         navigate()
         expect(self.page.locator("#why-panel:not([aria-busy])")).to_be_attached()
-        self.page.locator("#diagram [data-control=crash]").first.wait_for(state="attached")
+        self.page.locator("#diagram [data-control]").first.wait_for(state="attached")
         self.connection.round_trip_s = 0.3
 
     def crash_or_restart(self):
@@ -143,3 +143,18 @@ def test_every_action_is_in_the_run(page, site, watch, slug, rounds):
         user.act(rounds)
         page.close()
     assert user.counts["overlapped"] >= 2 * rounds, user.counts
+
+
+def test_an_automatic_request_leaves_a_waiting_parameter_in_the_address(page, site, watch):
+    with slow_connection(site.url, watch) as connection:
+        user = ImpatientUser(page, connection, "paxos", 0)
+        expect(page.locator("#situation")).to_contain_text("learned")
+        page.locator("#parameters-open").click()
+        page.route("**/parameters/*", lambda _: None)  # the server's verdict never comes
+        connection.round_trip_s = 2
+        user.stage.head("a1").press("x")
+        page.locator("#p-seed").fill("123")
+        page.locator("#p-seed").press("Enter")
+        user.stage.until(lambda: page.url.count("request:") == 2)
+        assert "seed=123" in page.url
+        page.close()

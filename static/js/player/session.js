@@ -123,6 +123,7 @@ export function createSession(parts, fragment) {
       request: (texts) => {
         harm.expectRequest();
         send(session, { added: texts, removed: [] }, true);
+        showWaitingActions(session);
       },
     }),
     follows: false, ignoresUntil: "", draw: () => drawNow(session, () => showEverywhere(session, session.trace)),
@@ -814,8 +815,7 @@ export function refused(session, refusal, command) {
   if (change) withdraw(session, change);
   else if (!command) session.sent = [];
   settleHistory(session, session.trace);
-  session.address.writeSoon();
-  noteAnswers(session);
+  showWaitingActions(session);
   session.extendsAfter = performance.now() + AGAIN_MS;
   session.long.askAgain();
   if (session.hold?.isAwaited()) session.draw();
