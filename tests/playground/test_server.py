@@ -90,7 +90,8 @@ def test_static_files_may_be_kept_for_good_and_are_compressed(site: Site) -> Non
 
 
 def test_a_flood_is_shut_out_and_nobody_else_notices(site: Site) -> None:
-    with page_on(site) as calm, page_on(site) as flood:
+    # With a full queue, a slow flood would read the close only after the server's reset.
+    with page_on(site) as calm, page_on(site, max_queue=None) as flood:
         with suppress(ConnectionClosed):
             for number in range(5_000):
                 flood.say(id=f"c{number}", ping=True)
