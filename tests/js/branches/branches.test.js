@@ -136,7 +136,7 @@ function stage(remembered) {
       store: { get: () => ({ trace, story, count: 4, missingViews: null, missingShort: null, whatif: { other: null } }), set: note("set") },
       memory: { get: () => (remembered ? past : undefined) },
       history: { push: note("push"), write: note("write"), current: () => "", canUndo: () => true,
-        canRedo: () => false, settle: () => undefined },
+        canRedo: () => false, settle: () => undefined, endPreview: () => undefined },
       playback: { pause: note("pause") },
       socket: { open: note("open"), reopen: note("reopen") },
     },
