@@ -11,12 +11,13 @@ import os
 import shlex
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import dataclass, field
+from http import HTTPStatus
+from http.client import HTTPConnection
 from pathlib import Path
 
 import local_servers
@@ -201,7 +202,8 @@ async def run(groups: list[list[Part]], sockets: Path, ports: list[int]) -> None
         if not await asyncio.to_thread(migrated, workers[0].env) and not ending.is_set():
             raise SystemExit("the database could not be prepared")
         tasks += begin(workers) + begin(front)
-        await come_up(ending, lambda: all(map(answers, ports)), "a worker")
+        # nginx last: it would avoid a worker that has refused one request for ten seconds.
+        await come_up(ending, lambda: all(map(is_ready, reversed(ports))), "a worker")
         if not ending.is_set():
             database = f"DATABASE_URL={shlex.quote(local_servers.postgres_url(sockets))}"
             print(f"{addresses(ports)}\nFor backups and commands: export {database}", flush=True)
@@ -223,10 +225,11 @@ async def come_up(ending: asyncio.Event, up: Callable[[], bool], what: str) -> N
         raise SystemExit(str(late)) from None
 
 
-def answers(port: int) -> bool:
-    """Whether somebody listens there."""
-    with suppress(OSError), socket.create_connection((listening.HOST, port), 1):
-        return True
+def is_ready(port: int) -> bool:
+    """Whether visitors are served there. A worker listens seconds before it answers."""
+    with suppress(OSError), closing(HTTPConnection(listening.HOST, port, START_S)) as server:
+        server.request("GET", "/readyz")
+        return server.getresponse().status == HTTPStatus.OK
     return False
 
 

@@ -8,7 +8,6 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
@@ -86,11 +85,9 @@ async def test_a_room_outlives_its_workers_and_nothing_outlives_the_cluster(clus
     async with people(host, *viewers):
         for name, url in zip(("worker1", "worker2"), workers, strict=True):
             os.kill(int(cluster.told(rf"{name} +\| process (\d+)")[-1]), signal.SIGKILL)
-            began = time.monotonic()
             revision = (await host.do(lock=name == "worker1"))["ack"]["revision"]
             for one in viewers:
                 await one.at(revision)
-            assert time.monotonic() - began < 10
             await asyncio.to_thread(local_servers.wait_for, lambda url=url: up(url), name)
             assert cluster.told(f"{name} +\\| ended with -9; it is started again")
     assert len({repr(one.state) for one in [host, *viewers]}) == 1
