@@ -193,7 +193,8 @@ def test_a_scenario_that_plays_has_half_of_a_small_phone(person):
     page = opened(phone(person), "/coffee-shop/")
     tap(page, "#play")
     expect(page.locator("#scenario-more")).to_have_attribute("aria-expanded", "false")
-    assert page.locator("#diagram").bounding_box()["height"] >= 640 / 2
+    # The scenario's card replaces the line of its fault when the account arrives.
+    page.wait_for_function("() => document.querySelector('#diagram').offsetHeight >= 640 / 2")
 
 
 def test_heads_and_the_map_have_names_where_a_title_does_not_fit(person):

@@ -138,8 +138,10 @@ def test_nothing_moves_while_paused(stage: Stage):
     stage.until(lambda: page.evaluate(RUNNING) > 0 and stage.at() > 6)
     press("Space")
     stage.until(lambda: page.evaluate(RUNNING) == 0)
+    # If the last tick has added a line to the account, that list scrolls in the next frames.
     page.evaluate(
-        """() => {
+        """async () => {
+            for (let left = 5; left > 0; left -= 1) await new Promise(requestAnimationFrame);
             window.asked = 0;
             const frame = window.requestAnimationFrame;
             window.requestAnimationFrame = (act) => { window.asked += 1; return frame(act); };
