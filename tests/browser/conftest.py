@@ -25,11 +25,10 @@ from scripts.local_servers import MissingProgram
 from tests.support.browser.labels import can_judge
 from tests.support.browser.profiles import KeptProfile, ProfilePool, Profiles
 from tests.support.browser.python_start import hold_machine_code, load_snapshot, save_snapshot
-from tests.support.chromium import FRUGAL_ARGUMENTS, chromium_path, launched
+from tests.support.chromium import FRUGAL_ARGUMENTS, PATIENCE_MS, chromium_path, launched
 from tests.support.published import FileServer
 from tests.support.serving import Site, once
 
-PATIENCE_MS = 10_000
 PYTHON_START_MS = 60_000
 COLOUR_RULES = ["color-contrast", "link-in-text-block"]
 # axe leaves out some rules of these levels by default, such as the experimental ones.

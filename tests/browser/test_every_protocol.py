@@ -15,6 +15,7 @@ from protocols.frontends.stage.stream import final_report
 from tests.browser.conftest import Watch, new_profile
 from tests.support.browser.labels import can_judge, judged
 from tests.support.browser.stage import Stage, promised
+from tests.support.chromium import PATIENCE_MS
 from tests.support.serving import Site
 from tests.support.variants import in_soak, sampled
 
@@ -157,7 +158,6 @@ SHOW_ALL = """async ([presets, promises, patience]) => {
     }
     return [overlaps, endings];
 }"""
-PATIENCE_MS = 10_000
 
 
 def shows_what_the_kernel_says(stage: Stage, presets: list[Any]) -> None:

@@ -272,7 +272,6 @@ def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
     walk(page, "raft", 0, CHANGES_PER_SHORT_WALK)
 
 
-@pytest.mark.timeout(300)
 def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
     walk(page, "raft", 0, CHANGES_PER_SHORT_WALK, live=True)
 

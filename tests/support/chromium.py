@@ -23,6 +23,8 @@ FRUGAL_ARGUMENTS = [
     "--renderer-process-limit=1",  # a new page takes the process that its profile has already
 ]
 """These save CPU time in the tests. A benchmark must measure without them."""
+PATIENCE_MS = 30_000
+"""How long a test waits for a page. The server may take 25 s for a picture on a busy machine."""
 # Set FONTCONFIG_FILE to run with other fonts, such as /etc/fonts/fonts.conf for the machine's own.
 FONTS = {"FONTCONFIG_FILE": str(Path(__file__).with_name("fonts.conf"))}
 

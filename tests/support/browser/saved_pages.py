@@ -9,8 +9,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
+from tests.support.chromium import PATIENCE_MS
 
-PATIENCE_MS = 10_000
 IN_CLOSED_MENU = ("[data-opens=view-menu]",)
 OPENERS = ("", ".bar-more", *IN_CLOSED_MENU, "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
@@ -112,10 +112,10 @@ def _press_next(page: Page, pressed: list[str], opener: str) -> bool:
     page.mouse.click(x, y)
     has_effect = f"""([look, menus]) =>
         ({LOOK})() !== look || {menus}.some((id) => !menus.includes(id))"""
-    for _ in range(100):
+    for _ in range(PATIENCE_MS // 100):
         if page.evaluate(has_effect, before):
             break
-        page.wait_for_timeout(PATIENCE_MS / 100)
+        page.wait_for_timeout(100)
     else:
         raise AssertionError(f"“{kind}” does nothing")
     expect(page.locator("#toasts > *, #fault:visible, #connection:visible"), kind).to_have_count(0)
