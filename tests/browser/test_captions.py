@@ -11,15 +11,13 @@ from tests.support.browser.editor import write
 from tests.support.browser.saved_pages import offline_page, page_of, preset_link
 from tests.support.library.captions import captioned, run_and_steps
 from tests.support.own_file.texts import GOOD
+from tests.support.variants import in_soak
 
 FIGURE_8 = preset_link("raft", "figure-8-broken")
 TEXTS = [step.text for step in run_and_steps("raft", "figure-8-broken")[1]]
 EXPLAIN = "Explain step by step"
 WINDOWS = {"laptop": {"width": 1366, "height": 768}, "phone": {"width": 390, "height": 844}}
-UNLIKE = {
-    *("raft figure-8-broken", "pbft no-proof", "byzantine-generals too-few-rounds"),
-    *("mysticeti one-certificate", "token-ring partition", "coffee-shop cancel-late"),
-}
+UNLIKE = {"raft figure-8-broken", "byzantine-generals too-few-rounds", "coffee-shop cancel-late"}
 SCENARIOS = [
     name if name in UNLIKE else pytest.param(name, marks=pytest.mark.soak)
     for slug in protocols.catalogue()
@@ -187,7 +185,7 @@ def test_an_embed_has_the_steps(page):
     expect(page.locator("#open-stage")).to_have_attribute("href", re.compile("#step=2&"))
 
 
-@pytest.mark.parametrize("embed", [False, True])
+@pytest.mark.parametrize("embed", [False, *in_soak(True)])
 def test_a_saved_page_has_the_steps(browser, watch, tmp_path, embed):
     path = tmp_path / "run.html"
     path.write_text(page_of(FIGURE_8, embed=embed), "utf-8")

@@ -1,5 +1,6 @@
 """A class sees the step of “Explain step by step” that its teacher shows."""
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.support.browser.lesson import Class, Profile, at, begin
@@ -71,6 +72,7 @@ def test_phones_and_the_projector_show_the_teachers_step(profile: Profile):
         expect(card(stage)).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_the_step_outlasts_a_reload_and_ends_with_a_question(profile: Profile):
     lesson = explaining(profile)
     host, phone = lesson.host, lesson.phone(**STILL)
@@ -93,6 +95,7 @@ def test_the_step_outlasts_a_reload_and_ends_with_a_question(profile: Profile):
     show_step(1, host, phone)
 
 
+@pytest.mark.soak
 def test_a_student_who_explores_has_steps_of_their_own(profile: Profile):
     lesson = explaining(profile)
     host, student = lesson.host, lesson.phone(**STILL)

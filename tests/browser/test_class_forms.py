@@ -80,6 +80,7 @@ def test_a_switch_keeps_its_click_until_the_server_answers(profile: Profile):
     assert len(held) == len(switches) == 3
 
 
+@pytest.mark.soak
 def test_a_refused_tour_leaves_its_dialog_open(profile: Profile, watch: Watch):
     watch.allow("status of 4")
     page = begin(profile).host.page
@@ -91,6 +92,7 @@ def test_a_refused_tour_leaves_its_dialog_open(profile: Profile, watch: Watch):
     expect(chooser).to_have_value("")
 
 
+@pytest.mark.soak
 def test_without_a_server_the_dialog_says_so_and_asks_later(
     profile: Profile, site: Site, watch: Watch
 ):
@@ -107,6 +109,7 @@ def test_without_a_server_the_dialog_says_so_and_asks_later(
     expect(dialog).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_the_revealed_question_is_not_offered_again(profile: Profile):
     run = "two-phase-commit/?do=crash:c@c~p2.Prepare"
     host = begin(profile, run, count=14, reduced_motion="reduce").host

@@ -34,6 +34,7 @@ def pause(host: Stage, *followers: Stage) -> None:
         )
 
 
+@pytest.mark.soak
 def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     profile: Profile, site: Site, watch: Watch
 ):
@@ -85,6 +86,7 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     expect(screen.page.locator(RINGS).first).to_be_visible()
 
 
+@pytest.mark.soak
 def test_all_who_follow_see_the_map_when_the_host_does(profile: Profile):
     lesson = begin(profile, "Raft")
     host, screen = lesson.host.page, lesson.screen(**STILL).page
@@ -129,6 +131,7 @@ def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile)
     expect(host.page.locator(".node-controls > :visible, #clear-faults:visible")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_a_class_sees_a_named_lie_once_the_host_shows_what_happens(profile: Profile):
     lesson = begin(profile, "Two-phase commit")
     host, phone = lesson.host, lesson.phone(**STILL)

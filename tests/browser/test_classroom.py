@@ -95,6 +95,7 @@ def test_explore_show_and_everyone_back(lesson: Class):
     expect(third.page.locator("#toasts")).to_contain_text("You follow the teacher")
 
 
+@pytest.mark.soak
 def test_lock_together_remove_and_the_end(lesson: Class, watch: Watch):
     host, first, second = lesson.host, lesson.phone(), lesson.phone()
     desk = lesson.desk()

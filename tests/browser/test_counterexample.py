@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from protocols import preset
@@ -14,6 +15,7 @@ SEARCH_MS = 40_000
 """milliseconds to wait for a search of ten seconds on a busy machine"""
 
 
+@pytest.mark.soak
 def test_an_attack_is_found_opened_and_shared(
     profile: Profiles, accessible: Callable[[Page], None]
 ):

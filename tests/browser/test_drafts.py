@@ -10,6 +10,7 @@ from protocols.own_file.template import protocol_text
 from tests.released.keeping import load
 from tests.support.browser.editor import without_python, write
 from tests.support.browser.share import open_share
+from tests.support.variants import in_soak
 
 TEMPLATE = protocol_text("my_protocol")
 FILL_STORAGE = """() => {
@@ -52,7 +53,7 @@ def open_draft(page, text):
     draft(page, text).get_by_role("button", name="Open").click()
 
 
-@pytest.mark.parametrize("address", ["/new/", "/two-generals/edit/"])
+@pytest.mark.parametrize("address", ["/new/", *in_soak("/two-generals/edit/")])
 def test_two_tabs_keep_both_protocols(page, address):
     first, second = new_tab(page, address), new_tab(page, address)
     type_in(first, "first = 1")

@@ -247,6 +247,7 @@ def test_errors_misfits_warnings_and_prints_are_shown_until_the_next_edit(python
     expect(warnings).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_dropped_windows_file_opens_and_can_be_measured_and_searched(python_page, watch):
     watch.allow("404")  # the library has no protocol of this name
     page = python_page
@@ -310,6 +311,7 @@ def test_every_protocol_opens_and_takes_its_suggested_change(python_page):
         expect(page.locator("#scenario-back")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_free_play_goes_on_in_the_editor_and_after_an_edit(python_page):
     page = opened(python_page, "/raft/edit/?n=3&seed=1&live=1#e=0")
     page.locator("#play").click()
@@ -362,6 +364,7 @@ def test_a_dropped_file_starts_its_free_play_and_hears_of_its_mistakes(python_pa
     expect(page.locator("#source-status")).to_contain_text("state=FINAL")
 
 
+@pytest.mark.soak
 def test_a_failed_start_is_tried_again_with_the_draft_and_may_be_late(python_page, watch):
     watch.allow("ERR_FAILED")
     page, status = python_page, python_page.locator("#source-status")

@@ -11,6 +11,7 @@ from tests.browser.test_tours import LESSON as LESSON_WITH_TASK
 from tests.support.browser.editor import without_python
 from tests.support.browser.lesson import start_free_play
 from tests.support.browser.stage import Stage
+from tests.support.variants import in_soak
 
 PROXY_PAGE = "<html><head><title>502 Bad Gateway</title></head><body><h1>nginx</h1></body></html>"
 FAILURES = {
@@ -191,6 +192,7 @@ def test_the_editor_loads_an_imported_file_at_the_next_edit(page, fail_each_way)
     expect(page.get_by_role("tab", name="vote_count.py")).to_be_attached()
 
 
+@pytest.mark.soak
 def test_an_edited_file_opens_without_its_original(page, fail_each_way):
     without_python(page).goto("/raft/edit/")
     source, tab = page.get_by_label("Source of"), page.get_by_role("tab", name="vote_count.py")
@@ -212,7 +214,7 @@ def test_an_edited_file_opens_without_its_original(page, fail_each_way):
     expect(note).to_have_count(0)
 
 
-@pytest.mark.parametrize("key", ["F1", "Control+Space"])
+@pytest.mark.parametrize("key", ["F1", *in_soak("Control+Space")])
 def test_the_editor_helps_at_the_next_attempt(page, fail_each_way, key):
     # Typing may ask for completions, and the editor would keep a good answer.
     page.route("**/definitions.json", FAILURES["lost connection"])

@@ -37,6 +37,7 @@ def full_disk(site: Site) -> Iterator[None]:
         database.executescript(f"BEGIN IMMEDIATE; {drop} COMMIT;")
 
 
+@pytest.mark.soak
 def test_a_student_and_the_teacher_read_why_they_wait(profile: Profile, site: Site):
     lesson = begin(profile, reduced_motion="reduce")
     host, phone = lesson.host, lesson.phone()

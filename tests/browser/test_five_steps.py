@@ -14,7 +14,7 @@ from tests.support.library.optional_parts import has_part
 from tests.support.library.progress import progress_of
 from tests.support.variants import in_soak
 
-IN_CHECK = ("coffee-shop", "two-phase-commit", "token-ring", "raft", "byzantine-generals")
+IN_CHECK = ("coffee-shop", "raft")
 CLICKS_MAX = 10
 
 

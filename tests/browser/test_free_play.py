@@ -15,6 +15,7 @@ from tests.support.variants import in_soak
 CHROMIUM_ENTRIES_MAX = 50
 
 
+@pytest.mark.soak
 def test_the_raft_lecture_takes_few_clicks_and_its_link_opens_the_same_history(
     person: Callable[..., Page],
 ):
@@ -95,6 +96,7 @@ def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
     assert f"recover:1@{now + 1}" in stage.changes()
 
 
+@pytest.mark.soak
 def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
     page.goto("/raft/?n=7&t=6&h=1&seed=8&live=1&until=3000&do=crash:s5@2900#e=90000")
     expect(page.locator("#cut")).to_contain_text("This run has stopped", timeout=200_000)

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Callable
 
+import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.browser.test_captions_in_class import explaining
@@ -249,6 +250,7 @@ def test_the_dialog_says_why_a_run_is_not_offered(profile: Profile):
     expect(game(phone)).to_contain_text(re.compile("You are (Commander|Lieutenant)"))
 
 
+@pytest.mark.soak
 def test_the_free_play_of_pbft_takes_three_moves(profile: Profile):
     lesson = begin(profile, "pbft/?endless=1&seed=1&live=1&until=40")
     phones = [lesson.phone() for _ in range(4)]
@@ -351,6 +353,7 @@ def test_a_refusal_or_an_outage_leaves_the_forms_filled(profile: Profile):
     expect(chosen).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_the_accusations_and_the_vote_wait_only_for_connected_students(profile: Profile):
     lesson = begin(profile, "byzantine-generals/?n=3&m=0", 3, reduced_motion="reduce")
     host, phones = lesson.host, [lesson.phone() for _ in range(3)]
@@ -378,6 +381,7 @@ def test_the_accusations_and_the_vote_wait_only_for_connected_students(profile: 
     expect(game(host)).to_contain_text("2 of 3 have voted")
 
 
+@pytest.mark.soak
 def test_the_rules_take_the_place_of_a_step_on_the_projector(profile: Profile):
     lesson = explaining(profile)
     screen = lesson.screen(reduced_motion="reduce", viewport={"width": 1366, "height": 768})

@@ -8,7 +8,7 @@ from tests.support.browser.stage import Stage
 from tests.support.library.captions import run_and_steps
 
 WINDOWS = {"laptop": {"width": 1366, "height": 768}, "phone": {"width": 360, "height": 640}}
-UNLIKE = ("raft", "two-generals", "lease")
+UNLIKE = ("raft", "two-generals")
 SLUGS = [
     slug if slug in UNLIKE else pytest.param(slug, marks=pytest.mark.soak)
     for slug in protocols.catalogue()

@@ -179,10 +179,8 @@ def impatient_class(
             page.goto("about:blank")
 
 
-@pytest.mark.parametrize(
-    ("seed", "rounds"),
-    [(1, 1), *(pytest.param(seed, 4, marks=pytest.mark.soak) for seed in (2, 3))],
-)
+@pytest.mark.soak
+@pytest.mark.parametrize(("seed", "rounds"), [(1, 1), (2, 4), (3, 4)])
 def test_all_screens_end_alike_and_each_action_is_logged_once(
     profile: Profile, site: Site, watch: Watch, seed: int, rounds: int
 ):

@@ -16,7 +16,7 @@ from tests.support.browser.slow_connection import slow_connection
 from tests.support.browser.stage import Stage
 from tests.support.variants import in_soak
 
-SLUGS = ("raft", "two-phase-commit", "pbft", *in_soak("paxos", "bully"))
+SLUGS = ("raft", "two-phase-commit", *in_soak("pbft", "paxos", "bully"))
 COUNT_UNANSWERED = """{
     window.unanswered = new Set();
     const [send, ask] = [WebSocket.prototype.send, fetch];

@@ -147,6 +147,7 @@ def test_without_a_projector_the_phones_say_that_the_run_waits(profile: Profile)
     expect(words(phone)).to_contain_text("You follow the teacher")
 
 
+@pytest.mark.soak
 def test_after_a_switch_all_screens_begin_where_a_new_class_does(profile: Profile):
     started = int(begin(profile, "PBFT").host.settle().scrubber.input_value())
     assert started > 0
@@ -162,6 +163,7 @@ def test_after_a_switch_all_screens_begin_where_a_new_class_does(profile: Profil
             at(one, started + 1)
 
 
+@pytest.mark.soak
 def test_another_protocol_ends_a_question_a_game_or_a_lesson_if_the_host_agrees(profile: Profile):
     lesson = begin(profile, "Raft")
     page, phone = lesson.host.page, lesson.phone(**STILL)
@@ -194,6 +196,7 @@ def test_another_protocol_ends_a_question_a_game_or_a_lesson_if_the_host_agrees(
     switch("paxos", "the tour")
 
 
+@pytest.mark.soak
 def test_the_class_follows_a_pasted_link_and_a_run_from_another_page(profile: Profile, site: Site):
     lesson = begin(profile, "Raft")
     page, phone = lesson.host.page, lesson.phone(**STILL)

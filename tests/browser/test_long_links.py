@@ -36,6 +36,7 @@ def picture_at(page: Page, count: int):
     return page.evaluate(PICTURE)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "slug",
     [

@@ -3,6 +3,7 @@
 import json
 from bisect import bisect_right
 
+import pytest
 from playwright.sync_api import expect
 
 from protocols import describe, parse
@@ -88,6 +89,7 @@ def test_a_newcomer_sees_what_a_phone_with_all_events_sees(profile):
     assert skipped(late) > 0
 
 
+@pytest.mark.soak
 def test_the_past_comes_when_a_student_scrolls_to_it(profile):
     lesson, _, count = late_class(profile)
     phone = lesson.phone(**STILL)
@@ -101,6 +103,7 @@ def test_the_past_comes_when_a_student_scrolls_to_it(profile):
     at(phone, count)
 
 
+@pytest.mark.soak
 def test_a_newcomer_follows_a_change_of_the_past(profile):
     lesson, _, _ = late_class(profile)
     early, late = phone_of_last_release(lesson), lesson.phone(**STILL)
@@ -110,6 +113,7 @@ def test_a_newcomer_follows_a_change_of_the_past(profile):
     expect_same_screen(late, early, lesson.host.at())
 
 
+@pytest.mark.soak
 def test_a_newcomer_explores_the_present_and_then_the_past(profile):
     lesson, text, _ = late_class(profile)
     phone = lesson.phone(**STILL)

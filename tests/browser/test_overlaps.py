@@ -6,15 +6,14 @@ from playwright.sync_api import Page, expect
 from tests.browser.test_captions import WINDOWS, settle
 from tests.support.browser.labels import overlaps
 from tests.support.browser.saved_pages import preset_link
+from tests.support.variants import in_soak
 
 STEPS = [
     "raft figure-8-broken 4 laptop",
-    "three-phase-commit no-ack-aborts 5 laptop",
     "sentinel ignores-offset 5 laptop",
-    "tendermint ignores-lock 6 laptop",
-    "sentinel ignores-epoch 4 phone",
     "dynamo stale-read 5 phone",
-    "casper-ffg leak-partition 5 phone",
+    *in_soak("three-phase-commit no-ack-aborts 5 laptop", "tendermint ignores-lock 6 laptop"),
+    *in_soak("sentinel ignores-epoch 4 phone", "casper-ffg leak-partition 5 phone"),
 ]
 PRESETS = ["mysticeti one-certificate 190", "reliable-broadcast small-quorum 192"]
 CHANGED = {

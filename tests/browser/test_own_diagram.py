@@ -209,6 +209,7 @@ def test_a_step_scrolls_to_its_events(page):
     expect(Drawing(page).open(link).event("c")).to_be_in_viewport()
 
 
+@pytest.mark.soak
 def test_an_incident_is_told_in_steps_without_python(person, accessible):
     page = person(viewport={"width": 1366, "height": 768})
     drawing = Drawing(page).open("/diagram/?n=3&lamport=0&vector=0")

@@ -1,5 +1,6 @@
 """A teacher's own steps serve a class after “Show my steps”, and a tour with their pictures."""
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.support.browser.lesson import Class, Profile, cohost_path, play_on, start_class
@@ -69,6 +70,7 @@ def test_a_class_gets_each_step_when_its_teacher_shows_it(profile: Profile):
     expect(phone.page.get_by_text("Rolling back").filter(visible=True)).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_a_co_teacher_leads_through_the_steps_of_free_play(profile: Profile):
     lesson, _ = teach(profile, "&live=1&until=12")
     host, phone = lesson.host, lesson.phone(**STILL)
@@ -87,6 +89,7 @@ def test_a_co_teacher_leads_through_the_steps_of_free_play(profile: Profile):
     show_step(2, colleague, host, phone, lesson.screen(**STILL))
 
 
+@pytest.mark.soak
 def test_a_phone_that_joins_a_long_run_late_gets_its_early_steps(profile: Profile):
     lesson, _ = teach(profile, "&live=1&until=900", 3_000)
     host, phone = lesson.host, lesson.phone(**STILL)
@@ -97,6 +100,7 @@ def test_a_phone_that_joins_a_long_run_late_gets_its_early_steps(profile: Profil
     expect(phone.page.locator(ARROWS)).to_have_count(2)
 
 
+@pytest.mark.soak
 def test_a_tour_keeps_the_text_and_the_picture_of_each_step(profile: Profile):
     page = profile(viewport={"width": 1366, "height": 768}, **STILL).new_page()
     stage = Stage(page).open(f"{RUN}&until=12#{WORDS}&step=2")

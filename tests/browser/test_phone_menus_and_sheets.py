@@ -14,7 +14,7 @@ from tests.support.browser.lesson import begin
 from tests.support.browser.reach import FIND_OPENERS, LAYERS, OPENERS, REACH, UNREACHABLE
 from tests.support.variants import in_soak
 
-SIZES = [(360, 640), (844, 390), *in_soak((390, 844), (820, 1180))]
+SIZES = [(360, 640), *in_soak((844, 390), (390, 844), (820, 1180))]
 FREE_PLAY = "/raft/?n=5&t=6&h=3&seed=8&live=1"
 SPLIT_VOTE = "/raft/?n=3&t=12&h=5&logs=empty&seed=1#goal=split_vote"
 PAGES = [
@@ -63,7 +63,7 @@ def test_each_control_of_each_menu_sheet_and_dialog_can_be_reached(person, link,
 
 
 @pytest.mark.parametrize("size", [(360, 640), *in_soak((844, 390))], ids=str)
-@pytest.mark.parametrize("link", ["/exercises/answer-the-ping/", "/new/"])
+@pytest.mark.parametrize("link", ["/exercises/answer-the-ping/", *in_soak("/new/")])
 def test_each_control_of_the_pages_with_an_editor_can_be_reached(python_page, link, size):
     python_page.set_viewport_size({"width": size[0], "height": size[1]})
     python_page.goto(link)
@@ -79,7 +79,7 @@ def test_a_teacher_reaches_each_control_of_a_class(profile, size):
     open_everything(page)
 
 
-@pytest.mark.parametrize("size", [(360, 640), (820, 1180)], ids=str)
+@pytest.mark.parametrize("size", [(360, 640), *in_soak((820, 1180))], ids=str)
 def test_a_teachers_sheet_leaves_the_diagram_and_play_in_sight(profile, size):
     page = begin(profile, has_touch=True, reduced_motion="reduce").host.page
     page.set_viewport_size({"width": size[0], "height": size[1]})

@@ -125,6 +125,7 @@ def test_an_embedded_step_and_a_dropped_lesson(folder_page, folder):
     expect(page.get_by_role("heading", name=re.compile("server|could not open"))).to_be_visible()
 
 
+@pytest.mark.soak
 def test_a_student_solves_an_exercise(folder_page, folder):
     page, answers = folder_page, ANSWERS["count-the-votes"]
     page.goto("exercises/")
@@ -136,6 +137,7 @@ def test_a_student_solves_an_exercise(folder_page, folder):
     expect(page).to_have_url(f"{folder.url}exercises/raft-vote/")
 
 
+@pytest.mark.soak
 def test_the_editor_keeps_an_early_click_and_compares_an_edit(folder_page, folder):
     page, stage, held = folder_page, Stage(folder_page), []
     page.route("**/python/*", lambda route: held.append(route))  # noqa: PLW0108

@@ -70,6 +70,7 @@ def results_of(page: Page, query: str) -> dict[str, list[str]]:
     return dict(page.locator(".found").evaluate_all(read))
 
 
+@pytest.mark.soak
 def test_the_folder_answers_the_questions_from_public_threads(folder_page: Page):
     names = {
         (about["title"], preset["title"]): f"{about['slug']}/{preset['name']}"
@@ -88,6 +89,7 @@ def test_the_folder_answers_the_questions_from_public_threads(folder_page: Page)
     assert not any("/python/" in url for url in folder_page.evaluate(LOADED_FILES))
 
 
+@pytest.mark.soak
 def test_the_folder_shows_the_results_in_the_servers_sections(folder_page: Page):
     # The shared folder has further protocols and tours, which change the weights.
     tours = list(tour_cards().values())
@@ -140,6 +142,7 @@ def test_the_front_page_searches_and_plays_its_demo_without_python(
     assert not asked_for_python(folder)
 
 
+@pytest.mark.soak
 def test_a_long_link_has_its_state_view_far_from_where_it_opened(folder_page: Page):
     page, text = folder_page, free_play("nakamoto").extended(1_100).text
     length, view = (
@@ -225,6 +228,7 @@ def test_a_compared_run_and_a_challenge_open_without_python(folder_page: Page):
     expect(page.locator("#python-wait")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_teachers_protocol_is_recorded_runs_in_the_sandbox_and_is_saved_with_python(
     folder_page: Page, tmp_path: Path
 ):

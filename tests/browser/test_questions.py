@@ -5,6 +5,7 @@ from collections.abc import Callable
 from io import StringIO
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
@@ -192,6 +193,7 @@ def test_a_vote_is_not_covered_and_a_mirrored_laptop_gives_nothing_away(profile:
     expect(host.page.locator(".question-counts")).not_to_have_attribute("open", "")
 
 
+@pytest.mark.soak
 def test_the_reveal_plays_beyond_the_end_of_free_play_and_stops_at_the_answer(profile: Profile):
     lesson = begin(profile, "raft/?n=5&seed=1&live=1&until=5", 0, reduced_motion="reduce")
     size = {"width": 1366, "height": 768}
@@ -212,6 +214,7 @@ def test_the_reveal_plays_beyond_the_end_of_free_play_and_stops_at_the_answer(pr
     expect(screen.locator(".is-right")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_a_question_about_a_restart_adds_the_restart_to_the_run(profile: Profile):
     run = "coffee-shop/?keys=1&live=1&until=9&do=crash:worker@7"
     lesson = begin(profile, run, 0, reduced_motion="reduce")

@@ -31,7 +31,7 @@ RAFT_CONTROLS_MAX = {"laptop": 40, "phone": 20}
 CLEAN_SHARE_MIN = 0.95
 SHIFT_MAX_PX = 5
 CROSSED_PER_SCREEN_MAX = 0.6
-SAMPLE_RUNS, SOAK_RUNS = 4, 200
+SAMPLE_RUNS, SOAK_RUNS = 2, 200
 SCRIPTS = ROOT / "tests/support/browser"
 MEASURE = "async () => (await import('/measuring/measure-stage.js')).measureStage()"
 PLANT = """() => {
@@ -123,7 +123,7 @@ def test_random_runs_are_readable(person, window, runs):
         assert mean(len(one.crossed) for one in screens.values()) <= CROSSED_PER_SCREEN_MAX
 
 
-@pytest.mark.parametrize("count", [2, *in_soak(25)])
+@pytest.mark.parametrize("count", [1, *in_soak(25)])
 @pytest.mark.parametrize("window", WINDOWS)
 def test_scenarios_are_readable_as_opened_and_after_a_crash(person, window, count):
     stage, rng, flawed = stage_in(person, window), Random(os.environ.get("LAYOUT_SEED", "1")), []

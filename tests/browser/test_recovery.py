@@ -68,6 +68,7 @@ def test_a_server_killed_while_it_streams(stage: Stage, site: Site):
     expect(stage.page.locator("#connection")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_free_play_goes_on_after_a_killed_server_and_loses_no_change(stage: Stage, site: Site):
     page = stage.page
     live.play(page)

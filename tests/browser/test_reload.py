@@ -14,7 +14,7 @@ from tests.support.variants import in_soak
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 WATCHED_TICKS = 40
-IN_CHECK = ("raft", "two-phase-commit")
+IN_CHECK = ("raft",)
 WORDS_SEEN = {
     "raft": {"Broken", "Waiting"},
     "two-phase-commit": {"Broken"},
@@ -22,7 +22,7 @@ WORDS_SEEN = {
     "payments": {"Waiting"},
     "lease": {"Waiting"},
 }
-"""The protocols of the full check, with problems that their faults must lead to."""
+"""Problems that the faults of these protocols must lead to."""
 RELOAD_WHEN_STEADY = """async () => {
     const word = () => /^(Waiting|Stuck|Lost|Inconsistent|Broken)\\b/
         .exec(document.getElementById("situation").textContent)?.[0] ?? "";

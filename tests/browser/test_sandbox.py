@@ -143,6 +143,7 @@ def test_the_largest_runs_of_the_library_are_not_stopped(sandbox):
     assert sandbox.evaluate("heard.onStopped") == []
 
 
+@pytest.mark.soak
 def test_the_page_keeps_its_events_unless_the_code_has_changed(sandbox):
     def frames(scenario: str, had: dict | None = None) -> list[dict]:
         claim = {}

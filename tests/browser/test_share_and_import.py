@@ -180,6 +180,7 @@ def test_the_stage_loads_the_dialog_late_and_the_saved_picture_is_the_preview(pa
     assert saved(page, "Save SVG")[1] == page.request.get(preview.get_attribute("src")).body()
 
 
+@pytest.mark.soak
 def test_a_storyboard_takes_other_ticks_and_ends_at_the_playhead_without_the_future(
     page, watch, accessible
 ):

@@ -3,6 +3,7 @@
 import re
 from bisect import bisect_right
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from protocols import parse
@@ -19,6 +20,7 @@ def short_version(stage: Stage) -> Locator:
     return stage.page.locator(".dg-short[data-short]:visible")
 
 
+@pytest.mark.soak
 def test_a_late_phone_shows_the_version_that_the_teacher_shows(profile: Profile):
     text = parse(LATE_LOSS).text
     before_harm = bisect_right(promised(text).events, HEAL_TICK - 1, key=lambda event: event.at)

@@ -200,6 +200,7 @@ def test_a_challenge_and_a_plain_embed_have_no_way_out(page: Page, link: str):
     expect(page.locator("#way-out")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_only_the_host_has_the_buttons_and_a_question_hides_the_situation(
     profile: Profile, accessible
 ):

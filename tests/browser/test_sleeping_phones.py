@@ -1,5 +1,6 @@
 """Students who have joined belong to the class, also while their phones are not connected."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_game import game, press, projected
@@ -57,6 +58,7 @@ def test_a_partition_is_held_for_a_locked_phone_and_has_a_wall_on_all_screens(pr
     expect(words(host)).to_have_text("nobody has joined yet")
 
 
+@pytest.mark.soak
 def test_a_student_who_is_away_plays_and_a_latecomer_replaces_the_computer(profile: Profile):
     lesson = begin(profile, **STILL)
     host, screen, phone = lesson.host, lesson.screen(viewport=LAPTOP), lesson.phone()

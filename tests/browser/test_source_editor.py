@@ -46,6 +46,7 @@ def test_an_example_is_run_corrected_and_opened_in_the_editor(
     expect(page.get_by_label("Source of")).to_contain_text("if sender not in self.paid:")
 
 
+@pytest.mark.soak
 def test_the_complete_example_runs_as_a_package(python_page: Page):
     page = python_page
     page.goto("/write/#a-complete-example")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 import protocols
@@ -150,6 +151,7 @@ def test_a_low_view_shows_its_answer_and_slices_no_row(person):
     expect(views.locator("text", has_text="Commander")).to_have_css("opacity", "0")
 
 
+@pytest.mark.soak
 def test_pointing_at_a_block_of_a_visitors_dag_shows_its_related_blocks(python_page, accessible):
     page = opened(python_page, "/new/")
     write(page, COMMIT_GRAPH)

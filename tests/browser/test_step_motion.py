@@ -124,6 +124,7 @@ def test_a_step_plays_in_a_saved_page(browser, watch, tmp_path):
         assert any(frame["flying"] for frame in film_of(page, lambda: press(page, "Next")))
 
 
+@pytest.mark.soak
 def test_a_class_sees_the_step_play_and_play_again(profile):
     lesson = begin(profile, captioned_run.FIGURE_8)
     host = lesson.host.page

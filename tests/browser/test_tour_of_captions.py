@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from protocols import Run, preset
@@ -19,6 +20,7 @@ def turn_into_a_tour(page, steps):
     expect(page.get_by_text(f"No mistakes in {steps} steps.")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_each_caption_and_each_note_is_a_step_that_plays(page):
     steps = caption_steps(Run(SCENARIO).finish())
     Stage(page).open(f"/{SCENARIO.text}#note=33:*Look*&e=9999")

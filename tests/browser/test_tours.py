@@ -18,18 +18,7 @@ from tests.support.browser.stage import Stage, choose, promised
 from tests.support.browser.wire import Wire
 from tests.support.variants import in_soak
 
-# With the tour of the two generals, their tasks use every kind of control.
-EACH_CONTROL = (
-    "atomic-commit",
-    "byzantine-generals",
-    "clocks-and-snapshots",
-    "failure-consul-leader-lease",
-    "failure-etcd-broken-link",
-    "failure-etcd-stale-read",
-    "failure-kafka-kip-279",
-    "failure-nats-fsync",
-    "raft-election",
-)
+IN_CHECK = ("atomic-commit", "byzantine-generals", "failure-etcd-broken-link", "raft-election")
 CONTROLS = (
     ":is(button, input, select, summary, .bar a):not(.tour-option, :disabled, .dg-part):visible"
     ":not(.skip, .visually-hidden)"  # these appear only with the keyboard's focus
@@ -197,7 +186,7 @@ def test_a_reader_takes_a_tour(person: Callable[..., Page], name: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", [*EACH_CONTROL, *in_soak(*(one for one in TOURS if one not in EACH_CONTROL))]
+    "name", [*IN_CHECK, *in_soak(*(one for one in TOURS if one not in IN_CHECK))]
 )
 def test_every_task_is_solved_with_the_controls(page: Page, name: str) -> None:
     """Each action is made at the moment that the page shows, and the page plays as it likes."""
@@ -259,6 +248,7 @@ S1 sends heartbeats. Watch “Does one order explain all answers?”.
     expect(Stage(page).ghosts().first).to_be_attached()
 
 
+@pytest.mark.soak
 def test_a_phone_shows_the_situation_the_button_and_the_view(
     person: Callable[..., Page], accessible: Callable[..., None]
 ) -> None:

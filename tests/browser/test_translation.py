@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.lesson import Class, Profile, at
@@ -68,6 +69,7 @@ def test_a_tour_stays_translated(page: Page):
     assert not fallbacks(stage), "\n".join(fallbacks(stage))
 
 
+@pytest.mark.soak
 def test_a_class_stays_translated(profile: Profile):
     host = Stage(profile(viewport={"width": 1366, "height": 768}, **STILL).new_page())
     host.page.goto("/teach/")

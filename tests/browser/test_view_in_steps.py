@@ -110,6 +110,7 @@ def test_a_phone_shows_the_rings_with_their_headings(person, slug):
         page.keyboard.press("ArrowRight")
 
 
+@pytest.mark.soak
 def test_present_the_projector_and_a_late_phone_crop_nothing(profile: Profile):
     lesson = begin(profile, FIGURE_8, **STILL)
     host, screen = lesson.host, lesson.screen(**STILL)
@@ -129,6 +130,7 @@ def test_present_the_projector_and_a_late_phone_crop_nothing(profile: Profile):
         host.page.keyboard.press("PageDown")
 
 
+@pytest.mark.soak
 def test_a_tour_made_from_captions_shows_its_view_on_the_projector(profile: Profile):
     page = profile(viewport=LAPTOP, **STILL).new_page()
     host = Stage(page).open(f"/{FIGURE_8}#e=9999")

@@ -135,6 +135,7 @@ def test_the_stage_pictures_searches_and_rooms_follow_the_file(site, stage):
     expect(page.locator("#diagram")).to_contain_text("Done 3")
 
 
+@pytest.mark.soak
 def test_an_embed_and_a_class_get_the_short_version_only_on_request(site, stage):
     page, offer = stage.page, "Show the short version"
     site.save(BILLING)
