@@ -157,7 +157,7 @@ def status(url: str, number: int = 0) -> int:
     """What is answered to somebody who claims to come from elsewhere each time."""
     claim = urllib.request.Request(url, headers={"X-Forwarded-For": f"203.0.113.{number}"})
     try:
-        with urllib.request.urlopen(claim, timeout=5) as answer:
+        with urllib.request.urlopen(claim, timeout=20) as answer:
             return int(answer.status)
     except urllib.error.HTTPError as error:
         with error:

@@ -18,6 +18,7 @@ from importlib.metadata import distribution
 from pathlib import Path
 from sysconfig import get_path
 from tempfile import mkdtemp
+from urllib.request import urlopen
 
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
@@ -144,6 +145,7 @@ class InstalledParley:
                 r"^Parley: (http://127\.0\.0\.1:\d+/) ", log.read_text("utf-8"), re.MULTILINE
             )
             assert found, log.read_text("utf-8")
+            urlopen(f"{found[1]}healthz", timeout=START_S).close()  # it listens before it answers
             yield found[1]
         finally:
             server.terminate()
