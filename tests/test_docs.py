@@ -128,7 +128,7 @@ def contents(folder: Path) -> set[tuple[str, bytes]]:
     return {(path.relative_to(folder).as_posix(), path.read_bytes()) for path in files}
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.timeout(600)
 def test_the_example_protocol_joins_the_library_by_the_steps_of_the_manual(tmp_path: Path):
     copy_checkout(tmp_path)

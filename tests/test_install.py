@@ -146,6 +146,7 @@ def test_the_command_backs_up_the_database(server: str, installed: InstalledParl
     assert said.startswith("Wrote ")
 
 
+@pytest.mark.soak
 @pytest.mark.real_server
 def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path, tmp_path: Path):
     run(program("git"), "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
@@ -158,7 +159,7 @@ def test_a_git_installation_serves_the_stage_the_editor_and_a_tour(statics: Path
         assert_serves_stage_editor_and_tour(url)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_the_sdist_holds_all_that_a_wheel_is_built_from(builds: Path, tmp_path: Path):
     with zipfile.ZipFile(wheel(builds)) as archive:
         packed = {name for name in archive.namelist() if ".dist-info/" not in name}

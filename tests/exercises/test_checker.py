@@ -84,7 +84,7 @@ def test_a_wrong_answer_fails_with_a_run_that_shows_it(name, number):
     assert dict(shown.more)["reason"] in failure.explanation
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @every_exercise
 def test_only_harmless_mutants_of_the_model_answer_pass(name):
     start_watchdog()  # some mutants loop for ever

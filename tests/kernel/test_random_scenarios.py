@@ -37,7 +37,7 @@ def test_the_books_are_exact_at_every_event(slug):
         audit(run)
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_the_campaign_is_worth_its_name(slug):
     """Interventions that act and such that do not, messages and losses: all are there."""
     runs = campaign(slug)

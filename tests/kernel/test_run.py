@@ -29,7 +29,7 @@ def _first(one, two):
 # --- Snapshots ---------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_resumed_from_any_snapshot_it_is_the_whole_run(slug, scale):
     for full in campaign(slug)[: 6 * scale]:
         simulation = Simulation(full.scenario)

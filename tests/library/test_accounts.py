@@ -37,7 +37,7 @@ from tests.support.library.random_faults import (
 )
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.reference_client import accounts_of
-from tests.support.variants import sampled
+from tests.support.variants import in_soak, sampled
 
 pytestmark = pytest.mark.usefixtures("only_situations")
 
@@ -165,7 +165,7 @@ def test_replays_confirm_the_accounts_of_random_runs(slug, scale):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("part", range(PARTS))
+@pytest.mark.parametrize("part", [0, *in_soak(*range(1, PARTS))])
 def test_causes_waits_and_folds_are_true_after_repairs_and_among_many_faults(part, scale):
     checked = Counter()
     for slug in SLUGS[part::PARTS]:
@@ -175,8 +175,7 @@ def test_causes_waits_and_folds_are_true_after_repairs_and_among_many_faults(par
                 print(player.scenario)
                 checked += check_claims(player.run)
                 checked["many faults"] += len(final_account(player.run).faults) > 5
-                if part == 0 or scale > 1:  # it would double the time
-                    check_every_tick(player.run)
+                check_every_tick(player.run)
     for kind in ("causes", "violations", "waits", "reactions", "many faults"):
         assert checked[kind] >= 2, checked
 
@@ -228,7 +227,7 @@ def test_signed_generals_blame_their_rounds_and_not_their_number():
     assert player.causes.endswith("With 2 rounds, the protocol tolerates only 1 traitor.")
 
 
-@pytest.mark.parametrize("slug", ["raft", "bully", "two-phase-commit", "pbft"])
+@pytest.mark.parametrize("slug", ["raft", "two-phase-commit", *in_soak("bully", "pbft")])
 def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
     overlaps = 0
     for seed in range(4):
@@ -248,7 +247,7 @@ def test_early_timeouts_among_random_faults_stay_in_every_replay(slug):
     assert overlaps >= 2
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_a_scenario_of_a_bug_blames_the_bug(slug):
     for preset in protocols.describe(slug)["presets"]:
         if "mutation=" not in preset["query"]:

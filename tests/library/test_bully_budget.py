@@ -63,6 +63,7 @@ def test_crashes_at_any_time_break_nothing(query):
     check_safety(query)
 
 
+@pytest.mark.soak_or_protocol
 @given(troubles())
 def test_one_suspicion_after_the_last_crash_is_enough(query):
     check_a_late_suspicion(query)

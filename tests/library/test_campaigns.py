@@ -109,25 +109,25 @@ def test_leader_changes_and_old_messages(slug, scale):
         assert counts["deliver"] + counts["delay"] >= counts["runs"] / 2, counts
 
 
-@each_protocol
+@sampled_protocols
 def test_single_lies_to_single_receivers(slug, scale):
     counts = checked(campaigns.single_lies, slug, scale)
     assert counts["say"] >= counts["runs"] / 2, counts
 
 
-@each_protocol
+@sampled_protocols
 def test_later_requests_do_not_postpone_the_first(slug, scale):
     counts = checked(campaigns.steady_requests, slug, scale)
     assert counts["drop"] >= counts["runs"] / 4, counts
 
 
-@each_protocol
+@sampled_protocols
 def test_progress_while_the_tolerated_nodes_stay_down(slug, scale):
     counts = checked(campaigns.nodes_stay_down, slug, scale)
     assert counts["crash"] >= counts["runs"] / 2, counts
 
 
-@each_protocol
+@sampled_protocols
 def test_progress_under_its_own_condition_after_more_faults_than_the_budget(slug, scale):
     counts = checked(campaigns.beyond_budget, slug, scale)
     assert counts["beyond budget"] >= counts["runs"] / 8, counts

@@ -12,6 +12,7 @@ from protocols.kernel.common.event_kinds import SENDS
 from protocols.kernel.common.twins import identity
 from protocols.run import short_version_at
 from tests.support.library.captions import captioned, run_and_steps
+from tests.support.variants import sampled
 
 SLUGS = [slug for slug in protocols.catalogue() if captioned(slug)]
 
@@ -96,7 +97,7 @@ def effects_without_causes(run, steps):
                 yield step.number, f"event {seq} lacks votes: {quorum}"
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_each_reply_has_its_request_and_each_decision_its_votes(slug):
     found = [
         (preset.name, *fault)

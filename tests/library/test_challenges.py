@@ -9,9 +9,10 @@ import protocols
 from protocols import Fault, Run, describe, find, parse
 from protocols.kernel import Level
 from protocols.search.analysis.solve_challenge import asked, shrink_within, spent
+from tests.support.variants import sampled
 
 ALL = [(slug, one) for slug in protocols.catalogue() for one in protocols.challenges_of(slug)]
-TASKS = [pytest.param(slug, one, id=f"{slug}/{one.name}") for slug, one in ALL if not one.asks]
+TASKS = [(slug, one) for slug, one in ALL if not one.asks]
 QUESTIONS = [pytest.param(slug, one, id=f"{slug}/{one.name}") for slug, one in ALL if one.asks]
 HARD = [
     pytest.param(slug, one, id=f"{slug}/{one.name}") for slug, one in ALL if one.level == Level.HARD
@@ -48,7 +49,7 @@ def is_possible(slug, one):
     return True
 
 
-@pytest.mark.parametrize(("slug", "one"), TASKS)
+@pytest.mark.parametrize(("slug", "one"), sampled(TASKS), ids=lambda one: getattr(one, "name", one))
 def test_the_search_solves_a_task(slug, one):
     assert is_possible(slug, one), "give it more faults, or ask whether it is possible"
 

@@ -268,6 +268,7 @@ def test_nobody_answers_where_no_worker_is():
 STORIES = ("", "comes=0", "do=request:inventory:refuse@0", "do=request:customer:cancel@20")
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("away", [1, 4, 33])
@@ -288,6 +289,7 @@ def test_the_worker_may_be_killed_at_any_tick(story, away):
             assert len(history(one)) - len(history(plain)) + early in (0, 3), tick
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "barista", "inventory", "notifier"])
 @pytest.mark.parametrize("story", STORIES[:3])

@@ -10,6 +10,7 @@ from tests.support.library.optional_parts import has_part, slugs_with
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 SLUGS = protocols.catalogue()
 TRIES = [(slug, at) for slug in SLUGS for at, _ in enumerate(tries_of(protocols.get(slug)))]
@@ -34,7 +35,7 @@ def lose_a_message(player, slug):
     return player.add(f"drop:{sent[-1]}") if is_possible and is_tolerated else player
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_watch_request_break_repair_and_see_it_work_again(slug):
     ticks = progress_of(slug).settles_in
     player = Player(slug).wait(ticks)
@@ -73,7 +74,7 @@ def unmet_outcomes(player, leads_to):
 
 @pytest.mark.usefixtures("only_situations")
 @pytest.mark.parametrize(("slug", "number"), TRIES)
-@pytest.mark.parametrize("requests", [0, 2])
+@pytest.mark.parametrize("requests", [0, pytest.param(2, marks=pytest.mark.soak_or_protocol)])
 def test_a_fault_has_its_declared_outcome_and_its_way_out_helps(slug, number, requests):
     ticks, declared = progress_of(slug).settles_in, tries_of(protocols.get(slug))[number]
     player = Player(slug).wait(ticks)

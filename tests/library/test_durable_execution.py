@@ -334,6 +334,7 @@ def test_the_worker_may_be_killed_after_any_of_its_words(story):
         survives(story, f"do=crash:worker@{event.message}&do=recover:worker@{event.at + 5}")
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("node", ["server", "payment", "inventory", "shipping", "notification"])
 @pytest.mark.parametrize("story", STORIES[:4])

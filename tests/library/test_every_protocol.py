@@ -20,6 +20,7 @@ from tests.support.kernel.campaign import campaign
 from tests.support.library.optional_parts import has_part
 from tests.support.library.preset_runs import preset_run
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 SLUGS = protocols.catalogue()
 PRESETS = [(slug, one.name) for slug in SLUGS for one in protocols.get(slug).presets]
@@ -340,7 +341,7 @@ class Checking(StateMachine):
         return super().step(node, state, stimulus, toss)
 
 
-@pytest.mark.parametrize("slug", SLUGS)
+@pytest.mark.parametrize("slug", sampled(SLUGS))
 def test_handlers_depend_on_nothing_but_state_and_event(slug):
     for run in campaign(slug)[:20]:
         checked = Simulation(run.scenario, Checking(run.scenario.protocol))
@@ -352,7 +353,7 @@ def test_handlers_depend_on_nothing_but_state_and_event(slug):
 FORMULAS = [(slug, number) for slug in SLUGS for number in range(len(protocols.get(slug).formulas))]
 
 
-@pytest.mark.parametrize(("slug", "number"), FORMULAS)
+@pytest.mark.parametrize(("slug", "number"), sampled(FORMULAS))
 def test_a_formula_says_what_runs_show(slug, number, scale):
     """Over a sweep: to the unit where it is exact, else within four errors of the mean."""
     one = protocols.get(slug).formulas[number]

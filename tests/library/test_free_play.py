@@ -12,6 +12,7 @@ from tests.support.library.optional_parts import has_part
 from tests.support.library.preset_runs import annotated, preset_run
 from tests.support.library.progress import progress_of
 from tests.support.protocol_facts import facts_of
+from tests.support.variants import sampled
 
 SLUGS = protocols.catalogue()
 OWN = """
@@ -79,7 +80,7 @@ def declares_button(slug):
 
 
 @pytest.mark.usefixtures("only_situations")
-@pytest.mark.parametrize("slug", list(filter(declares_button, SLUGS)))
+@pytest.mark.parametrize("slug", sampled(list(filter(declares_button, SLUGS))))
 def test_the_button_can_be_pressed_ten_times(slug):
     run = play(slug, 20)
     for press in range(10):

@@ -84,6 +84,7 @@ def test_the_best_schedule_needs_2n_minus_4_calls(n):
     assert inside(one)
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("n", range(4, 21))
 def test_whichever_call_is_lost_somebody_stays_ignorant(n):

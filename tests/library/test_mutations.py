@@ -12,6 +12,7 @@ import protocols
 from protocols import Fault, Refused, Run, explore, find, parse, wander
 from tests.conftest import GOLDEN
 from tests.support.protocol_facts import facts_of, where_to_say
+from tests.support.variants import sampled
 
 WITH_BUGS = [slug for slug in protocols.catalogue() if protocols.get(slug).mutations]
 MISTAKES = [(slug, name) for slug in WITH_BUGS for name in protocols.get(slug).mutations]
@@ -70,7 +71,7 @@ def test_a_search_finds_the_bug(slug, mutation):
     assert shows_its_bug(search_for(slug, mutation))
 
 
-@pytest.mark.parametrize(("slug", "mutation"), MISTAKES)
+@pytest.mark.parametrize(("slug", "mutation"), sampled(MISTAKES))
 def test_without_it_nothing_is_wrong_in_the_same_bounds(slug, mutation):
     """As far as a moment's search goes. Liveness may need more than these bounds allow."""
     scenario, faults, breaks = protocols.setting(slug, mutation)

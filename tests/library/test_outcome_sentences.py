@@ -9,6 +9,7 @@ from tests.support.library.player import Player
 from tests.support.library.preset_runs import preset_run
 from tests.support.library.random_faults import disturbed
 from tests.support.library.shown import cells_at, headline
+from tests.support.variants import sampled
 
 NEVER_TOLD = "the Customer has paid, but “Coffee is ready” never arrived; no step checks it."
 RANDOM_RUNS = 15
@@ -103,7 +104,7 @@ def test_the_bar_of_a_crashed_resource_does_not_read_as_a_holder_of_the_token():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", FOLLOWERS)
+@pytest.mark.parametrize("slug", sampled(FOLLOWERS))
 def test_the_running_nodes_are_counted_under_random_faults(slug):
     occurred = 0
     for seed in range(RANDOM_RUNS):
@@ -116,7 +117,9 @@ def test_the_running_nodes_are_counted_under_random_faults(slug):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("slug", "node"), [("hotstuff", "5"), ("pbft", "3"), ("tendermint", "3")])
+@pytest.mark.parametrize(
+    ("slug", "node"), sampled([("hotstuff", "5"), ("pbft", "3"), ("tendermint", "3")])
+)
 def test_the_replicas_that_are_ahead_are_counted_under_random_faults(slug, node):
     occurred = 0
     for seed in range(RANDOM_RUNS):

@@ -527,6 +527,7 @@ def check_random_runs(seeds):
     return reached
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 def test_random_runs_violate_no_safety_property():
     check_random_runs(range(300))

@@ -339,6 +339,7 @@ def reached(run):
     }
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.parametrize(
     "runs",
     [pytest.param(300, marks=pytest.mark.slow), pytest.param(10_000, marks=pytest.mark.soak)],

@@ -95,7 +95,7 @@ def without_future(run: Run, short: ShortVersion) -> Run:
     return again
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_each_scenario_that_breaks_has_its_causes_and_sides(slug):
     for run in annotated_presets(slug):
         if short := checked(run):

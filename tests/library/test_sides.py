@@ -9,6 +9,7 @@ from protocols import Run
 from protocols.story.readers.annotations import _last_change
 from tests.support.library import lying
 from tests.support.library.preset_runs import annotated, annotated_presets, preset_run
+from tests.support.variants import sampled
 
 
 def broken_marks(slug: str, name: str) -> list[tuple[str | None, int, str, str]]:
@@ -66,7 +67,7 @@ def test_a_new_leader_does_not_show_an_entry_of_an_earlier_step():
     assert broken_marks("raft", "figure-8-broken")[1] == ("s5", 57, "", "leads term 5 without 2b")
 
 
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_every_loss_and_inconsistency_has_subjects_that_lead_to_a_step(slug):
     for run in runs_of(slug):
         for number in range(len(run.events)):

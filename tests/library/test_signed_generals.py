@@ -342,6 +342,7 @@ def test_one_traitor_breaks_nothing_under_sm_1(n, traitor, order):
     assert reds_among(n, 1, traitor, f"order={order}") == set()
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("traitors", list(combinations("0123", 2)))
 def test_no_two_traitors_break_anything_under_sm_2(traitors):

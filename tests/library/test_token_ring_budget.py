@@ -30,6 +30,7 @@ def mishaps(number):
     return "&".join([f"n={n}&cs={cs}", WHOLE, net, *asked, *(f"do={one}" for one in scenario.do)])
 
 
+@pytest.mark.soak_or_protocol
 def test_with_generations_and_fencing_the_resource_accepts_nothing_out_of_order(scale):
     """Whatever is lost, late, copied, cut off, down or asleep."""
     broken = 0

@@ -418,6 +418,7 @@ def has_lost_a_majority(one):
     return len(failed) >= one.scenario.protocol.majority
 
 
+@pytest.mark.soak_or_protocol
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [300, pytest.param(10_000, marks=pytest.mark.soak)])
 def test_random_runs_are_safe_and_use_every_part_of_the_protocol(count):

@@ -10,6 +10,7 @@ from protocols.exercises.worksheet import worksheets
 from protocols.kernel.common.errors import ProtocolMistake
 from tests.support.own_file.texts import GOOD, STEP
 from tests.support.serving import ROOT
+from tests.support.variants import sampled
 
 HERE = "  # here"
 FIELD = "total: int = 0"
@@ -284,7 +285,7 @@ def test_the_template_and_the_exercises_get_no_warning():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", protocols.catalogue())
+@pytest.mark.parametrize("slug", sampled(protocols.catalogue()))
 def test_the_library_gets_no_warning(slug):
     protocols.use_source(f"library/{slug.replace('-', '_')}.py", {})
     assert protocols.own_warnings() == ()

@@ -20,7 +20,7 @@ from tests.support.kernel.campaign import scenarios
 from tests.support.recorded_layouts import answer_of, recorded_run
 from tests.support.variants import sampled
 
-RUNS = 6
+RUNS, SOAK_RUNS = 2, 60
 SCROLLING_SHARE_MAX = 0.05
 """of the soak's steps. One with twenty messages in a tick, or a long chain of causes, scrolls."""
 QUIET = {"weight": "quiet"}
@@ -89,7 +89,7 @@ def draws_its_subject(step: dict[str, Any], events: list[dict[str, Any]]) -> boo
 
 @pytest.mark.parametrize("slug", sampled(tuple(protocols.catalogue())))
 def test_every_note_is_a_step_that_draws_its_subject_and_fits(slug: str, scale: int) -> None:
-    chosen = scenarios(slug, count=RUNS * scale)
+    chosen = scenarios(slug, count=RUNS if scale == 1 else SOAK_RUNS)
     runs = [recorded(one) for one in chosen]
     told_runs = answer_of("note-steps.mjs", runs=runs, **DIAGRAM_PX)
     wrong, too_high = [], []

@@ -104,9 +104,9 @@ def test_a_downloaded_package_keeps_its_run():
     assert LINKS[name]["shows"] in all_texts(scenario)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("name", SERVICES)
-def test_every_protocol_runs_with_the_released_text_of_its_service(name: str, scale: int):
+def test_every_protocol_runs_with_the_released_text_of_its_service(name: str):
     """A link that edits only a service joins that old text with the current library."""
     source = {name.partition(":")[2]: released_text(name)}
     ((path, text),) = migrated("library/any.py", source).items()
@@ -116,8 +116,7 @@ def test_every_protocol_runs_with_the_released_text_of_its_service(name: str, sc
     assert users
     for slug in users:
         protocols.use_source(f"library/{slug.replace('-', '_')}.py", source)
-        presets = protocols.describe(slug)["presets"]
-        for preset in presets[:1] if scale == 1 else presets:
+        for preset in protocols.describe(slug)["presets"]:
             events = wire_events(whole(preset["query"]))
             views = (view for one in events for view in one.get("views", {}).values())
             assert not [view["stopped"] for view in views if view.get("stopped")], preset["query"]

@@ -12,6 +12,7 @@ from protocols import KINDS, clocks, happened_before, lamport
 from protocols.kernel.simulation.event import PROSE, canonical
 from tests.support.kernel.campaign import EVERY, campaign
 from tests.support.kernel.toys import office, run, told
+from tests.support.variants import sampled
 
 NODELESS = ("network-", "property-", "run-")
 
@@ -35,7 +36,7 @@ def reachable(events):
     return past, lines
 
 
-@pytest.mark.parametrize("slug", EVERY)
+@pytest.mark.parametrize("slug", sampled(EVERY))
 def test_clocks_tell_exactly_who_came_before_whom(slug):
     """Along a lifeline clocks grow, so each event's past ends at one place of each: compared are
     the two events at that place, and with them all pairs there are."""

@@ -13,6 +13,7 @@ from protocols import Run, Scenario
 from protocols.kernel.scenario.intervention import Heal
 from tests.support.protocol_facts import facts_of, where_to_say
 from tests.support.random_scenarios import Occurring, edited, makers, random_scenario
+from tests.support.variants import sampled
 
 EXTRA_TICKS = 150
 WITH_GOAL = [
@@ -74,7 +75,7 @@ def check(slug: str, numbers: range) -> None:
     assert compared >= len(numbers) // 8
 
 
-@pytest.mark.parametrize("slug", CHECKED)
+@pytest.mark.parametrize("slug", sampled(CHECKED))
 def test_going_on_changes_no_result(slug):
     check(slug, range(24))
 

@@ -9,6 +9,7 @@ from protocols import Fault, Run, explore, find, parse, wander
 from protocols.search.analysis.search_setting import setting_for
 from protocols.search.counterexample.allowed_faults import is_allowed
 from protocols.search.counterexample.shrink import violates
+from tests.support.variants import sampled
 
 EARLY_TIMERS = (
     "three-phase-commit/?n=3&net=2&do=crash:c@c~p1.PreCommit"
@@ -94,7 +95,7 @@ def test_no_method_blames_chain_replication_for_an_early_timer():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("slug", "bug"), BUGS)
+@pytest.mark.parametrize(("slug", "bug"), sampled(BUGS))
 def test_deliberate_bugs_are_found_within_their_faults(slug, bug):
     setting = protocols.setting(slug, bug)
     found = searched(setting, 2_000)

@@ -10,6 +10,7 @@ from protocols.run import count_after_tick, short_version_at
 from protocols.search.explain.violation import narrate
 from protocols.story.bug import bug_step
 from tests.support.library.preset_runs import preset_run
+from tests.support.variants import sampled
 
 WITH_BUGS = [slug for slug in protocols.catalogue() if protocols.get(slug).mutations]
 
@@ -43,7 +44,7 @@ def marked_runs(slug):
                 yield run, violation, short
 
 
-@pytest.mark.parametrize("slug", WITH_BUGS)
+@pytest.mark.parametrize("slug", sampled(WITH_BUGS))
 def test_the_marked_node_is_needed_or_suffices_and_the_story_tells_that_step(slug):
     for run, violation, short in marked_runs(slug):
         scenario, node = run.scenario, run.events[short.bug].node
@@ -54,7 +55,7 @@ def test_the_marked_node_is_needed_or_suffices_and_the_story_tells_that_step(slu
         assert told == [short.bug], scenario.text
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_most_scenarios_with_a_bug_have_a_mark():
     assert sum(1 for slug in WITH_BUGS for _ in marked_runs(slug)) >= 100
 

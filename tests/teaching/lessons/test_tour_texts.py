@@ -732,7 +732,7 @@ def test_quoted_views_and_arrow_labels_exist(tour):
             assert run.beside(sent)["arrow"]["label"].startswith(label)
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 @pytest.mark.parametrize("tour", INTRODUCTIONS)
 def test_the_last_step_offers_an_exercise_or_a_solvable_challenge(tour):
     *_, last = steps_of(tour).values()

@@ -16,7 +16,7 @@ from protocols.story.readers import view_changes
 from tests.support.library.long_play import free_play
 from tests.support.random_scenarios import Occurring, edited, makers
 from tests.support.reference_client import Conversation, whole, wire_account, wire_events
-from tests.support.variants import sampled
+from tests.support.variants import SAMPLE, sampled
 
 RING = free_play("token-ring")
 
@@ -205,10 +205,11 @@ def test_short_versions_of_past_harms_are_chosen_when_they_are_asked_for(is_link
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("small_distances")
-def test_a_hundred_random_links_show_at_a_random_playhead_what_a_whole_run_shows():
+def test_random_links_show_at_a_random_playhead_what_a_whole_run_shows(scale):
     omitted = Counter()
+    slugs = SAMPLE if scale == 1 else protocols.catalogue()
     # Few protocols have harms that end by themselves, as Bully's do.
-    for seed, slug in (*product((1, 2), protocols.catalogue()), *product(range(3, 12), ["bully"])):
+    for seed, slug in (*product((1, 2), slugs), *product(range(3, 12), ["bully"])):
         dice = Random(f"{slug} {seed} playhead")
         bugs = [f"&mutation={one['name']}" for one in protocols.describe(slug)["mutations"]]
         link = free_play(slug).text + (dice.choice(bugs) if bugs and seed == 2 else "")
@@ -228,7 +229,7 @@ def test_a_hundred_random_links_show_at_a_random_playhead_what_a_whole_run_shows
         assert with_news(talk.page.account) == with_news(everything.account), scenario.text
         for got, expected in zip(talk.page.events, everything.events, strict=True):
             assert got | {"views": None} == expected | {"views": None}, scenario.text
-    assert omitted["short"] > 5 and omitted["views"] > 50, omitted
+    assert omitted["short"] > 5 and omitted["views"] > len(slugs), omitted
 
 
 def test_views_are_laid_out_only_near_the_playhead(monkeypatch):

@@ -15,6 +15,7 @@ from protocols import catalogue, parse
 from protocols.frontends.stage import RunStream
 from protocols.frontends.stage.stream import FIRST_EVENTS, final_report
 from tests.support.reference_client import Conversation, whole, wire_events
+from tests.support.variants import sampled
 
 ORDERS = "byzantine-generals/?n=4&m=1&seed=7"
 ORDER = "drop:1~3.Order"
@@ -27,7 +28,7 @@ def opened(text: str = ORDERS) -> Conversation:
     return talk.finish()
 
 
-@pytest.mark.parametrize("slug", catalogue())
+@pytest.mark.parametrize("slug", sampled(catalogue()))
 def test_a_run_arrives_whole(slug: str) -> None:
     talk = opened(first_scenario(slug))
     run = whole(first_scenario(slug))
