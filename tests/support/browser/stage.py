@@ -14,9 +14,10 @@ from playwright.sync_api import Locator, Page, WebSocket, expect
 from playground.runs.wire.frames import Down, trace_frame, write
 from protocols import Run, parse
 from protocols.frontends.stage import RunStream, StartedRun
+from tests.support.chromium import PATIENCE_MS
 from tests.support.published import SUB_PATH
 
-LONGEST_S = 30
+LONGEST_S = PATIENCE_MS // 1_000
 LONGEST_RUN_S = 60  # the account of a run with many faults needs many replays
 FIRST_PAUSE_MS, PAUSE_MAX_MS = 10, 50
 """between two looks at the page; each look costs CPU time in four processes"""
