@@ -1,8 +1,10 @@
 """The Chromium that this machine has: for the tests, the pictures and the benchmarks."""
 
 import os
+import re
 import shutil
 from collections.abc import Sequence
+from contextlib import closing
 from pathlib import Path
 
 from playwright.sync_api import Browser, Playwright
@@ -19,10 +21,6 @@ ARGUMENTS = [
     "--disable-sync",
     "--no-first-run",
 ]
-FRUGAL_ARGUMENTS = [
-    "--renderer-process-limit=1",  # a new page takes the process that its profile has already
-]
-"""These save CPU time in the tests. A benchmark must measure without them."""
 PATIENCE_MS = 30_000
 """How long a test waits for a page. The server may take 25 s for a picture on a busy machine."""
 # Set FONTCONFIG_FILE to run with other fonts, such as /etc/fonts/fonts.conf for the machine's own.
@@ -39,3 +37,15 @@ def launched(playwright: Playwright, more: Sequence[str] = ()) -> Browser:
     return playwright.chromium.launch(
         executable_path=path, args=[*ARGUMENTS, *more], env={**FONTS, **os.environ}
     )
+
+
+def frugal_arguments(playwright: Playwright) -> list[str]:
+    """These save CPU time in the tests. A benchmark must measure without them."""
+    # Chromium reads only the last list of disabled features, so ours must repeat Playwright's.
+    with closing(launched(playwright)) as browser:
+        command = browser.new_browser_cdp_session().send("SystemInfo.getInfo")["commandLine"]
+    disabled = re.findall(r"--disable-features=\S+", command)[-1]
+    return [
+        "--renderer-process-limit=1",  # a new page takes the process that its profile has already
+        f"{disabled},ScriptStreaming",  # which parses a script again that the process has compiled
+    ]
