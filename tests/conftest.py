@@ -11,6 +11,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
 from protocols import catalogue, forget_source
+from tests.support.forked_site import ForkedSite
 from tests.support.installed import InstalledParley, wheel_environment
 from tests.support.published import publish_for_tests
 from tests.support.serving import ROOT, SharedSite, Site, once, static_root
@@ -160,7 +161,7 @@ def site(shared_site: Site) -> Iterator[Site]:
 @pytest.fixture
 def own_site(statics: Path, tmp_path: Path) -> Iterator[Site]:
     """As `site`, for this test alone, which may kill it and start it again."""
-    site = Site(statics, tmp_path / "site.log")
+    site = ForkedSite(statics, tmp_path / "site.log")
     yield site
     site.stop()
     assert not site.complaints(), "the server's log:\n" + site.complaints()

@@ -14,8 +14,9 @@ from types import SimpleNamespace
 import pytest
 
 from scripts import local_servers
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer
-from tests.support.serving import ROOT, Site, environment, migrate
+from tests.support.serving import ROOT, environment, migrate
 from tests.support.short_link_client import request, shorten, target_of
 from tests.support.tunnel import free_port
 
@@ -92,7 +93,7 @@ def test_containers_that_start_together_share_the_tables(statics: Path):
 
 def test_a_server_is_not_ready_without_its_tables(statics: Path, tmp_path: Path):
     url = f"sqlite:///{tmp_path}/empty.sqlite3"
-    site = Site(statics, tmp_path / "log", DATABASE_URL=url)
+    site = ForkedSite(statics, tmp_path / "log", DATABASE_URL=url)
     try:
         answer = request(site, "/readyz")
         assert answer.status == 503

@@ -11,6 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Class, Profile, begin, confirm
+from tests.support.forked_site import ForkedSite
 from tests.support.serving import Site
 
 DAY = 24 * 3_600
@@ -21,7 +22,7 @@ def site(statics: Path, tmp_path: Path, watch: Watch) -> Iterator[Site]:
     """A server of this test's own, which it may stop."""
     for expected in ("WebSocket", "ERR_", "404", "/ws/", "/poll"):
         watch.allow(expected)
-    server = Site(statics, tmp_path / "site.log")
+    server = ForkedSite(statics, tmp_path / "site.log")
     yield server
     server.stop()
     assert not server.complaints()

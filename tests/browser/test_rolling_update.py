@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Profile, begin
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer, nginx
 from tests.support.serving import Site, migrate
 
@@ -47,7 +48,7 @@ def workers(statics: Path, tmp_path: Path) -> Iterator[list[Site]]:
         migrate(statics, **env)
         sites = []
         for name in ("first.log", "second.log"):
-            sites.append(Site(statics, tmp_path / name, **env))
+            sites.append(ForkedSite(statics, tmp_path / name, **env))
             stack.callback(sites[-1].stop)
         yield sites
     assert [one.complaints() for one in sites] == ["", ""]

@@ -11,6 +11,7 @@ from tests.browser.conftest import Watch
 from tests.support.browser.lesson import PHONE, RUN, at, open_lobby
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage
+from tests.support.forked_site import ForkedSite
 from tests.support.serving import Site
 from tests.support.tunnel import Tunnel, free_port
 
@@ -21,7 +22,7 @@ def test_a_class_through_a_tunnel(
     person: Callable[..., Page], site: Site, statics: Path, watch: Watch, tmp_path: Path
 ):
     tunnel = Tunnel(free_port())
-    public = Site(statics, tmp_path / "log", PARLEY_PUBLIC=tunnel.origin)
+    public = ForkedSite(statics, tmp_path / "log", PARLEY_PUBLIC=tunnel.origin)
     watch.origins |= {urlsplit(tunnel.origin).netloc, urlsplit(public.url).netloc}
     host = Stage(person(permissions=CLIPBOARD))
     phone = Stage(person(viewport=PHONE, ignore_https_errors=True))

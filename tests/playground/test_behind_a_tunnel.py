@@ -14,6 +14,7 @@ from websockets.sync.client import connect
 
 from playground.features.short_links.views import REQUESTS_PER_HOUR
 from playground.infrastructure.transport.close_codes import CloseCode
+from tests.support.forked_site import ForkedSite
 from tests.support.serving import ROOT, Site, environment
 from tests.support.short_link_client import request, shorten
 from tests.support.tunnel import KEEPS_HOST, USUAL, Tunnel, free_port
@@ -39,7 +40,8 @@ def tunnel() -> Tunnel:
 
 @pytest.fixture(scope="module")
 def public(tunnel: Tunnel, statics: Path, tmp_path_factory) -> Iterator[Site]:
-    site = Site(statics, tmp_path_factory.mktemp("public") / "log", PARLEY_PUBLIC=tunnel.origin)
+    log = tmp_path_factory.mktemp("public") / "log"
+    site = ForkedSite(statics, log, PARLEY_PUBLIC=tunnel.origin)
     yield site
     site.stop()
     assert not site.complaints()
@@ -50,7 +52,7 @@ def start(statics: Path, tmp_path: Path) -> Iterator[Callable[..., Site]]:
     with ExitStack() as stack:
 
         def started(**settings: str) -> Site:
-            site = Site(statics, tmp_path / "log", **settings)
+            site = ForkedSite(statics, tmp_path / "log", **settings)
             stack.callback(site.stop)
             return site
 

@@ -13,6 +13,7 @@ from contextlib import closing, suppress
 import pytest
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
+from tests.support.forked_site import ForkedSite
 from tests.support.reference_client import whole, wire_events
 from tests.support.serving import ROOT, SERVER, Site, environment
 from tests.support.socket_client import LARGE, SMALL, end_of, page_on
@@ -132,7 +133,7 @@ def test_a_second_process_on_the_same_sqlite_file_does_not_start(site: Site) -> 
 
 def test_the_word_memory_in_a_path_does_not_turn_off_the_lock(statics, tmp_path) -> None:
     (folder := tmp_path / "shared-memory-course").mkdir()
-    site = Site(statics, folder / "log")
+    site = ForkedSite(statics, folder / "log")
     try:
         tried = subprocess.run(
             [sys.executable, "manage.py", "migrate"],

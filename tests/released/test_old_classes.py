@@ -16,8 +16,9 @@ import pytest
 from protocols import parse
 from tests.released.keeping import load
 from tests.released.test_stored_rooms import back, stored, welcomed
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import Person, people
-from tests.support.serving import Site, migrate
+from tests.support.serving import migrate
 
 RELEASE: Final = "5b3d962"
 ROOMS: Final = load(f"rooms/{RELEASE}.json")
@@ -71,7 +72,7 @@ def path(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def url(statics: Path, path: Path) -> Iterator[str]:
-    site = Site(statics, path.with_name("site.log"), DATABASE_URL=f"sqlite:///{path}")
+    site = ForkedSite(statics, path.with_name("site.log"), DATABASE_URL=f"sqlite:///{path}")
     yield site.url
     site.stop()
     assert not site.complaints()

@@ -15,8 +15,9 @@ import pytest
 from tests.released.keeping import HERE, load
 from tests.released.test_stored_rooms import NOW, WITH_LONG_GAMES, WITH_STEPS, lost_rows, welcomed
 from tests.support.database_script import Account, PasswordServer, succeed
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import new_room
-from tests.support.serving import Site, migrate
+from tests.support.serving import migrate
 from tests.support.short_link_client import target_of
 
 pytestmark = pytest.mark.real_server
@@ -60,7 +61,7 @@ async def test_every_row_room_and_link_is_back(
         assert not lost_rows(f"playground_{name}", names, rows, kept), name
 
     restored.sql("UPDATE playground_room SET touched = %s", NOW)  # they would expire otherwise
-    site = Site(statics, tmp_path / "site.log", DATABASE_URL=restored.url)
+    site = ForkedSite(statics, tmp_path / "site.log", DATABASE_URL=restored.url)
     try:
         for room in load(f"rooms/{release}.json").values():
             for one in room["people"]:

@@ -22,6 +22,7 @@ from typing import Any, Final
 import pytest
 
 from tests.released.keeping import HERE, Entries, load, lost
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.listener import Listener
 from tests.support.rooms.room_client import Person, ask, people
 from tests.support.serving import Site, migrate
@@ -83,7 +84,7 @@ def servers(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
     def started(database: Path, purpose: str) -> str:
         folder = tmp_path_factory.mktemp(purpose)
         copy = shutil.copy(database, folder / "rooms.sqlite3")
-        sites.append(Site(statics, folder / "site.log", DATABASE_URL=f"sqlite:///{copy}"))
+        sites.append(ForkedSite(statics, folder / "site.log", DATABASE_URL=f"sqlite:///{copy}"))
         return sites[-1].url
 
     yield started

@@ -9,7 +9,8 @@ from contextlib import closing
 from pathlib import Path
 
 from tests.released.keeping import HERE, load
-from tests.support.serving import Site, migrate
+from tests.support.forked_site import ForkedSite
+from tests.support.serving import migrate
 from tests.support.short_link_client import request, shorten, target_of
 
 
@@ -20,7 +21,7 @@ def test_stored_links_open_and_keep_their_ids(statics: Path, tmp_path: Path):
         rows = database.execute("SELECT id, target FROM playground_shortlink").fetchall()
     assert rows
     migrate(statics, DATABASE_URL=f"sqlite:///{path}")
-    site = Site(statics, tmp_path / "site.log", DATABASE_URL=f"sqlite:///{path}")
+    site = ForkedSite(statics, tmp_path / "site.log", DATABASE_URL=f"sqlite:///{path}")
     try:
         for link_id, target in rows:
             assert target_of(site, f"/s/{link_id}") == target

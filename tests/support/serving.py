@@ -8,13 +8,13 @@ import fcntl
 import os
 import re
 import shutil
-import signal
 import subprocess
 import sys
 import urllib.request
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
+from socket import socket
 
 from playground.infrastructure.transport.listening import listen_at
 
@@ -134,24 +134,30 @@ class Site:
         return self.process.pid
 
     def start(self) -> None:
-        with listen_at("127.0.0.1", self.port) as listener, self.log.open("ab") as log:
+        variables = environment(self.statics, **self.more)
+        with listen_at("127.0.0.1", self.port) as listener:
             self.port = listener.getsockname()[1]
-            descriptor, module = listener.fileno(), self.module or SERVER
-            self.process = subprocess.Popen(
-                [*self.launcher, sys.executable, "-m", module, "--fd", str(descriptor)],
-                cwd=self.root,
-                env=environment(self.statics, **self.more),
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                pass_fds=[descriptor],
-            )
+            self.process = self.new_process(self.module or SERVER, listener, variables)
         with urllib.request.urlopen(self.url + "healthz", timeout=START_S) as answer:
             assert answer.status == 200
 
+    def new_process(
+        self, module: str, listener: socket, variables: dict[str, str]
+    ) -> subprocess.Popen[bytes]:
+        with self.log.open("ab") as log:
+            return subprocess.Popen(
+                [*self.launcher, sys.executable, "-m", module, "--fd", str(listener.fileno())],
+                cwd=self.root,
+                env=variables,
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                pass_fds=[listener.fileno()],
+            )
+
     def kill(self) -> None:
         """As `kill -9` does: no goodbye to anybody."""
-        self.process.send_signal(signal.SIGKILL)
+        self.process.kill()
         self.process.wait()
 
     def stop(self) -> None:

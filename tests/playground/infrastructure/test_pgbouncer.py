@@ -8,9 +8,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer, pgbouncer
 from tests.support.rooms.room_client import Person, new_room, people
-from tests.support.serving import ROOT, Site, environment
+from tests.support.serving import ROOT, environment
 from tests.support.short_link_client import shorten, target_of
 
 pytestmark = pytest.mark.real_server
@@ -86,7 +87,7 @@ async def test_classes_and_short_links_work(pooling, postgres, statics: Path, tm
         printed(CREATE_TABLES, url, statics)
         with psycopg.connect(url) as client:
             assert not client.execute("SELECT FROM pg_locks WHERE locktype = 'advisory'").rowcount
-        site = Site(statics, tmp_path / "log", DATABASE_URL=url)
+        site = ForkedSite(statics, tmp_path / "log", DATABASE_URL=url)
         try:
             assert target_of(site, shorten(site, RUN)).startswith(RUN)
             room = await new_room(site.url)

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer
-from tests.support.serving import Site, migrate
+from tests.support.serving import migrate
 from tests.support.short_link_client import request, shorten
 
 pytestmark = pytest.mark.real_server
@@ -19,7 +20,7 @@ def test_no_request_fails_once_postgresql_is_back(statics: Path, tmp_path: Path)
         stack.callback(postgres.stop)
         url = postgres.database()
         migrate(statics, DATABASE_URL=url)
-        site = Site(statics, tmp_path / "log", DATABASE_URL=url)
+        site = ForkedSite(statics, tmp_path / "log", DATABASE_URL=url)
         stack.callback(site.stop)
         path = shorten(site, "/raft/?n=3")
 

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from scripts.local_servers import wait_for
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import RedisServer
-from tests.support.serving import Site
 
 pytestmark = pytest.mark.real_server
 
@@ -17,7 +17,7 @@ def test_each_outage_has_two_lines_also_at_the_start(statics: Path, tmp_path: Pa
         redis = RedisServer()
         stack.callback(redis.stop)
         redis.kill()
-        site = Site(statics, tmp_path / "log", REDIS_URL=redis.url)
+        site = ForkedSite(statics, tmp_path / "log", REDIS_URL=redis.url)
         stack.callback(site.stop)
 
         def lines() -> list[str]:

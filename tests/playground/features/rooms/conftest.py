@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.serving import COMPLAINT, SharedSite, Site, migrate
 
@@ -51,7 +52,7 @@ def workers(
     def start(number: int) -> list[Site]:
         for place in range(number):
             log = tmp_path / f"worker{place}.log"
-            sites.append(Site(statics, log, DATABASE_URL=postgres, REDIS_URL=redis.url))
+            sites.append(ForkedSite(statics, log, DATABASE_URL=postgres, REDIS_URL=redis.url))
         return sites
 
     yield start

@@ -14,6 +14,7 @@ from tests.playground.features.rooms import (
     test_workers,
 )
 from tests.support import serving
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import RedisServer
 from tests.support.rooms.broken_server import PROMISES
 from tests.support.serving import Site
@@ -27,7 +28,7 @@ def broken(
 ) -> Iterator[Site]:
     """A server that breaks the promise that the test names."""
     breaking(monkeypatch, request.param)
-    site = Site(statics, tmp_path / "broken.log")
+    site = ForkedSite(statics, tmp_path / "broken.log")
     yield site
     site.stop()
 

@@ -13,6 +13,7 @@ import pytest
 from django.test import override_settings
 
 from playground.features.rooms.model import access_codes
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.rooms.stored_log import opened
 from tests.support.serving import ROOT, Site, environment, migrate
@@ -163,7 +164,7 @@ def update(statics: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
     handed.link_anew("by the student")
     seats[1].append(handed.seat(3, "host", 1))
     migrate(statics, DATABASE_URL=database)
-    site = Site(statics, folder / "site.log", DATABASE_URL=database)
+    site = ForkedSite(statics, folder / "site.log", DATABASE_URL=database)
     yield Update(site.url, (kept, seats[0]), (handed, seats[1]))
     site.stop()
     assert not site.complaints(), site.complaints()

@@ -9,8 +9,9 @@ from contextlib import closing
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import Person, new_room, people, projector_secret
-from tests.support.serving import ROOT, Site, copy_blank_database, environment
+from tests.support.serving import ROOT, copy_blank_database, environment
 
 # A process of its own, because the database's threads need a file.
 AFTER_SOME_HOURS = """
@@ -80,7 +81,7 @@ def post(site, action, body):
 
 
 async def test_only_teachers_open_the_results_and_only_the_creator_deletes(statics, tmp_path):
-    site = Site(statics, tmp_path / "site.log")
+    site = ForkedSite(statics, tmp_path / "site.log")
     try:
         room = await new_room(site.url)
         room["projector"] = await projector_secret(site.url, room)

@@ -7,13 +7,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.serving import Site
 
 
 @pytest.fixture
 def site(statics: Path, tmp_path: Path) -> Iterator[Site]:
-    server = Site(statics, tmp_path / "site.log")
+    server = ForkedSite(statics, tmp_path / "site.log")
     yield server
     server.stop()
     assert not server.complaints()

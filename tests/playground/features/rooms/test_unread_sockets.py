@@ -13,6 +13,7 @@ from websockets.exceptions import ConnectionClosed
 
 from tests.playground.test_hostile_input import resident_kb
 from tests.support import serving
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.misbehaving_clients import LONG, NOD_S, SAFE, established, plug
 from tests.support.rooms.room_client import Person, address, answer_from, new_room, people
 from tests.support.serving import Site
@@ -34,7 +35,7 @@ def narrow(statics: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
 
     def start(most: int, seconds: float) -> Site:
         about = {"NARROW_BYTES": str(most), "NARROW_SECONDS": str(seconds)}
-        sites.append(Site(statics, tmp_path / "narrow.log", **about))
+        sites.append(ForkedSite(statics, tmp_path / "narrow.log", **about))
         return sites[0]
 
     yield start

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from playground.features.rooms.model import room_limits
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.rooms.lesson import all_equal, class_of, lesson
 from tests.support.rooms.room_client import PATIENCE_S, ask, gathered, new_room, people
@@ -67,7 +68,7 @@ def own_postgres(statics: Path) -> Iterator[tuple[PostgresServer, str]]:
 def worker(
     own_postgres: tuple[PostgresServer, str], redis: RedisServer, statics: Path, tmp_path: Path
 ) -> Iterator[Site]:
-    site = Site(statics, tmp_path / "log", DATABASE_URL=own_postgres[1], REDIS_URL=redis.url)
+    site = ForkedSite(statics, tmp_path / "log", DATABASE_URL=own_postgres[1], REDIS_URL=redis.url)
     yield site
     site.stop()
     logged = [line for line in site.complaints().splitlines() if COMPLAINT.search(line)]

@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import pytest
 
 from playground.features.short_links.views import BODY_MAX_BYTES, REQUESTS_PER_HOUR
+from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer
 from tests.support.serving import ROOT, Site, environment, migrate
 from tests.support.short_link_client import request, shorten, target_of
@@ -82,7 +83,7 @@ def test_deleting_creates_no_database(tmp_path: Path):
 
 @pytest.mark.real_server
 def test_creation_is_limited_for_each_address(statics: Path, tmp_path: Path):
-    site = Site(statics, tmp_path / "site.log", PARLEY_PROXY="127.0.0.1")
+    site = ForkedSite(statics, tmp_path / "site.log", PARLEY_PROXY="127.0.0.1")
     try:
         path = shorten(site, RAFT)
         answers = [request(site, "/s/", RAFT) for _ in range(REQUESTS_PER_HOUR + 5)]
@@ -103,7 +104,7 @@ def test_two_workers_share_links_in_postgresql(statics: Path, tmp_path: Path):
         migrate(statics, DATABASE_URL=url)
         sites = []
         for name in ("one", "two"):
-            sites.append(Site(statics, tmp_path / f"{name}.log", DATABASE_URL=url))
+            sites.append(ForkedSite(statics, tmp_path / f"{name}.log", DATABASE_URL=url))
             stack.callback(sites[-1].stop)
         with ThreadPoolExecutor(8) as threads:
             (path,) = set(threads.map(lambda site: shorten(site, RAFT), sites * 4))

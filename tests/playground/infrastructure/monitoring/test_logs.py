@@ -16,6 +16,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from playground.infrastructure.monitoring.logs import JsonLines, TextLines, redacted
 from scripts.local_servers import wait_for
+from tests.support.forked_site import ForkedSite
 from tests.support.rooms.room_client import Person, ask, new_room, people
 from tests.support.serving import Site
 
@@ -25,7 +26,7 @@ SCENARIO = "byzantine-generals/?n=4&m=1&do=traitor:3:flip"
 
 @pytest.fixture
 def told(statics: Path, tmp_path: Path) -> Iterator[Site]:
-    site = Site(statics, tmp_path / "told.log", PARLEY_LOG="json", PARLEY_METRICS_TOKEN=TOKEN)
+    site = ForkedSite(statics, tmp_path / "told.log", PARLEY_LOG="json", PARLEY_METRICS_TOKEN=TOKEN)
     yield site
     site.stop()
 
