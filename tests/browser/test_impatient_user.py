@@ -156,5 +156,6 @@ def test_an_automatic_request_leaves_a_waiting_parameter_in_the_address(page, si
         page.locator("#p-seed").fill("123")
         page.locator("#p-seed").press("Enter")
         user.stage.until(lambda: page.url.count("request:") == 2)
-        assert "seed=123" in page.url
+        # The page writes its address twice in one task, and `page.url` may still be the first.
+        assert "seed=123" in page.evaluate("location.href")
         page.close()
