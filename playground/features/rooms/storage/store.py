@@ -315,9 +315,16 @@ def touch(rooms: Iterable[int], now: int) -> None:
 def delete(room: int) -> None:
     """Delete the room with everything that belongs to it."""
     with transaction.atomic():
-        for table in (Change, Seat, Crowd, Poll, Vote, Lesson, Solution, StepList):
-            table.objects.filter(room_id=room)._raw_delete(table.objects.db)
+        # The room's row cannot go first: a vote locks its poll and then the room, which would
+        # deadlock. So others can add rows until it has gone, and a second pass deletes those.
+        _delete_contents(room)
         Room.objects.filter(id=room)._raw_delete(Room.objects.db)
+        _delete_contents(room)
+
+
+def _delete_contents(room: int) -> None:
+    for table in (Change, Seat, Crowd, Poll, Vote, Lesson, Solution, StepList):
+        table.objects.filter(room_id=room)._raw_delete(table.objects.db)
 
 
 def _row(room: Room) -> RoomRow:

@@ -6,9 +6,11 @@ import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import psycopg
 import pytest
 
 from playground.features.rooms.model import room_limits
+from scripts.local_servers import wait_for
 from tests.support.forked_site import ForkedSite
 from tests.support.local_servers import PostgresServer, RedisServer
 from tests.support.rooms.lesson import all_equal, class_of, lesson
@@ -124,6 +126,22 @@ async def test_a_room_that_is_deleted_is_gone_everywhere(two_workers: list[Site]
         assert {one.closes[-1] for one in viewers} == {4404}
     (heard,), _ = await ask(sites[1].url, {"id": "x", "join": {"code": room["code"]}})
     assert heard["refusal"]["code"] == "NoRoom"
+
+
+@pytest.mark.parametrize("table", ["playground_room", "playground_seat"])
+async def test_a_room_is_deleted_while_another_worker_adds_a_row(two_workers: list[Site], table):
+    """That worker's lock on a row of the table stops the deletion halfway."""
+    host, _, room = await class_of([site.url for site in two_workers], 1)
+    waits = "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))"
+    add = "INSERT INTO playground_crowd (room_id, worker, at, body)"
+    add += " SELECT id, 'late', 0, '{}' FROM playground_room WHERE code = %s"
+    async with people(host):
+        with psycopg.connect(two_workers[0].more["DATABASE_URL"]) as other:
+            other.execute(f"SELECT 1 FROM {table} FOR KEY SHARE")
+            deletion = asyncio.create_task(host.do(delete=True))
+            await asyncio.to_thread(wait_for, lambda: other.execute(waits).fetchone(), "a wait")
+            assert other.execute(add, [room["code"]]).rowcount == 1
+        assert "ack" in await deletion
 
 
 async def test_the_host_sees_how_many_follow_and_what_the_others_do(two_workers: list[Site]):
