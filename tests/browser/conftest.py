@@ -25,7 +25,7 @@ from scripts.local_servers import MissingProgram
 from tests.support.browser.labels import can_judge
 from tests.support.browser.profiles import KeptProfile, ProfilePool, Profiles
 from tests.support.browser.python_start import hold_machine_code, load_snapshot, save_snapshot
-from tests.support.chromium import PATIENCE_MS, chromium_path, frugal_arguments, launched
+from tests.support.chromium import PATIENCE_MS, chromium_path, cpu_saving_arguments, launched
 from tests.support.published import FileServer
 from tests.support.serving import Site, once
 
@@ -75,7 +75,7 @@ def browser() -> Iterator[Browser]:
     if not chromium_path():
         raise MissingProgram("Chromium")
     with sync_playwright() as playwright:
-        browser = launched(playwright, frugal_arguments(playwright))
+        browser = launched(playwright, cpu_saving_arguments(playwright))
         yield browser
         browser.close()
 

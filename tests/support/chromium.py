@@ -39,8 +39,8 @@ def launched(playwright: Playwright, more: Sequence[str] = ()) -> Browser:
     )
 
 
-def frugal_arguments(playwright: Playwright) -> list[str]:
-    """These save CPU time in the tests. A benchmark must measure without them."""
+def cpu_saving_arguments(playwright: Playwright) -> list[str]:
+    """For the tests. A benchmark must measure without them."""
     # Chromium reads only the last list of disabled features, so ours must repeat Playwright's.
     with closing(launched(playwright)) as browser:
         command = browser.new_browser_cdp_session().send("SystemInfo.getInfo")["commandLine"]

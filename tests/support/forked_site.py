@@ -16,7 +16,7 @@ from socket import socket
 from playground.infrastructure.render_pool import render_limits
 from tests.support.serving import Site
 
-set_forkserver_preload(["tests.support.preloaded"])
+set_forkserver_preload(["tests.support.forked_site_preload"])
 
 
 def serve(module: str, listener: socket, variables: dict[str, str], root: Path, log: Path) -> None:
