@@ -18,6 +18,12 @@ def in_soak(*values: object) -> list[object]:
     return [pytest.param(value, marks=pytest.mark.soak) for value in values]
 
 
+def in_long_soak(*values: object) -> list[object]:
+    """`["light", *in_long_soak("dark")]`, for a test with one parameter."""
+    marks = [pytest.mark.soak, pytest.mark.long_soak]
+    return [pytest.param(value, marks=marks) for value in values]
+
+
 def sampled(cases: Iterable[str | tuple]) -> list[object]:
     """For the parameter `slug`, or parameters that begin with it: only the soak and `--protocol`
     run the library's protocols outside SAMPLE.
