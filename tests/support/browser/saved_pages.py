@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
+from tests.support.browser.share import drop, open_share
 from tests.support.chromium import PATIENCE_MS
 
 IN_CLOSED_MENU = ("[data-opens=view-menu]",)
@@ -52,6 +53,23 @@ def preset_link(slug: str, name: str) -> str:
 def page_of(link: str, *, changes: bool = False, embed: bool = False) -> str:
     subject = subject_of(parse(link.partition("#")[0]))
     return saved_page(subject, link, changes=changes, embed=embed)
+
+
+def save(page: Page, *options: str) -> str:
+    """Saves the run as a web page, with the checkboxes of these labels, and returns its HTML."""
+    open_share(page, "File")
+    for label in options:
+        page.get_by_label(label).check()
+    with page.expect_download(timeout=120_000) as download:
+        page.get_by_role("button", name="Save as a web page").click()
+    expect(page.locator("#share-dialog")).to_be_hidden()
+    return download.value.path().read_text()
+
+
+def dropped_on_the_catalogue(page: Page, html: str, address: str = "/") -> Page:
+    page.goto(address)
+    drop(page, "run.html", html.encode(), "text/html")
+    return page
 
 
 @contextmanager
