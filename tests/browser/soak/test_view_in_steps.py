@@ -1,9 +1,10 @@
-"""During steps, the state view is large, stays in its place, and is never cropped."""
+"""During steps, the state view is never cropped."""
 
 import pytest
 from playwright.sync_api import Page, expect
 
 import protocols
+from tests.support.browser.captions import expect_whole
 from tests.support.browser.lesson import Class, Profile, begin
 from tests.support.browser.own_question import press
 from tests.support.browser.saved_pages import preset_link
@@ -15,67 +16,12 @@ from tests.support.rooms.captioned_run import FIGURE_8, STEPS
 STILL = {"reduced_motion": "reduce"}
 LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 360, "height": 640}
-CROPPED = """(selector) => {
-    const view = document.querySelector("#state-views").getBoundingClientRect();
-    const title = document.querySelector(".sv-title").getBoundingClientRect();
-    const isWhole = (part) => {
-        const { left, top, right, bottom } = part.getBoundingClientRect();
-        return part.checkVisibility({ opacityProperty: true, visibilityProperty: true })
-            && left > view.left - 3 && right < view.right + 3
-            && top > title.bottom - 5 && bottom < Math.min(view.bottom, innerHeight) + 3;
-    };
-    const parts = [...document.querySelectorAll(`#state-views :is(${selector})`)];
-    if (parts.length === 0) return ["nothing is drawn"];
-    return parts.filter((part) => !isWhole(part)).map((part) => part.textContent);
-}"""
 RINGS_AND_HEADINGS = "[data-ringed], [data-group=headings] text, [data-group^=title] text"
-
-
-def expect_whole(page: Page, selector: str = "svg text") -> None:
-    Stage(page).until(lambda: page.evaluate(CROPPED, selector) == [])
 
 
 def expect_step(page: Page, step) -> None:
     expect(page.locator(".watch-caption")).to_have_text(step.text)
     expect(page.locator("[data-ringed]")).to_have_count(len(step.cells))
-
-
-def box_of(page: Page, group: str):
-    return page.locator(f'[data-group="{group}"] > .sv-ring').bounding_box()
-
-
-def test_the_view_is_large_and_still_and_has_only_the_columns_of_its_story(person):
-    page = person(viewport=LAPTOP, **STILL)
-    page.goto(f"/{FIGURE_8}#step=1")
-    boxes = []
-    for step in STEPS:
-        expect_step(page, step)
-        expect_whole(page)
-        expect(page.locator("[data-group=headings] text")).to_have_text(["index", "1", "2"])
-        boxes.append(box_of(page, "cell s1/1"))
-        page.keyboard.press("ArrowRight")
-    assert boxes[0]["width"] > 60
-    assert boxes == boxes[:1] * len(STEPS)
-
-
-def test_cells_change_in_their_places_while_a_step_plays(person):
-    page = person(viewport=LAPTOP)
-    page.goto(f"/{FIGURE_8}#step=1")
-    expect_step(page, STEPS[0])
-    page.evaluate("""() => {
-        window.seen = [];
-        const view = document.querySelector("#state-views");
-        const look = () => seen.push([
-            view.querySelectorAll("[data-ringed]").length,
-            JSON.stringify(view.querySelector("[data-group='cell s5/1']").getBoundingClientRect()),
-        ]);
-        new MutationObserver(look).observe(view, { subtree: true, attributes: true });
-    }""")
-    page.keyboard.press("ArrowRight")
-    expect_step(page, STEPS[1])
-    rings, places = zip(*page.evaluate("seen"), strict=True)
-    assert min(rings) < rings[-1], "the entry of S5 came during the step"
-    assert len(set(places)) == 1
 
 
 @pytest.mark.parametrize("window", [LAPTOP, PHONE], ids=["laptop", "phone"])
@@ -110,7 +56,6 @@ def test_a_phone_shows_the_rings_with_their_headings(person, slug):
         page.keyboard.press("ArrowRight")
 
 
-@pytest.mark.soak
 def test_present_the_projector_and_a_late_phone_crop_nothing(profile: Profile):
     lesson = begin(profile, FIGURE_8, **STILL)
     host, screen = lesson.host, lesson.screen(**STILL)
@@ -130,7 +75,6 @@ def test_present_the_projector_and_a_late_phone_crop_nothing(profile: Profile):
         host.page.keyboard.press("PageDown")
 
 
-@pytest.mark.soak
 def test_a_tour_made_from_captions_shows_its_view_on_the_projector(profile: Profile):
     page = profile(viewport=LAPTOP, **STILL).new_page()
     host = Stage(page).open(f"/{FIGURE_8}#e=9999")

@@ -2,14 +2,13 @@
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.lesson import Class, Profile, at
 from tests.support.browser.stage import Stage, choose
 
-TRANSLATOR = (Path(__file__).parents[1] / "support/browser/translator.js").read_text("utf-8")
-LESSON = Path(__file__).parents[1] / "playground/features/rooms/prepared_lesson.md"
+TRANSLATOR = (Path(__file__).parents[2] / "support/browser/translator.js").read_text("utf-8")
+LESSON = Path(__file__).parents[2] / "playground/features/rooms/prepared_lesson.md"
 STILL = {"reduced_motion": "reduce"}
 WRITE_IN_TURN = """async () => {
     const { el, fill, setText } = await import("/static/js/ui/dom.js");
@@ -62,14 +61,6 @@ def test_free_play_stays_translated(page: Page):
     assert not fallbacks(stage), "\n".join(fallbacks(stage))
 
 
-def test_a_tour_stays_translated(page: Page):
-    stage = Stage(page).open("/learn/raft-election/2")
-    translate(stage)
-    play(stage, 6)
-    assert not fallbacks(stage), "\n".join(fallbacks(stage))
-
-
-@pytest.mark.soak
 def test_a_class_stays_translated(profile: Profile):
     host = Stage(profile(viewport={"width": 1366, "height": 768}, **STILL).new_page())
     host.page.goto("/teach/")

@@ -3,17 +3,17 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.test_captions import WINDOWS, settle
+from tests.support.browser.captions import WINDOWS, settle
 from tests.support.browser.labels import overlaps
 from tests.support.browser.saved_pages import preset_link
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
 STEPS = [
     "raft figure-8-broken 4 laptop",
-    "sentinel ignores-offset 5 laptop",
+    *in_long_soak("sentinel ignores-offset 5 laptop"),
     "dynamo stale-read 5 phone",
-    *in_soak("three-phase-commit no-ack-aborts 5 laptop", "tendermint ignores-lock 6 laptop"),
-    *in_soak("sentinel ignores-epoch 4 phone", "casper-ffg leak-partition 5 phone"),
+    *in_long_soak("three-phase-commit no-ack-aborts 5 laptop", "tendermint ignores-lock 6 laptop"),
+    *in_long_soak("sentinel ignores-epoch 4 phone", "casper-ffg leak-partition 5 phone"),
 ]
 PRESETS = ["mysticeti one-certificate 190", "reliable-broadcast small-quorum 192"]
 CHANGED = {
@@ -52,7 +52,7 @@ def test_the_labels_of_a_step_are_clear(person, step):
     assert overlaps(page) == []
 
 
-@pytest.mark.parametrize("name", [*PRESETS, *CHANGED])
+@pytest.mark.parametrize("name", [PRESETS[0], "lie", *in_long_soak(*PRESETS[1:], "link", "ring")])
 def test_the_labels_of_a_harm_are_clear(person, name):
     assert overlaps(opened(person, CHANGED.get(name) or at_event(name))) == []
 
