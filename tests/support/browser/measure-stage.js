@@ -225,7 +225,7 @@ function placesOf({ diagram, heads, scroller, paper }) {
   return places;
 }
 
-/** The fields of `Screen` in test_random_layout.py. */
+/** The fields of `Screen` in soak/test_random_layout.py. */
 export async function measureStage() {
   await standstill();
   const parts = findParts();

@@ -192,6 +192,14 @@ def test_mending_a_hostile_link_is_bounded(monkeypatch: pytest.MonkeyPatch) -> N
     assert len(calls) <= ATTEMPTS_MAX + 2
 
 
+def test_without_javascript_a_stage_has_the_command_and_the_scenarios(web: Client) -> None:
+    page = web.get("/bully/?n=5&seed=1").text
+    words = html.unescape(page.partition("<noscript>")[2].partition("</noscript>")[0])
+    assert f"parley run '{parse('bully/?n=5&seed=1').text}'" in words
+    for preset in describe("bully")["presets"]:
+        assert preset["title"] in words
+
+
 def test_an_unknown_protocol_is_told_with_those_there_are(web: Client) -> None:
     answer = web.get("/no-such-protocol/")
     assert answer.status_code == 404

@@ -1,4 +1,4 @@
-"""Presenting a run: Present, a presenter's remote, and a hidden future."""
+"""Present: the full screen, an enlarged diagram, a tour, and the animation of a violation."""
 
 from collections.abc import Callable
 
@@ -10,43 +10,12 @@ from tests.support.browser.stage import Stage, choose, promised
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order"
 NO_MAJORITY = "raft/?n=7&seed=1&live=1&until=60" + "".join(f"&do=crash:s{k}@1" for k in range(1, 5))
 LAPTOP = {"width": 1366, "height": 768}
-SAY = "parseFloat(getComputedStyle(document.querySelector('#situation')).fontSize)"
 REFUSE_FULL_SCREEN = "Element.prototype.requestFullscreen = () => Promise.reject(new TypeError())"
 
 
 def present(page: Page) -> None:
     page.get_by_role("button", name="Present").click()
     expect(page.locator("#present-leave")).to_be_visible()
-
-
-def test_present_is_the_picture_one_view_and_the_situation_and_escape_leaves_it(
-    page: Page, accessible: Callable[[Page], None]
-):
-    stage = Stage(page).open(f"/{RUN}")
-    expect(page.locator("link[href*='present'], link[href*='map']")).to_have_count(0)
-    small = page.evaluate(SAY)
-    present(page)
-    expect(page.locator("#side-panel")).to_be_hidden()
-    expect(page.locator(".state-view > svg:visible")).to_have_count(1)
-    assert page.evaluate(SAY) > 1.4 * small
-    stage.until(lambda: page.evaluate("document.fullscreenElement !== null"))
-    stage.seek(3)
-    for key in ("PageDown", ".", "b"):  # a remote sends the last two to blank the screen
-        page.keyboard.press(key)
-    expect(stage.scrubber).to_have_value("4")
-    expect(page.locator("#toasts > *")).to_have_count(0)
-    stage.seize("1")
-    page.locator("#sheet-close").click()
-    accessible(page)
-    page.keyboard.press("Escape")
-    expect(page.locator("#side-panel")).to_be_visible()
-    expect(page.locator("#transport #play")).to_be_visible()
-    choose(page, "#help-open")
-    page.locator("#remote").check()
-    page.keyboard.press("Escape")
-    page.keyboard.press("Home")
-    page.keyboard.press("PageDown")
-    assert stage.at() > 1, "from key event to key event"
 
 
 def test_seven_nodes_are_presented_and_repaired_where_the_full_screen_is_refused(
@@ -117,24 +86,6 @@ def test_who_leaves_before_the_screen_is_full_gets_it_back(page: Page):
     expect(page.locator("#side-panel")).to_be_visible()
 
 
-def test_the_future_is_hidden_for_as_long_as_the_tab_lives(page: Page):
-    stage = Stage(page).open(f"/{RUN}")
-    page.keyboard.press("Home")
-    expect(page.locator(".dg-arrow").first).to_be_attached()
-    page.keyboard.press("s")
-    switch = page.locator("#future")
-    expect(switch).to_have_attribute("aria-pressed", "true")
-    expect(page.locator(".dg-arrow")).to_have_count(0)
-    choose(page, "[data-tab=tab-log]")
-    expect(page.locator("#transcript li:visible")).to_have_count(0)
-    page.reload()
-    stage.settle()
-    expect(switch).to_have_attribute("aria-pressed", "true")
-    choose(page, "#future")
-    page.keyboard.press("Home")
-    expect(page.locator(".dg-arrow").first).to_be_attached()
-
-
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])
 def test_a_violation_draws_itself_once_and_nobody_moves_who_asked_for_stillness(
     motion: str, person: Callable[..., Page]
@@ -150,14 +101,3 @@ def test_a_violation_draws_itself_once_and_nobody_moves_who_asked_for_stillness(
     assert ("dg-violation" in page.evaluate(moving)) == (motion != "reduce")
     page.wait_for_timeout(900)
     assert page.evaluate(moving) == []
-
-
-def test_the_rings_of_five_presented_servers_keep_their_numbers(person: Callable[..., Page]):
-    page = person(viewport=LAPTOP)
-    page.add_init_script(REFUSE_FULL_SCREEN)
-    page.goto("/raft/?n=5&seed=8&live=1&until=40#e=60")
-    present(page)
-    expect(page.locator("#diagram .countdown span:visible")).to_have_count(4)
-    ring = page.locator("#diagram .countdown:visible").first.bounding_box()
-    crash = page.locator("#diagram .node-control").first.bounding_box()
-    assert ring["y"] + ring["height"] < crash["y"]

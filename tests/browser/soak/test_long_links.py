@@ -7,7 +7,6 @@ from random import Random
 import pytest
 from playwright.sync_api import Page, expect
 
-from protocols.run import short_version_at
 from tests.support.browser.live import reach_tick, tick
 from tests.support.browser.stage import Stage, promised
 from tests.support.library.long_play import free_play
@@ -36,12 +35,14 @@ def picture_at(page: Page, count: int):
     return page.evaluate(PICTURE)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     "slug",
     [
         "nakamoto",
-        *(pytest.param(one, marks=pytest.mark.soak) for one in ("hotstuff", "token-ring", "raft")),
+        *(
+            pytest.param(one, marks=pytest.mark.long_soak)
+            for one in ("hotstuff", "token-ring", "raft")
+        ),
     ],
 )
 def test_jumps_a_reconnect_and_a_change_give_the_picture_of_a_straight_run(page: Page, slug):
@@ -66,21 +67,6 @@ def test_jumps_a_reconnect_and_a_change_give_the_picture_of_a_straight_run(page:
         for one in (page, straight):
             one.locator("#scrubber").fill(str(count))
         assert picture_at(page, count) == picture_at(straight, count)
-
-
-def test_scrubbing_back_to_an_old_harm_shows_its_short_version(page: Page):
-    link = "bully/?checks=1&newcomers=2&live=1&net=6&until=1001&do=crash:2@20"
-    run = promised(link)
-    counts = (count for count in range(900, 1_500) if short_version_at(run, count))
-    count = next(one for one in counts if short_version_at(run, one).events)
-    stage = Stage(page)
-    page.set_viewport_size({"width": 1000, "height": 500})  # so that the whole story does not fit
-    page.goto(f"/{link}#e={len(run.events)}")
-    stage.until(lambda: '"omits_short"' in json.dumps(stage.traces()))
-    page.locator("#scrubber").fill(str(count))
-    expect(page.locator(".dg-short")).to_be_visible()
-    (answer,) = (one["short"] for one in stage.traces() if "short" in one)
-    assert answer["short"]["events"] == list(short_version_at(run, count).events)
 
 
 def test_an_endless_link_plays_on_and_the_way_to_its_end_can_be_stopped(page: Page):

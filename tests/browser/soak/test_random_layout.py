@@ -1,6 +1,6 @@
 """The stage stays readable in runs that nobody has prepared, on a laptop and on a phone.
 
-`LAYOUT_SEED=7 ./dev soak tests/browser/test_random_layout.py` draws other runs.
+`LAYOUT_SEED=7 ./dev soak tests/browser/soak/test_random_layout.py` draws other runs.
 """
 
 import os
@@ -21,7 +21,7 @@ from tests.support.browser.stage import Stage
 from tests.support.library.player import Player
 from tests.support.library.random_faults import disturbed
 from tests.support.serving import ROOT
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
 WINDOWS = {
     "laptop": {"viewport": {"width": 1366, "height": 768}},
@@ -107,7 +107,7 @@ def random_links(count: int) -> Iterator[tuple[str, str]]:
         yield link_of(player), link_of(plain)
 
 
-@pytest.mark.parametrize("runs", [SAMPLE_RUNS, *in_soak(SOAK_RUNS)])
+@pytest.mark.parametrize("runs", [SAMPLE_RUNS, *in_long_soak(SOAK_RUNS)])
 @pytest.mark.parametrize("window", WINDOWS)
 def test_random_runs_are_readable(person, window, runs):
     stage, screens, flawed = stage_in(person, window), {}, []
@@ -123,7 +123,7 @@ def test_random_runs_are_readable(person, window, runs):
         assert mean(len(one.crossed) for one in screens.values()) <= CROSSED_PER_SCREEN_MAX
 
 
-@pytest.mark.parametrize("count", [1, *in_soak(25)])
+@pytest.mark.parametrize("count", [1, *in_long_soak(25)])
 @pytest.mark.parametrize("window", WINDOWS)
 def test_scenarios_are_readable_as_opened_and_after_a_crash(person, window, count):
     stage, rng, flawed = stage_in(person, window), Random(os.environ.get("LAYOUT_SEED", "1")), []

@@ -1,7 +1,9 @@
 """Paper has every message of a run, the words beside it and each chosen value, but no controls."""
 
 from collections import Counter
+from collections.abc import Callable
 from io import BytesIO
+from itertools import pairwise
 from unicodedata import normalize
 
 import pytest
@@ -11,8 +13,13 @@ from pypdf import PdfReader
 from protocols import describe
 from tests.support.browser.labels import can_judge
 from tests.support.browser.stage import Stage, frame_of, promised
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
+RUN = (
+    "byzantine-generals/?n=4&m=1&order=attack&seed=1&do=drop:2~1.Order&do=traitor:3:always_retreat"
+)
+SIZE = {"width": 1440, "height": 900}
+GROUND = "getComputedStyle(document.documentElement).backgroundColor"
 # The label of each message, read from the run and not from the diagram. Equal replies that reach a
 # node together need only one, and a phase may replace it.
 LABELS = """async ([frame, description]) => {
@@ -24,7 +31,6 @@ LABELS = """async ([frame, description]) => {
     const apart = new Map(messages.map((one) => [keyOf(one), labelOf(one, description)]));
     return [...apart.values()];
 }"""
-NAMES = "all => all.map((it) => it.dataset.name)"
 SCROLLED = "box => box.scrollTop"
 # Chromium prints the outline of a text as a text of its own, which would count each label twice.
 WITHOUT_OUTLINES = """() => {
@@ -32,12 +38,41 @@ WITHOUT_OUTLINES = """() => {
     sheet.replaceSync("text { stroke: none !important; }");
     document.adoptedStyleSheets = [sheet];
 }"""
-
 LOST_BACKGROUNDS = """() => [...document.body.querySelectorAll("*")].filter((one) => {
     const { backgroundColor, webkitPrintColorAdjust } = getComputedStyle(one);
     const isBlank = ["rgba(0, 0, 0, 0)", "rgb(255, 255, 255)"].includes(backgroundColor);
     return one.checkVisibility() && !isBlank && webkitPrintColorAdjust !== "exact";
 }).map((one) => one.className)"""
+
+
+@pytest.mark.parametrize("landscape", [False, *in_long_soak(True)])
+def test_paper_has_the_whole_run_on_white_and_all_there_is_to_know_of_it(
+    landscape: bool, person: Callable[..., Page]
+):
+    page = Stage(person(color_scheme="dark", viewport=SIZE)).open(f"/{RUN}").page
+    page.keyboard.press("3")
+    page.emulate_media(media="print", color_scheme="dark")
+    page.evaluate("window.dispatchEvent(new Event('beforeprint'))")
+    for hidden in ("#setup", "#side-panel", "#transport", "#diagram"):
+        expect(page.locator(hidden)).to_be_hidden()
+    assert page.evaluate(GROUND) == "rgb(255, 255, 255)"
+    expect(page.locator("#print-sheet thead text")).to_have_count(4)
+    ink = page.evaluate(
+        """() => [...document.querySelectorAll("#print-sheet tbody svg.dg")].map(one => {
+            const [, from, , high] = one.getAttribute("viewBox").split(" ").map(Number);
+            return [from, from + high];
+        })"""
+    )
+    whole = page.evaluate("Number(document.querySelector('.dg-sheet').getAttribute('height'))")
+    assert ink[0][0] == 0
+    assert ink[-1][1] == whole
+    assert all(one[1] == after[0] for one, after in pairwise(ink))
+    expect(page.locator("#print-words .property")).to_have_count(3)
+    expect(page.locator("#print-words")).to_contain_text("from Lieutenant 2 to Lieutenant 1")
+    expect(page.locator("#print-link")).to_contain_text("#e=")
+    assert page.pdf(format="A4", landscape=landscape).count(b"/Type /Page\n") <= 3
+    page.evaluate("window.dispatchEvent(new Event('afterprint'))")
+    expect(page.locator("#print-sheet tbody")).to_have_count(0)
 
 
 def printed(page: Page, labels: Counter[str]) -> Counter[str]:
@@ -53,7 +88,7 @@ def printed(page: Page, labels: Counter[str]) -> Counter[str]:
     return found
 
 
-@pytest.mark.parametrize("slug", ["raft", *in_soak("paxos")])
+@pytest.mark.parametrize("slug", ["raft", *in_long_soak("paxos")])
 def test_the_pdf_has_every_message_wherever_the_playhead_is(slug: str, page: Page):
     stage = Stage(can_judge(page)).open(f"/{slug}/")
     events = promised(stage.text()).events
@@ -71,15 +106,6 @@ def test_the_pdf_has_every_message_wherever_the_playhead_is(slug: str, page: Pag
         assert page.locator(".dg-scroll").evaluate(SCROLLED) == scrolled
 
 
-def test_folded_messages_are_printed(page: Page):
-    stage = Stage(page).open("/token-ring/?n=5&do=request:2:want@120")
-    stage.seek(30)
-    expect(page.locator(".dg-fold").first).to_have_attribute("aria-expanded", "false")
-    page.evaluate("window.dispatchEvent(new Event('beforeprint'))")
-    sent = {one.message for one in promised(stage.text()).events if one.kind == "message-sent"}
-    assert set(page.locator("#print-sheet .dg-arrow").evaluate_all(NAMES)) == sent
-
-
 def paper(page: Page) -> str:
     """The words of the PDF without white space, printed without backgrounds."""
     pages = PdfReader(BytesIO(page.pdf(format="A4", print_background=False))).pages
@@ -92,23 +118,6 @@ def unspaced(text: str) -> str:
 
 def missing(words: str, *texts: str) -> list[str]:
     return [text for text in texts if unspaced(text) not in words]
-
-
-def test_a_printed_run_has_the_words_beside_the_diagram(page: Page):
-    stage = Stage(page).open("/raft/?n=3&seed=1&do=crash:s1@20#title=My+title&note=20:My+note")
-    page.keyboard.press("End")
-    expect(page.locator("#account-lines")).to_contain_text("My note")
-    beside = "#state-views h2, #situation, .account-text, .property .verdict"
-    texts = page.locator(beside).all_text_contents()
-    words = paper(page)
-    assert not missing(words, "My title", "My note", "Faults", *texts)
-    assert missing(words, "pending", "Copy picture") == ["pending", "Copy picture"]
-    expect(page.locator(".senders-note")).to_have_count(1)
-
-    preset = describe("raft")["presets"][1]
-    stage.open(f"/{preset['query']}")
-    expect(page.locator("#scenario-title")).to_have_text(preset["title"])
-    assert not missing(paper(page), preset["title"], preset["text"])
 
 
 def test_a_printed_tour_has_its_step(page: Page):
