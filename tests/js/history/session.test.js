@@ -23,3 +23,21 @@ test("a refused edit keeps an earlier one that had no answer yet", async () => {
   session.move(-1);
   assert.equal(session.state().text, "P1:");
 });
+
+test("undo takes back only the edit that has no answer yet, and redo brings it back", async () => {
+  let latest = "";
+  async function check(text) {
+    latest = text;
+    await null;
+    const clients = text.split("\n").map((line) => line.slice(0, -1));
+    return text === latest ? { history: { clients, operations: [], otherLines: [] } } : null;
+  }
+  const session = createSession("P1:", check, { changed() {}, refused: assert.fail });
+  await session.write("P1:");
+  const addClient = () => session.edit({ history: withClient(session.state().history), selected: null });
+  await addClient();
+  await Promise.all([addClient(), session.move(-1)]);
+  assert.equal(session.state().text, "P1:\nP2:");
+  await session.move(1);
+  assert.equal(session.state().text, "P1:\nP2:\nP3:");
+});

@@ -1,5 +1,6 @@
 """The page of a drawn diagram, as a person uses it: by places on its lifelines."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
@@ -12,6 +13,7 @@ STRIP_BOX = "at => document.querySelectorAll('.od-strip')[at]?.getBoundingClient
 """Finds and measures in one step: the page replaces the strips when it has learnt its size."""
 TWO_FRAMES = """() => new Promise((done) =>
   requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))"""
+VECTOR = re.compile(r"\(\d, ?\d, ?\d\)")
 Place = tuple[str, float]
 
 
@@ -81,3 +83,13 @@ class Drawing:
         for share in (0.3, 0.6, 1):
             touch("touchMove", share)
         self.after(lambda: touch("touchEnd"))
+
+
+def labelled(text: str) -> tuple[str, re.Pattern[str]]:
+    """The arguments of `to_have_attribute` for an event whose name contains the text."""
+    return "aria-label", re.compile(re.escape(text))
+
+
+def write(page: Page, text: str) -> None:
+    page.keyboard.type(text)
+    page.keyboard.press("Enter")

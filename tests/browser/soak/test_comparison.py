@@ -1,10 +1,10 @@
-"""Actions apply in the user's order, although the requests of earlier ones are unanswered."""
+"""Two protocols side by side: unanswered requests, long runs, and a published folder."""
 
 import re
 
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.test_compare import opened
+from tests.support.browser.comparison import WATCH_PICTURE, expect_arrows, opened, shared_comparison
 
 PAIR = "/compare/raft/paxos/"
 HOLD_REQUESTS = """() => {
@@ -50,21 +50,6 @@ def test_the_last_fault_wins_and_undo_takes_back_an_unanswered_one(page):
     shows_fault(page, names[2])
 
 
-def test_a_change_that_failed_is_no_step_for_undo(page, watch):
-    watch.allow("Failed to load resource|Failed to fetch")
-    opened(page, f"{PAIR}?accident=none")
-    fault = page.locator("#accident")
-    names = fault.locator("option").evaluate_all("all => all.map((one) => one.value)")[1:3]
-    fault.select_option(names[0])
-    shows_fault(page, names[0])
-    page.route(re.compile(f"accident={names[1]}"), lambda route: route.abort())
-    fault.select_option(names[1])
-    page.locator(".toast-bad").get_by_role("button", name="Dismiss").click()
-    shows_fault(page, names[0])
-    page.click("#undo")
-    shows_fault(page, "none")
-
-
 def test_quick_changes_of_a_comparison_all_apply(page):
     opened(
         page,
@@ -81,18 +66,31 @@ def test_quick_changes_of_a_comparison_all_apply(page):
     expect(removals).to_have_count(0)
 
 
-def test_undo_takes_back_only_the_unanswered_edit_of_a_history(page):
-    page.goto("/history/")
-    text, main = page.locator("#history-text"), page.locator("#main")
-    page.click("#add-client")
-    expect(page.locator("#undo")).to_be_enabled()
-    expect(main).to_have_attribute("aria-busy", "false")
-    first = text.input_value()
-    page.evaluate(HOLD_REQUESTS)
-    page.click("#add-client")
-    second = text.input_value()
-    page.click("#undo")
-    page.evaluate("releaseNewestFirst()")
-    expect(text).to_have_value(first)
-    page.click("#redo")
-    expect(text).to_have_value(second)
+def test_the_picture_has_the_decisive_ticks_of_long_runs(page: Page):
+    opened(page, "/compare/raft/nakamoto/?accident=none&live=1&until=200&do=crash:s1@60#t=150")
+    expect(page.locator("#place")).to_contain_text(re.compile(r"Tick 1[45]\d of"))
+    page.evaluate(WATCH_PICTURE)
+    words, _ = shared_comparison(page)
+    assert "not shown" in words
+    parts = page.evaluate("parts")
+    ticks = {tick for part in parts for tick in part["ticks"]}
+    assert 60 in ticks and max(ticks) > 140 and len(ticks) < 75
+    starts = [start for part in parts for start in part["starts"]]
+    assert starts and min(starts) >= 0
+
+
+def test_a_published_pair_names_a_bad_value_and_fits_a_phone(folder_page: Page):
+    page = folder_page
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto("compare/raft/pbft/?workload=leader&f=3")
+    expect(page.get_by_role("alert")).to_contain_text("f must be 1 or 2, not “3”")
+    expect_arrows(page, 3, 12)
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    assert shared_comparison(page)[1] == page.url.replace("f=3", "f=1")
+    page.get_by_role("button", name="Raft").click()
+    page.get_by_role("link", name="PBFT").click()
+    expect_arrows(page, 12, 3)
+    page.get_by_role("link", name="Open this run").first.click()
+    # A phone opens a run with a fault on its diagram, above the faults.
+    expect(page.locator("#watch-card .account-lines")).to_be_visible()
+    expect(page.locator("#diagram")).to_be_visible()

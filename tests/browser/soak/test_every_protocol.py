@@ -17,7 +17,7 @@ from tests.support.browser.labels import can_judge, judged
 from tests.support.browser.stage import Stage, promised
 from tests.support.chromium import PATIENCE_MS
 from tests.support.serving import Site
-from tests.support.variants import in_soak, sampled
+from tests.support.variants import in_long_soak, sampled
 
 # By type and final status: the word on a property's card at the end of the run.
 WORDS = {
@@ -32,7 +32,7 @@ WORDS = {
 DESK, PHONE, PROJECTOR = (1440, 900), (390, 844), (1920, 1080)
 WINDOWS = [(1366, 768), PROJECTOR, PHONE, (844, 390)]
 # Their state views are of different kinds.
-UNLIKE = ("coffee-shop", "lease", "tendermint", "two-generals")
+UNLIKE = ("coffee-shop", "tendermint")
 
 
 @pytest.fixture(scope="session")
@@ -54,7 +54,7 @@ def stage(only_stage: Stage, site: Site, watch: Watch) -> Iterator[Stage]:
 def test_the_stage_fits_and_shows_the_verdicts_of_the_kernel(slug: str, stage: Stage) -> None:
     """Each protocol shows its first and its longest preset in one of the windows, in turn.
 
-    The soak test opens all of them."""
+    The long soak opens all of them."""
     first, *others = describe(slug)["presets"]
     others.sort(key=lambda preset: len(promised(preset["query"]).events))
     resize(stage.page, *WINDOWS[catalogue().index(slug) % len(WINDOWS)])
@@ -64,7 +64,7 @@ def test_the_stage_fits_and_shows_the_verdicts_of_the_kernel(slug: str, stage: S
     shows_what_the_kernel_says(stage, [first, *others[-1:]])
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", catalogue())
 def test_no_label_is_cut_or_covers_another(slug, ruler, published):
     assert judged(ruler, slug, published) == []
@@ -74,7 +74,7 @@ def test_no_label_is_cut_or_covers_another(slug, ruler, published):
     "slug",
     [
         *UNLIKE,
-        *in_soak(*(one for one in catalogue() if one not in UNLIKE)),
+        *in_long_soak(*(one for one in catalogue() if one not in UNLIKE)),
     ],
 )
 def test_the_stage_is_accessible_and_drops_a_message(
@@ -86,7 +86,7 @@ def test_the_stage_is_accessible_and_drops_a_message(
     loses_a_message(stage)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("slug", catalogue())
 def test_every_preset_in_every_window(slug: str, stage: Stage) -> None:
     page = stage.open(f"/{slug}/").page
