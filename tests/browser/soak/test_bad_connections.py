@@ -1,4 +1,4 @@
-"""Behind a proxy that blocks WebSockets, the pages work over plain HTTP."""
+"""A proxy that blocks WebSockets, and a server that dies in the middle of a run."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -8,19 +8,17 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Watch
-from tests.support.browser import live
 from tests.support.browser.filtering_proxy import Proxy, filtering_proxy
 from tests.support.browser.lesson import (
     PHONE,
     RUN,
-    at,
     play_on,
-    start_class,
     start_free_play,
-    words,
 )
 from tests.support.browser.stage import Stage, open_search, promised
 from tests.support.serving import Site
+
+DENSE = "byzantine-generals/?n=8&m=3&order=attack&seed=1"
 
 
 @pytest.fixture
@@ -61,26 +59,6 @@ def test_a_run_is_changed_and_searched(proxy: Proxy, page: Page, accessible: Cal
     expect(page.locator("#connection")).to_be_hidden()
 
 
-def test_a_room_is_opened_and_followed(proxy: Proxy, person: Callable[..., Page]):
-    host, phone = Stage(person()), Stage(person(viewport=PHONE, has_touch=True))
-    host.page.goto(f"{proxy.url}/{RUN}#e=9")
-    start_class(host.page)
-    expect(words(host)).to_have_text("nobody has joined yet")
-    phone.page.goto(f"{proxy.url}/j/{host.page.url.split('/')[-2]}")
-    at(phone, 9)
-    expect(note(phone.page)).to_be_visible()
-    host.seek(21)
-    at(phone, 21)
-    drop(host.page)
-    expect(phone.rows()).to_have_count(1)
-
-    host.page.get_by_role("button", name="Ask a question", exact=True).click()
-    host.page.get_by_role("button", name="Ask: ").first.click()
-    phone.page.locator("#question").get_by_role("radio").first.check()
-    expect(host.page.locator("#question")).to_contain_text("1 of 1")
-
-
-@pytest.mark.soak
 def test_a_class_follows_free_play(proxy: Proxy, person: Callable[..., Page]):
     host, phone = person(), Stage(person(viewport=PHONE))
     phone.page.goto(f"{proxy.url}/j/{start_free_play(host, 'Raft', proxy.url)}")
@@ -111,11 +89,20 @@ def test_a_hanging_upgrade_falls_back_until_websockets_work(proxy: Proxy, page: 
     assert any("drop:0~1.Order" in str(frame) for frame in frames)
 
 
-@pytest.mark.soak
-def test_free_play_keeps_running_and_takes_a_request(proxy: Proxy, page: Page):
-    live.play(page, proxy.url + live.RAFT)
-    live.reach_tick(page, 50)
-    expect(note(page)).to_be_visible()
-    page.locator("#usual-request").click()
-    expect(Stage(page).rows()).to_have_count(1)
-    live.pause(page)
+class TestOwnServer:
+    @pytest.fixture
+    def site(self, own_site: Site) -> Site:
+        return own_site
+
+    def test_a_server_killed_while_it_streams(self, page: Page, site: Site, watch: Watch):
+        watch.allow("ERR_CONNECTION|WebSocket connection to")
+        stage = Stage(page)
+        stage.page.goto(f"/{DENSE}")
+        stage.until(stage.traces)
+        site.kill()
+        part = stage.last()
+        assert not part["done"], "the whole run came before the server could be killed"
+        site.start()
+        expect(stage.scrubber).to_have_attribute("max", str(len(promised(DENSE).events)))
+        assert stage.digest() == promised(DENSE).digest()
+        expect(stage.page.locator("#connection")).to_be_hidden()

@@ -1,4 +1,4 @@
-"""An installed Parley in Python for Windows, under Wine. `./dev soak` installs both.
+"""An installed Parley in Python for Windows, under Wine. `./dev soak --long` installs both.
 
 The packages are the pinned ones. pipx does not run under Wine 8. Wine ignores the memory limit of a
 job object, so only the second guard is tested: a thread that ends a process at that limit.
@@ -34,7 +34,7 @@ from tests.support.rooms.room_client import Person, gathered, new_room, people
 from tests.support.serving import ROOT
 from tests.support.windows.wine import START_S, Command, Windows
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.long_soak
 
 SLOW = {"timeout": START_S * 1_000}
 PYTHON = r"venv\Scripts\python.exe"

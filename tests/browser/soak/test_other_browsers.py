@@ -1,4 +1,4 @@
-"""Journeys in Firefox and in WebKitGTK. `./dev soak` installs them, and Selenium."""
+"""Journeys in Firefox and in WebKitGTK. `./dev soak --long` installs them, and Selenium."""
 
 import asyncio
 import re
@@ -15,9 +15,9 @@ import pytest
 from playwright.sync_api import expect
 
 import protocols
-from tests.browser.test_questions import asked, open_desk, press
 from tests.support.browser.lesson import PHONE, Profile, begin
 from tests.support.browser.misbehaving_protocols import ATTEMPTS
+from tests.support.browser.questions import asked, open_desk, press
 from tests.support.browser.reach import FIND_OPENERS, LAYERS, OPENERS, UNREACHABLE
 from tests.support.library.hour_of_play import MINUTE_TICKS
 from tests.support.published import FileServer
@@ -29,7 +29,7 @@ from tests.support.saved_pages import exported
 from tests.support.serving import Site
 
 pytestmark = [
-    pytest.mark.soak,
+    pytest.mark.long_soak,
     pytest.mark.timeout(600),
     pytest.mark.filterwarnings("ignore:setting remote_server_addr"),  # within Selenium's WebKitGTK
 ]
@@ -87,7 +87,7 @@ def webkit(display: None) -> Iterator:
 
 def program(name: str) -> str:
     """Without a path, Selenium would download the program."""
-    return which(name) or pytest.fail(f"{name} is not on the PATH; ./dev soak installs it")
+    return which(name) or pytest.fail(f"{name} is not on the PATH; ./dev soak --long installs it")
 
 
 class Visitor:
