@@ -28,7 +28,7 @@ def projected(screen: Stage, headline: str) -> None:
     boxes = "body, #projector-title, #projector-side, #projector-picture, .game-suspect"
     overflowing = """boxes => boxes.filter(box => box.scrollHeight > box.clientHeight + 1
         || box.scrollWidth > box.clientWidth + 1).map(box => box.id || box.className)"""
-    assert screen.page.locator(boxes).evaluate_all(overflowing) == []
+    screen.until(lambda: not screen.page.locator(boxes).evaluate_all(overflowing))
 
 
 def press(stage: Stage, name: str) -> None:

@@ -12,6 +12,8 @@ from tests.support.browser.stage import Stage
 
 RUN = "byzantine-generals/?n=4&m=1&order=attack&seed=1"
 PHONE = {"width": 390, "height": 844}
+LAPTOP = {"width": 1366, "height": 768}
+STILL = {"reduced_motion": "reduce"}
 Profile = Callable[..., Person]
 
 

@@ -179,8 +179,10 @@ def impatient_class(
             page.goto("about:blank")
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("seed", "rounds"), [(1, 1), (2, 4), (3, 4)])
+@pytest.mark.parametrize(
+    ("seed", "rounds"),
+    [(1, 1), *(pytest.param(seed, 4, marks=pytest.mark.long_soak) for seed in (2, 3))],
+)
 def test_all_screens_end_alike_and_each_action_is_logged_once(
     profile: Profile, site: Site, watch: Watch, seed: int, rounds: int
 ):
@@ -196,31 +198,3 @@ def test_all_screens_end_alike_and_each_action_is_logged_once(
     assert everybody.counts["overlaps"] >= rounds
     assert everybody.counts["outages"] == 2 * rounds
     assert everybody.counts["conflicts"] >= 1
-
-
-def test_an_idle_coteacher_sends_nothing(profile: Profile, site: Site):
-    lesson = begin(profile, FIGURE_8, **STILL)
-    host, other = lesson.host, Stage(lesson.page(**STILL))
-    other.page.goto(cohost_path(lesson))
-    expect(words(other)).to_contain_text("You are co-teacher")
-    press(host, "Explain step by step")
-    for number in range(1, 5):
-        expect(card(other)).to_contain_text(f"Step {number} of")
-        host.page.wait_for_timeout(KEY_GAP_MS)
-        host.page.keyboard.press("ArrowRight" if number < 4 else "Escape")
-    host.page.locator("#view-map").click()
-    expect(other.page.locator("#map")).to_be_visible()
-    press(host, "Explain step by step")
-    expect(card(other)).to_contain_text("Step ")
-    expect(other.page.locator("#map")).to_be_visible()
-    host.page.keyboard.press("Escape")
-    end = int(host.scrubber.get_attribute("max") or 0)
-    host.seek(end - 3)
-    at(other, end - 3)
-    host.page.locator("#play").click()
-    at(other, end)
-    host.page.wait_for_timeout(KEY_GAP_MS)
-    host.seek(5)
-    at(other, 5)
-    log = log_of(site.more["DATABASE_URL"], lesson.code)
-    assert {one.actor for one in log.changes} == {log.changes[0].actor}

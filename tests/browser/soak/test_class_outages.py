@@ -1,15 +1,19 @@
-"""While the server cannot save, those who wait read that, and nothing is lost."""
+"""The server of a class is gone or cannot save: those who wait read that, and nothing is lost."""
 
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, expect
 
-from tests.browser.test_questions import asked, open_desk, press
+from tests.browser.conftest import Watch
 from tests.support.browser.lesson import Profile, begin
+from tests.support.browser.questions import asked, open_desk, press
+from tests.support.browser.stage import Stage
 from tests.support.serving import Site
+
+QUESTION = {"Question": "Do they  obey?", "Option A": "yes  sir", "Option B": "yes sir"}
 
 NOTICE = "The server cannot save this right now."
 
@@ -17,6 +21,37 @@ NOTICE = "The server cannot save this right now."
 @pytest.fixture
 def site(own_site: Site) -> Site:
     return own_site
+
+
+def write(dialog: Locator, fields: dict[str, str]) -> None:
+    for folded in dialog.locator("details:not([open]) > summary", has_text="Write your own").all():
+        folded.click()
+    for label, text in fields.items():
+        dialog.get_by_label(label, exact=True).fill(text)
+    dialog.get_by_role("button", name="Ask this").click()
+
+
+def open_dialog(host: Stage) -> Locator:
+    host.page.get_by_role("button", name="Ask a question", exact=True).click()
+    dialog = host.page.locator("#ask-desk")
+    expect(dialog).to_be_visible()
+    return dialog
+
+
+def test_without_a_server_the_dialog_says_so_and_asks_later(
+    profile: Profile, site: Site, watch: Watch
+):
+    watch.allow("ERR_CONNECTION|WebSocket connection to")
+    host = begin(profile).host
+    host.page.wait_for_load_state("networkidle")
+    site.kill()
+    dialog = open_dialog(host)
+    expect(dialog).to_contain_text("There is no connection to the server")
+    write(dialog, QUESTION | {"Option B": "no sir"})
+    expect(dialog.get_by_text("is asked when the connection is back")).to_be_in_viewport()
+    site.start()
+    expect(host.page.locator("#question")).to_contain_text("no sir", timeout=20_000)
+    expect(dialog).to_be_hidden()
 
 
 @contextmanager
@@ -37,7 +72,6 @@ def full_disk(site: Site) -> Iterator[None]:
         database.executescript(f"BEGIN IMMEDIATE; {drop} COMMIT;")
 
 
-@pytest.mark.soak
 def test_a_student_and_the_teacher_read_why_they_wait(profile: Profile, site: Site):
     lesson = begin(profile, reduced_motion="reduce")
     host, phone = lesson.host, lesson.phone()

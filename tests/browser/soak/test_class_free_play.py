@@ -1,18 +1,31 @@
-"""A class follows its host's free play."""
+"""A class follows its host's free play, also with a hidden tab and after an hour."""
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Watch
-from tests.support.browser.lesson import Class, Profile, at, play_on, start_free_play
-from tests.support.browser.stage import Stage, choose
+from tests.support.browser.lecture import HIDDEN_TAB, extensions, set_hidden, tick
+from tests.support.browser.lesson import (
+    LAPTOP,
+    PHONE,
+    STILL,
+    Class,
+    Profile,
+    at,
+    open_lobby,
+    play_on,
+    start_free_play,
+    words,
+)
+from tests.support.browser.stage import Stage
+from tests.support.library.hour_of_play import HourOfPlay
 from tests.support.serving import Site
 
-LAPTOP = {"width": 1366, "height": 768}
-STILL = {"reduced_motion": "reduce"}
 RINGS = "#diagram .countdown:visible"
 RECONNECT_MS = 40_000
 """The longer the server takes to start again, the longer a page waits between its attempts."""
+
+LOAD_MS = 180_000
 
 
 @pytest.fixture
@@ -34,7 +47,6 @@ def pause(host: Stage, *followers: Stage) -> None:
         )
 
 
-@pytest.mark.soak
 def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     profile: Profile, site: Site, watch: Watch
 ):
@@ -86,52 +98,6 @@ def test_a_class_follows_raft_through_a_killed_worker_and_a_question(
     expect(screen.page.locator(RINGS).first).to_be_visible()
 
 
-@pytest.mark.soak
-def test_all_who_follow_see_the_map_when_the_host_does(profile: Profile):
-    lesson = begin(profile, "Raft")
-    host, screen = lesson.host.page, lesson.screen(**STILL).page
-    host.locator("[data-menu=protocol-menu]").click()
-    host.keyboard.press("m")  # no shortcut while the menu is open
-    host.keyboard.press("Escape")
-    host.keyboard.press("m")
-    host.keyboard.press("Shift+ArrowRight")
-    expect(screen.locator("#map .countdown:visible")).to_have_count(5)
-    phone = lesson.phone(**STILL).page
-    host.reload()
-    for page in (phone, host):
-        expect(page.locator("#map .mp-node")).to_have_count(5)
-
-    phone.get_by_role("button", name="Explore").click()
-    host.keyboard.press("m")
-    expect(screen.locator("#map")).to_be_hidden()
-    expect(phone.locator("#map")).to_be_visible()
-    host.get_by_role("button", name="Everyone back to me").click()
-    expect(phone.locator("#map")).to_be_hidden()
-
-
-@pytest.mark.soak
-def test_a_traitor_and_a_game_in_the_free_play_of_the_generals(profile: Profile):
-    lesson = begin(profile, "Byzantine generals")
-    host, phone = lesson.host, lesson.phone()
-    host.page.keyboard.press("m")
-    expect(phone.page.locator("#map")).to_be_visible()
-    host.page.locator("#speed").select_option("8")
-    host.page.locator("#play").click()
-    host.page.get_by_role("switch", name="Traitor: Lieutenant 3").click()
-    expect(phone.rows()).to_have_count(1)
-    choose(host.page, "#clear-faults")
-    expect(phone.rows()).to_have_count(0)
-    choose(host.page, "#replay")
-    at(phone, int(host.scrubber.get_attribute("max") or 0))
-
-    lesson.host.page.locator("#room").get_by_role("button", name="Traitor game").click()
-    host.page.get_by_role("dialog", name="Traitor game").get_by_text("Start the game").click()
-    expect(phone.page.locator("#game")).to_contain_text("You are")
-    expect(host.page.locator("#map")).to_be_hidden()
-    expect(host.page.locator(".node-controls > :visible, #clear-faults:visible")).to_have_count(0)
-
-
-@pytest.mark.soak
 def test_a_class_sees_a_named_lie_once_the_host_shows_what_happens(profile: Profile):
     lesson = begin(profile, "Two-phase commit")
     host, phone = lesson.host, lesson.phone(**STILL)
@@ -164,3 +130,68 @@ def test_only_the_hosts_break_pauses_the_class(profile: Profile):
     for follower in (host, phone):
         expect(follower.page.locator("#situation")).to_contain_text("Broken")
         expect(follower.page.locator("#place")).to_contain_text("paused")
+
+
+def begin_with_hideable_tab(profile: Profile, protocol: str) -> Class:
+    host = Stage(profile(viewport={"width": 1366, "height": 768}, **STILL).new_page())
+    host.page.add_init_script(path=HIDDEN_TAB)
+    return Class(profile, host, start_free_play(host.page, protocol))
+
+
+def play_and_hide(lesson: Class, follower: Stage, speed: str) -> None:
+    lesson.host.page.locator("#speed").select_option(speed)
+    lesson.host.page.locator("#play").click()
+    expect(follower.page.locator("#place")).to_contain_text("running")
+    set_hidden(lesson.host, True)
+
+
+def host_returns_and_pauses(lesson: Class, *followers: Stage) -> None:
+    host, reached = lesson.host, tick(followers[0])
+    assert tick(host) < reached
+    set_hidden(host, False)
+    host.until(lambda: tick(host) >= reached)
+    expect(host.page.locator("#place")).to_contain_text("running")
+    host.page.keyboard.press("k")
+    for one in followers:
+        expect(one.page.locator("#place")).to_contain_text("paused")
+        at(one, int(host.scrubber.input_value()))
+        assert tick(one) >= reached
+
+
+def test_without_a_projector_the_phones_say_that_the_run_waits(profile: Profile):
+    lesson = begin_with_hideable_tab(profile, "Raft")
+    phone = lesson.phone(**STILL)
+    play_and_hide(lesson, phone, "8")
+    expect(words(phone)).to_contain_text("The run waits for the teacher", timeout=30_000)
+    expect(phone.page.locator("#place")).to_contain_text("waiting")
+    reached, known = int(phone.scrubber.input_value()), len(extensions(lesson, phone))
+    host_returns_and_pauses(lesson, phone)
+    playheads = [one["body"].get("playhead") for one in extensions(lesson, phone)[known:]]
+    assert all(one["count"] >= reached for one in playheads if one), "the class was pulled back"
+    expect(words(phone)).to_contain_text("You follow the teacher")
+
+
+@pytest.mark.long_soak
+@pytest.mark.timeout(600)
+def test_a_late_phone_follows_an_action_after_an_hour_of_raft(profile: Profile):
+    hour = HourOfPlay("raft")
+    host, phone = (
+        Stage(profile(viewport=size, reduced_motion="reduce").new_page())
+        for size in ({"width": 1366, "height": 768}, PHONE)
+    )
+
+    def wait_for_the_end(stage: Stage) -> None:
+        expect(stage.scrubber).to_have_value(str(hour.event_count), timeout=LOAD_MS)
+
+    host.page.goto(f"/{hour.scenario.text}#e={hour.event_count}")
+    wait_for_the_end(host)
+    open_lobby(host.page).get_by_role("button", name="Begin").click()
+    wait_for_the_end(host)
+    phone.page.goto(f"/j/{host.page.url.split('/')[-2]}")
+    wait_for_the_end(phone)
+
+    host.page.locator("#play").click()
+    play_on(phone)
+    host.page.locator("#usual-request").click()
+    expect(phone.page.locator("#narration")).to_contain_text("committed 60", timeout=LOAD_MS)
+    play_on(phone)

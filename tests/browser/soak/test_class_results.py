@@ -126,7 +126,6 @@ def test_after_a_restore_no_vote_counts_for_another_question(site: Site, profile
     assert saved_votes(teacher) == {"new A": "0", "new B": "0"}
 
 
-@pytest.mark.soak
 def test_after_a_restore_a_phone_forgets_a_lost_vote(site: Site, profile: Profile):
     lesson = begin(profile)
     phone = lesson.phone().page
@@ -141,7 +140,6 @@ def test_after_a_restore_a_phone_forgets_a_lost_vote(site: Site, profile: Profil
     expect(option(phone, "nobody")).not_to_be_checked(timeout=20_000)
 
 
-@pytest.mark.soak
 def test_the_dialog_says_that_saving_waits_for_the_server(site: Site, profile: Profile):
     lesson = begin(profile)
     desk = lesson.desk()
