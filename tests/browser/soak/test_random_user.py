@@ -267,7 +267,6 @@ def walk(page: Page, slug: str, seed: int, changes_max: int, *, live: bool = Fal
 
 
 @pytest.mark.timeout(600)
-@pytest.mark.soak
 def test_the_page_agrees_with_the_command_line_during_a_random_walk(page: Page):
     walk(page, "raft", 0, CHANGES_PER_SHORT_WALK)
 
@@ -276,7 +275,7 @@ def test_the_page_agrees_with_the_command_line_in_free_play(page: Page):
     walk(page, "raft", 0, CHANGES_PER_SHORT_WALK, live=True)
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 @pytest.mark.parametrize("live", [False, True])
 @pytest.mark.parametrize("seed", SOAK_SEEDS)
 @pytest.mark.parametrize("slug", protocols.catalogue())

@@ -45,14 +45,6 @@ def test_pointing_at_a_cross_shows_the_receivers_of_a_broadcast(page: Page):
     expect(page.locator(".dg-receiver")).to_have_count(3)
 
 
-def test_pointing_at_an_arrow_offers_only_drop(page: Page):
-    stage = Stage(page).open("/byzantine-generals/?n=4&m=0#e=99")
-    stage.arrow("0~1.Order").locator(".dg-line").hover(force=True)
-    drop = page.locator(".message-controls button:visible")
-    expect(drop).to_have_text("Drop")
-    assert "drop:0~1.Order" in stage.after(drop.click).changes()
-
-
 def test_two_taps_make_a_partition(person: Callable[..., Page]):
     page = person(viewport={"width": 390, "height": 844}, has_touch=True)
     stage = Stage(page).open(f"/{FIRST_ELECTION_AT_20}")

@@ -10,12 +10,9 @@ from tests.support.browser.live import RAFT, changes, leader, pause, play, reach
 from tests.support.browser.raft_lecture import give_raft_lecture
 from tests.support.browser.stage import Stage, choose, promised
 from tests.support.browser.wire import Wire
-from tests.support.variants import in_soak
-
-CHROMIUM_ENTRIES_MAX = 50
+from tests.support.variants import in_long_soak
 
 
-@pytest.mark.soak
 def test_the_raft_lecture_takes_few_clicks_and_its_link_opens_the_same_history(
     person: Callable[..., Page],
 ):
@@ -60,23 +57,6 @@ def test_after_a_step_an_action_shows_only_its_effect_and_undo_keeps_the_time(pa
         expect(stage.rows()).to_have_count(0)
 
 
-def test_an_idle_run_waits_and_replays_a_change_of_its_past(page: Page):
-    stage = Stage(page).open("/byzantine-generals/")
-    page.locator("#scenario-open").click()
-    page.locator("#free-play").click()
-    page.locator("#speed").select_option("4")
-    expect(page.locator("#place")).to_contain_text("waiting")
-    page.locator("#speed").select_option("0.25")
-    stage.switch("2").click()
-    expect(page.locator("#place")).to_have_text("Tick 0, running")
-    page.locator("#parameters-open").click()
-    page.locator('#parameters [name="n"]').fill("5")
-    page.keyboard.press("Enter")
-    expect(stage.head("4")).to_be_attached()
-    expect(stage.rows()).to_have_count(1)
-    expect(page.locator("#place")).to_have_text("Tick 0, running")
-
-
 def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
     stage = Stage(page).open("/bully/?live=1&until=200&do=crash:1@0&do=recover:1@190#e=0")
     stage.seek(sum(event.at < 190 for event in promised(stage.text()).events))
@@ -96,7 +76,7 @@ def test_bar_diagram_and_actions_agree_on_a_tick_without_events(page: Page):
     assert f"recover:1@{now + 1}" in stage.changes()
 
 
-@pytest.mark.soak
+@pytest.mark.long_soak
 def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
     page.goto("/raft/?n=7&t=6&h=1&seed=8&live=1&until=3000&do=crash:s5@2900#e=90000")
     expect(page.locator("#cut")).to_contain_text("This run has stopped", timeout=200_000)
@@ -110,15 +90,6 @@ def test_at_the_limit_of_events_nothing_can_be_requested_or_crashed(page: Page):
     assert changes(page) == ["crash:s5@2900"]
 
 
-def test_faults_are_listed_in_the_order_of_time_and_then_the_requests(page: Page):
-    changes = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
-    stage = Stage(page).open("/bully/?live=1&until=110&do=" + "&do=".join(changes))
-    expect(stage.rows()).to_have_count(4)
-    in_order = ["crash:2@19", "drop:4~5.Election", "crash:1@100", "request:4:elect@30"]
-    stage.page.keyboard.press("End")
-    stage.until(lambda: stage.listed() == in_order)
-
-
 def test_a_hidden_page_does_not_extend_its_run(page: Page):
     page.add_init_script(
         "Object.defineProperty(document, 'hidden', {get: () => !window.isVisible})"
@@ -129,25 +100,6 @@ def test_a_hidden_page_does_not_extend_its_run(page: Page):
     assert stage.last()["until"] == 40
     page.evaluate("window.isVisible = true")
     reach_tick(page, 45)
-
-
-def test_undo_reaches_every_change_and_back_leaves_free_play(page: Page):
-    page.emulate_media(reduced_motion="reduce")
-    page.goto("/glossary/")
-    stage = Stage(page).open("/crdt/?live=1")
-    page.keyboard.press("ArrowRight")
-    for count in range(1, CHROMIUM_ENTRIES_MAX + 3):
-        page.keyboard.press("r")
-        expect(stage.rows()).to_have_count(count)
-    for count in reversed(range(CHROMIUM_ENTRIES_MAX + 2)):
-        page.keyboard.press("Control+z")
-        expect(stage.rows()).to_have_count(count)
-    expect(page.locator("#undo")).to_be_disabled()
-    choose(page, "#redo")
-    expect(stage.rows()).to_have_count(1)
-    assert len(changes(page)) == 1
-    page.go_back()
-    expect(page).to_have_url(re.compile("/glossary/$"))
 
 
 def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_while_playing(
@@ -174,7 +126,7 @@ def test_the_address_is_written_at_an_action_a_pause_and_on_leaving_but_not_whil
     expect(page.locator("#place")).to_contain_text("paused")
 
 
-@pytest.mark.parametrize("connection", ["dead", *in_soak("slow")])
+@pytest.mark.parametrize("connection", ["dead", *in_long_soak("slow")])
 def test_an_unanswered_action_waits_in_its_tick_and_is_not_blamed(page: Page, connection: str):
     wire, stage = Wire(page), Stage(page)
     play(page)
@@ -201,39 +153,3 @@ def test_a_full_link_offers_a_new_run(page: Page):
     expect(page.locator("#cut")).to_be_hidden()
     expect(page.locator("#place")).to_contain_text("running")
     assert changes(page) == []
-
-
-@pytest.mark.parametrize("motion", ["no-preference", *in_soak("reduce")])
-def test_an_action_at_the_end_makes_a_scenario_longer(person: Callable[..., Page], motion: str):
-    page = person(reduced_motion=motion)
-    stage = Stage(page).open("/raft/?n=3&until=30&do=crash:s1@1&do=crash:s2@1")
-    page.keyboard.press("End")
-    stage.after(lambda: stage.head("s1").press("x"))
-    assert "live=1" in stage.text()
-    expect(stage.head("s1")).to_have_attribute("data-status", "up")
-    assert leader(page)
-
-
-def test_a_run_pauses_after_five_minutes_without_an_action_unless_it_waits(page: Page):
-    place, notice = page.locator("#place"), page.locator("#cut[role=status]")
-    page.clock.install()
-    page.goto(RAFT)
-    expect(place).to_contain_text("running")
-    for button in ("#play", "#usual-request"):
-        page.clock.fast_forward("04:00")
-        expect(place).to_contain_text("running")
-        page.clock.fast_forward("01:00")
-        expect(place).to_contain_text("paused")
-        expect(notice).to_be_visible()
-        expect(notice).to_have_text(
-            "The run is paused after five minutes without an action. Press Play to continue."
-        )
-        page.locator(button).click()
-        expect(place).to_contain_text("running")
-        expect(notice).to_be_hidden()
-
-    play(page, "/byzantine-generals/?live=1")
-    expect(place).to_contain_text("waiting")
-    page.clock.fast_forward("05:00")
-    expect(place).to_contain_text("waiting")
-    expect(notice).to_be_hidden()

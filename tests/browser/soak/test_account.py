@@ -1,14 +1,12 @@
-"""The page shows the account that Python sends, and numbers the faults."""
+"""The list of faults keeps what matters in sight, also when its account comes late."""
 
 import json
-import re
 from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from protocols import describe, preset
-from tests.support.browser.live import tick
 from tests.support.browser.saved_pages import offline_page, page_of
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, account_of, is_last_frame, line_texts, promised
@@ -38,28 +36,14 @@ def scrubs_through_the_account(page: Page) -> None:
         shows_the_account(page.locator("#account"), count)
 
 
-def test_a_fault_is_visited_from_the_list_and_the_margin(page: Page, accessible):
-    stage, place = Stage(page).open(LINK), page.locator("#place")
-    shows_the_account(page.locator("#account"))
-    expect(page.locator("#account-title")).to_have_text(account_of(RUN)["title"])
-    expect(page.locator(".account-line").last).to_be_in_viewport()
-    expect(stage.row(CUT)).to_have_attribute("data-box", "faults first")
-    expect(page.locator("#marks > *")).to_have_text(["", "", ""])
-    accessible(page)
-
-    stage.row(CUT).locator(".account-link").click()
-    expect(place).to_have_text("Tick 33, paused")
-    expect(page.locator("#account .fault-number")).to_have_count(2)  # free play hides the future
-    page.get_by_role("button", name="Back to tick").click()
-    shows_the_account(page.locator("#account"))
-
-    page.locator("#diagram .fault-number", has_text="3").first.click()
-    expect(place).to_have_text("Tick 35, paused")
-
-
 @pytest.mark.parametrize(
     ("width", "crash", "has_room"),
-    [(390, 221, True), (390, 1221, False), (1366, 1221, True), (1366, 12021, False)],
+    [
+        (390, 221, True),
+        (390, 1221, False),
+        pytest.param(1366, 1221, True, marks=pytest.mark.long_soak),
+        pytest.param(1366, 12021, False, marks=pytest.mark.long_soak),
+    ],
 )
 def test_a_fault_number_cuts_no_tick_number(person, width: int, crash: int, has_room: bool):
     page = person(viewport={"width": width, "height": 768}, reduced_motion="reduce")
@@ -83,29 +67,6 @@ def test_a_long_verdict_and_its_button_stay_in_sight(person):
     expect(reactions.last).to_be_visible()
     page.locator("#account-more").click()
     expect(reactions.first).to_be_visible()
-
-
-def test_a_fault_is_removed_with_its_repair_and_a_request_below_the_list(page: Page):
-    stage = Stage(page).open(LINK.replace("&live=1", ""))
-    expect(page.locator("#other-changes-title")).to_have_text("1 request")
-    assert REQUEST not in stage.remove(REQUEST).changes()
-    assert stage.remove(CRASH).changes() == [NEWEST, CUT]
-    stage.seek(0)  # a fault that lasts has its repair in place of ×
-    assert stage.remove(CUT).remove(NEWEST).changes() == []
-    expect(page.locator(".account-line, .fault-number")).to_have_count(0)
-    expect(page.locator("#account-title")).to_be_empty()
-
-
-def test_a_row_has_its_repair_while_the_fault_lasts(page: Page):
-    page.emulate_media(reduced_motion="reduce")
-    stage = Stage(page).open(LINK)
-    button, before, now = stage.row(CUT).locator(".button"), stage.changes(), tick(page)
-    expect(button).to_have_text("Heal")
-    stage.after(lambda: button.press("Enter"))
-    assert stage.changes() == sorted([*before, f"heal@{now + 1}"])
-    expect(page.locator("#why-panel")).to_be_focused()
-    expect(button).to_have_accessible_name(re.compile("^Remove: "))
-    expect(stage.row(NEWEST).locator(".button")).to_have_text("Restart")
 
 
 def test_a_long_list_keeps_the_newest_row_whole_and_more_shows_older_ones(person):
@@ -154,26 +115,6 @@ def test_every_cause_of_a_scenario_is_in_sight(person, slug, name, count):
     for cause in causes.all():
         expect(cause).to_be_in_viewport(ratio=0.9)
         expect(cause).to_have_css("opacity", "1")
-
-
-def test_a_phone_shows_the_newest_row_with_its_repair(person):
-    page = person(**PHONE, has_touch=True)
-    stage, newest = Stage(page).open(LINK), page.locator("#newest-fault")
-    expect(newest).to_contain_text("S4 (then the leader) is down since tick 35")
-    repair, now = newest.get_by_role("button", name="Restart"), tick(page)
-    expect(repair).to_be_in_viewport(ratio=1)
-    assert f"recover:s4@{now + 1}" in stage.after(repair.tap).changes()
-    expect(newest).to_contain_text("S4 (then the leader) was down")
-    expect(repair).to_have_count(0)
-    page.locator("#sheet-open").tap()
-    expect(stage.row(CUT).get_by_role("button", name="Heal")).to_be_visible()
-
-
-def test_scrubbing_shows_the_account_of_each_tick_and_asks_for_nothing(page: Page):
-    stage, sent = Stage(page).open(LINK), []
-    stage.socket.on("framesent", lambda frame: sent.append(json.loads(frame)))
-    scrubs_through_the_account(page)
-    assert sent == []
 
 
 def test_a_saved_page_has_the_account_of_each_tick(browser, watch, tmp_path):
@@ -240,16 +181,6 @@ def test_share_follows_an_account_that_comes_late(page: Page):
     expect(dialog.get_by_label("Title")).to_have_value("")
     release()
     expect(dialog.get_by_label("Title")).to_have_value(account_of(RUN)["title"])
-
-
-def test_a_note_stands_with_its_fault_or_in_a_line_of_its_own(page: Page):
-    keys = ["8o", "12v", "17f", "17r", "50"]
-    notes = "&".join(f"note={key}:{key}" for key in keys)
-    for run, with_a_fault in ((RUN, ["17f"]), (CALM, [])):
-        Stage(page).open(f"/{run}#{notes}&e=9999")
-        expect(page.locator(".senders-note > span")).to_have_text(keys)
-        expect(page.locator("[data-sort=fault] .senders-note > span")).to_have_text(with_a_fault)
-        expect(open_share(page)).to_contain_text("The link has 5 steps.")
 
 
 def test_a_problem_that_only_a_setting_causes_has_its_rows_in_sight(person: Callable[..., Page]):

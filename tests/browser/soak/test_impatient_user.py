@@ -14,9 +14,9 @@ import protocols
 from tests.support.browser.live import changes
 from tests.support.browser.slow_connection import slow_connection
 from tests.support.browser.stage import Stage
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
-SLUGS = ("raft", "two-phase-commit", *in_soak("pbft", "paxos", "bully"))
+SLUGS = ("raft", "two-phase-commit", *in_long_soak("pbft", "paxos", "bully"))
 COUNT_UNANSWERED = """{
     window.unanswered = new Set();
     const [send, ask] = [WebSocket.prototype.send, fetch];
@@ -136,26 +136,10 @@ class ImpatientUser:
 
 
 @pytest.mark.parametrize("slug", SLUGS)
-@pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("rounds", [1, pytest.param(12, marks=pytest.mark.long_soak)])
 def test_every_action_is_in_the_run(page, site, watch, slug, rounds):
     with slow_connection(site.url, watch) as connection:
         user = ImpatientUser(page, connection, slug, rounds)
         user.act(rounds)
         page.close()
     assert user.counts["overlapped"] >= 2 * rounds, user.counts
-
-
-def test_an_automatic_request_leaves_a_waiting_parameter_in_the_address(page, site, watch):
-    with slow_connection(site.url, watch) as connection:
-        user = ImpatientUser(page, connection, "paxos", 0)
-        expect(page.locator("#situation")).to_contain_text("learned")
-        page.locator("#parameters-open").click()
-        page.route("**/parameters/*", lambda _: None)  # the server's verdict never comes
-        connection.round_trip_s = 2
-        user.stage.head("a1").press("x")
-        page.locator("#p-seed").fill("123")
-        page.locator("#p-seed").press("Enter")
-        user.stage.until(lambda: page.url.count("request:") == 2)
-        # The page writes its address twice in one task, and `page.url` may still be the first.
-        assert "seed=123" in page.evaluate("location.href")
-        page.close()

@@ -9,9 +9,10 @@ from tests.support.browser.stage import account_of, line_texts
 from tests.support.library.player import Player
 from tests.support.library.progress import progress_of
 from tests.support.serving import Site
-from tests.support.variants import in_soak, sampled
+from tests.support.variants import in_long_soak
 
 LAPTOP = {"viewport": {"width": 1366, "height": 768}, "reduced_motion": "reduce"}
+USUAL = ("raft", "two-phase-commit")
 LATER_TICKS = 200
 LOAD_MS = 30_000  # the longest run has 5,000 events
 
@@ -22,8 +23,8 @@ def laptop(browser: Browser, shared_site: Site, ears: Watch) -> Page:
 
 
 @pytest.mark.usefixtures("site", "watch")
-@pytest.mark.parametrize("which", ["first", *in_soak("others")])
-@pytest.mark.parametrize("slug", sampled(catalogue()))
+@pytest.mark.parametrize("which", ["first", *in_long_soak("others")])
+@pytest.mark.parametrize("slug", [*USUAL, *in_long_soak(*sorted(set(catalogue()) - set(USUAL)))])
 def test_the_fault_and_its_outcome_stay_on_the_screen(slug: str, which: str, laptop: Page) -> None:
     settling = progress_of(slug).settles_in
     player = Player(slug).wait(settling)

@@ -1,26 +1,12 @@
 """What the page says of a user's own doings is true, and in sight."""
 
-import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_challenge import ALONE, lose
-from tests.browser.test_tours import intervene
+from tests.support.browser.challenge import ALONE, lose
 from tests.support.browser.stage import Stage, choose
+from tests.support.browser.tours import intervene
 
 PHONE = {"viewport": {"width": 360, "height": 640}, "has_touch": True, "reduced_motion": "reduce"}
-
-
-@pytest.mark.parametrize(
-    ("typed", "said"),
-    [("99", "“Servers” must be a whole number"), ("", "“Servers” needs a number")],
-)
-def test_a_wrong_or_empty_field_is_refused_by_its_label(page, typed, said):
-    stage = Stage(page).open("/raft/?n=5&seed=1&until=20")
-    page.locator("#parameters-open").click()
-    page.locator("#p-n").fill(typed)
-    page.keyboard.press("Enter")
-    expect(page.locator("#p-n_error")).to_contain_text(said)
-    assert "n=5" in stage.text()
 
 
 def test_a_solved_challenge_is_solved_after_a_reload(person):

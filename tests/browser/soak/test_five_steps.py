@@ -12,9 +12,9 @@ from tests.support.browser.live import FAST_FORWARD, changes, let_ticks_pass, ti
 from tests.support.browser.stage import Stage, large_sentence, promised, situation_of
 from tests.support.library.optional_parts import has_part
 from tests.support.library.progress import progress_of
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
-IN_CHECK = ("coffee-shop", "raft")
+USUAL = ("raft",)
 CLICKS_MAX = 10
 
 
@@ -81,8 +81,8 @@ class Teacher:
 @pytest.mark.parametrize(
     "slug",
     [
-        *IN_CHECK,
-        *in_soak(*(one for one in protocols.catalogue() if one not in IN_CHECK)),
+        *USUAL,
+        *in_long_soak(*(one for one in protocols.catalogue() if one not in USUAL)),
     ],
 )
 def test_watch_request_break_repair_and_see_it_work_again(person: Callable[..., Page], slug: str):

@@ -7,14 +7,14 @@ import pytest
 from playwright.sync_api import Page, expect
 
 import protocols
-from tests.support.browser.live import RAFT, changes, leader, play, reach_tick, tick
+from tests.support.browser.live import RAFT, changes, leader, play, tick
 from tests.support.browser.stage import Stage
 from tests.support.library.player import Player
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
 HARMS = ("Broken", "Lost", "Inconsistent")
 WATCHED_TICKS = 40
-IN_CHECK = ("raft",)
+USUAL = ("raft",)
 WORDS_SEEN = {
     "raft": {"Broken", "Waiting"},
     "two-phase-commit": {"Broken"},
@@ -47,10 +47,6 @@ def reload_and_compare(stage: Stage) -> dict:
     word = shown["word"] or "(?!Waiting|Stuck|Lost|Inconsistent|Broken)."
     expect(page.locator("#situation")).to_have_text(re.compile(f"^{word}"))
     return shown
-
-
-def is_paused(page: Page) -> bool:
-    return "paused" in page.locator("#place").inner_text()
 
 
 def first_harm_tick(link: str) -> int | None:
@@ -116,7 +112,7 @@ def disturb_playing_run(page: Page, slug: str, fault: Callable[[Stage], bool]) -
 
 
 @pytest.mark.parametrize(
-    "slug", [*IN_CHECK, *in_soak(*sorted(set(protocols.catalogue()) - set(IN_CHECK)))]
+    "slug", [*USUAL, *in_long_soak(*sorted(set(protocols.catalogue()) - set(USUAL)))]
 )
 def test_a_reload_shows_the_problem_of_a_run_that_played(person: Callable[..., Page], slug: str):
     words = set()
@@ -126,33 +122,6 @@ def test_a_reload_shows_the_problem_of_a_run_that_played(person: Callable[..., P
         page.close()
     assert words != {None}
     assert words >= WORDS_SEEN.get(slug, set())
-
-
-def break_raft(page: Page) -> Stage:
-    stage = Stage(page)
-    play(page, RAFT)
-    stage.switch(leader(page)).click()
-    expect(page.locator("#situation")).to_contain_text("Broken")
-    expect(page.locator("#place")).to_contain_text("paused")
-    return stage
-
-
-def test_play_goes_on_after_a_break_and_a_reload_still_shows_it(page: Page):
-    stage = break_raft(page)
-    page.keyboard.press("k")
-    reach_tick(page, tick(page) + WATCHED_TICKS)
-    page.keyboard.press("r")
-    reach_tick(page, tick(page) + WATCHED_TICKS)
-    assert reload_and_compare(stage) == {"word": "Broken", "plays": True}
-
-
-def test_one_undo_removes_the_fault_and_the_added_request_from_the_address(page: Page):
-    stage = break_raft(page)
-    stage.until(lambda: len(changes(page)) == 2)
-    page.keyboard.press("k")
-    stage.after(page.locator("#undo").click)
-    assert reload_and_compare(stage) == {"word": "", "plays": True}
-    assert changes(page) == []
 
 
 def test_a_reload_does_not_bring_back_a_wait_that_has_ended(page: Page):

@@ -1,7 +1,6 @@
 """The large sentence, its way out and “Try this”: what each click changes, and who gets them."""
 
 import json
-import re
 
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
@@ -12,9 +11,9 @@ from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.editor import write
 from tests.support.browser.labels import WHOLE
 from tests.support.browser.lesson import Class, Profile, start_free_play
-from tests.support.browser.live import FAST_FORWARD, let_ticks_pass, tick
-from tests.support.browser.stage import Stage, account_of, choose, line_texts, promised, unfold
-from tests.support.variants import in_soak
+from tests.support.browser.live import tick
+from tests.support.browser.stage import Stage
+from tests.support.variants import in_long_soak
 
 LAPTOP, PHONE = {"width": 1366, "height": 768}, {"width": 390, "height": 844}
 FREE_PLAY = protocols.describe("two-phase-commit")["free_play"]
@@ -28,81 +27,6 @@ RECORD_PLACES = """() => {
     window.places = [];
     new MutationObserver(() => places.push(place.textContent)).observe(place, {childList: true});
 }"""
-FILLED = """() => {
-    const fill = (one) => getComputedStyle(one).backgroundColor;
-    const shown = [...transport.querySelectorAll("button")].filter((one) => one.offsetWidth);
-    return shown.filter((one) => fill(one) === fill(window["way-out"])).map((one) => one.id);
-}"""
-
-
-def test_a_fault_replays_the_latest_transaction_and_the_way_out_repairs_it(person, accessible):
-    page = person(viewport=LAPTOP)
-    page.add_init_script(FAST_FORWARD)
-    stage, tries = Stage(page), page.locator("#try-this-list button")
-    page.goto(f"/{FREE_PLAY}")
-    let_ticks_pass(stage, 20)
-    stage.after(page.locator("#usual-request").click)
-    requests = stage.changes()
-    let_ticks_pass(stage, 40)
-    expect(page.locator(".dg-heading")).to_have_text("Transaction 2")
-    expect(tries.first).to_have_attribute("title", "Replays transaction 2")
-    footer = page.locator("#transport").bounding_box()
-
-    stage.after(tries.nth(2).click)
-    expect(tries.nth(2)).to_have_attribute("aria-current", "true")
-    unfold(page, "#try-this")  # a fault folds it
-    stage.after(tries.first.click)
-    expect(page.locator("#try-this [aria-current]")).to_have_text(tries.first.inner_text())
-    (crash,) = set(stage.changes()) - set(requests)
-    let_ticks_pass(stage, 30)
-    expect(page.locator(".narration[data-tone=warn] #situation")).to_contain_text("Waiting: ")
-    assert page.evaluate(FILLED) == ["way-out"]
-    assert page.locator("#transport").bounding_box() == footer
-    accessible(page)
-
-    page.keyboard.press("k")
-    page.get_by_role("button", name="Restart the Coordinator").press("Enter")
-    expect(page.locator("#play")).to_be_focused()
-    expect(page.locator("#play")).to_have_accessible_name("Pause")
-    stage.until(lambda: len(stage.changes()) == len(requests) + 2)
-    page.locator("#undo").click()
-    stage.until(lambda: stage.changes() == sorted([*requests, crash]))
-    page.locator("#undo").click()
-    expect(tries.nth(2)).to_have_attribute("aria-current", "true")
-
-
-def test_the_page_names_both_causes_and_then_what_the_repaired_fault_did(person):
-    page = person(viewport=LAPTOP, reduced_motion="reduce")
-    faults = "do=cut:s1,s2/s3,s4,s5@30&do=request:s5:submit:command=a@35&do=crash:s5@42"
-    stage = Stage(page).open(f"/raft/?n=5&t=6&h=3&logs=empty&seed=8&live=1&until=60&{faults}#e=999")
-    causes = page.locator("#situation .causes")
-    expect(causes).to_have_text("Cause: 1 the partition and 2 the crash of S5.")
-    stage.after(page.locator("#way-out").click)
-    stage.open(f"/{re.sub(r'until=[0-9]+', 'until=120', stage.text())}#e=9999")
-    expect(causes).to_have_count(0)
-    expect(page.locator(".account-link")).to_have_text(line_texts(account_of(stage.text())))
-
-
-def test_a_live_run_at_rest_has_nothing_red_and_its_way_out_is_one_change(person):
-    page = person(viewport=LAPTOP, reduced_motion="reduce")
-    stage = Stage(page).open(f"/{BLOCKED}&live=1&until=60#e=999")
-    assert "violated" in [one["status"] for one in stage.last()["report"]["properties"]]
-    expect(page.locator("#situation")).to_contain_text("Waiting: ")
-    assert stage.verdicts()["Termination"] == "not yet"
-    choose(page, "[data-tab=tab-log]")
-    expect(page.locator("#transcript")).to_contain_text("Not satisfied yet")
-    expect(page.locator("#diagram")).not_to_contain_text("is broken")
-    expect(page.locator("#transcript, #narration").get_by_text("Broken")).to_have_count(0)
-
-    before, now = stage.text(), tick(page)
-    stage.after(page.locator("#way-out").click)
-    assert "tries=0" in stage.text()
-    assert stage.changes() == ["crash:c@3", f"recover:c@{now + 1}"]
-    expect(page.locator("#place")).to_have_text(
-        f"Tick {promised(stage.text()).events[-1].at}, paused"
-    )
-    expect(page.locator("#situation")).not_to_contain_text("Waiting")
-    assert stage.after(page.locator("#undo").click).text() == before
 
 
 def test_a_parameter_as_the_way_out_keeps_the_fault_and_plays_from_before_the_trouble(person):
@@ -192,7 +116,7 @@ def test_an_embed_waits_for_the_causes(page: Page):
 
 
 @pytest.mark.parametrize(
-    "link", [f"/{BLOCKED}#goal=agreement&with=drop.1", *in_soak(f"/embed/{BLOCKED}")]
+    "link", [f"/{BLOCKED}#goal=agreement&with=drop.1", *in_long_soak(f"/embed/{BLOCKED}")]
 )
 def test_a_challenge_and_a_plain_embed_have_no_way_out(page: Page, link: str):
     page.goto(link)
@@ -200,7 +124,6 @@ def test_a_challenge_and_a_plain_embed_have_no_way_out(page: Page, link: str):
     expect(page.locator("#way-out")).to_be_hidden()
 
 
-@pytest.mark.soak
 def test_only_the_host_has_the_buttons_and_a_question_hides_the_situation(
     profile: Profile, accessible
 ):

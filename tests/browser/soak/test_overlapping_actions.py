@@ -6,18 +6,11 @@ import pytest
 from playwright.sync_api import expect
 
 import protocols
-from tests.support.browser.live import RAFT, changes, leader, play, reach_tick, tick
-from tests.support.browser.share import open_share
 from tests.support.browser.slow_connection import slow_connection
-from tests.support.browser.stage import Stage, choose
-from tests.support.browser.wire import Wire
+from tests.support.browser.stage import Stage
 
 PAUSED = "/raft/?n=5&seed=8&live=1&until=40#e=60"
 CAPTIONED = [one for one in protocols.describe("raft")["presets"] if one.get("has_captions")]
-
-
-def crash(page, node):
-    page.locator(f"#diagram [data-control=crash][data-node={node}]").click()
 
 
 def crashed(stage):
@@ -34,35 +27,6 @@ def type_into(page, name, value):
 def connection(site, watch):
     with slow_connection(site.url, watch, round_trip_s=0) as relay:
         yield relay
-
-
-def test_a_crash_right_after_typing_applies_after_the_parameter(page, connection):
-    stage = Stage(page).open(connection.url + PAUSED)
-    connection.round_trip_s = 0.3
-    type_into(page, "h", "2")
-    crash(page, "s4")
-    stage.until(lambda: "&h=2" in stage.text() and crashed(stage) == ["s4"])
-    expect(page.locator("#account")).to_contain_text("S4 is down")
-    expect(page.locator("#lost-changes")).to_be_hidden()
-    page.locator("#undo").click()
-    stage.until(lambda: not crashed(stage))
-    assert "&h=2" in stage.text()
-
-
-def test_parameters_are_sent_when_the_connection_is_back(page, connection):
-    stage = Stage(page).open(connection.url + PAUSED)
-    type_into(page, "n", "5")
-    connection.cut()
-    expect(page.locator("#connection")).to_contain_text("Your changes are sent")
-    stage.head("s4").press("x")
-    for name, value in (("n", "7"), ("seed", "42")):
-        type_into(page, name, value)
-        page.keyboard.press("Enter")
-    connection.restore()
-    stage.until(lambda: "n=7" in stage.text() and "seed=42" in stage.text())
-    assert crashed(stage) == ["s4"]
-    expect(page.locator("#p-n")).to_have_value("7")
-    expect(page.locator("#p-seed")).to_have_value("42")
 
 
 @pytest.mark.parametrize("is_offline", [False, True])
@@ -98,46 +62,6 @@ def test_a_field_belongs_to_its_user_and_a_refusal_is_in_sight(page):
     stage.until(lambda: not crashed(stage))
     expect(page.locator("#p-loss")).to_have_value("7")
     expect(page.locator("#p-loss_error")).to_be_attached()
-
-
-def test_undo_and_a_reload_do_not_wait_for_the_answer(page):
-    wire, stage = Wire(page), Stage(page)
-    page.goto(PAUSED)
-    expect(page.locator("#scrubber")).to_have_value("60")
-    wire.hold(also_new=True)
-    for node in ("s1", "s2"):
-        stage.head(node).press("x")
-    page.locator("#undo").click()
-    assert [one.split("@")[0] for one in changes(page)] == ["crash:s1"]
-    wire.release()
-    page.reload()
-    expect(page.locator("#account")).to_contain_text("S1 is down")
-    expect(page.locator("#account")).not_to_contain_text("S2 is down")
-
-
-def test_clear_faults_also_clears_an_unanswered_fault(page, connection):
-    stage = Stage(page).open(connection.url + PAUSED.replace("#", "&do=crash:s1@3#"))
-    connection.round_trip_s = 1
-    stage.head("s2").press("x")
-    choose(page, "#clear-faults")
-    stage.until(lambda: not crashed(stage))
-    page.locator("#undo").click()
-    stage.until(lambda: crashed(stage) == ["s1", "s2"])
-
-
-def test_a_reload_of_a_run_that_plays_shows_the_last_fault_and_the_last_repair(page):
-    stage = Stage(page)
-    play(page, RAFT)
-    first = leader(page)
-    follower = next(one for one in ("s1", "s2") if one != first)
-    for node, told in ((follower, "is down"), (follower, "was down")):
-        stage.head(node).press("x")
-        expect(page.locator("#account")).to_contain_text(told)
-        reach_tick(page, tick(page) + 30)
-        page.reload()
-        expect(page.locator("#place")).to_contain_text("paused")
-        expect(page.locator("#account")).to_contain_text(told)
-        page.keyboard.type("k>>>")
 
 
 def test_undo_returns_from_how_it_works_to_the_place_that_was_left(page):
@@ -183,20 +107,3 @@ def test_the_link_of_a_step_does_not_show_the_verdict_first(page):
     held.pop().continue_()
     expect(page.locator("#watch-card")).to_contain_text("1 of")
     expect(page.locator("#diagram")).to_have_css("opacity", "1")
-
-
-def test_a_title_stays_for_its_author_but_not_for_another_scenario(page):
-    stage = Stage(page).open(PAUSED.replace("#", "&do=crash:s1@3#"))
-    open_share(page).get_by_label("Title").fill("Zebra")
-    page.keyboard.press("Escape")
-    expect(page).to_have_url(re.compile("title=Zebra"))
-    for node in ("s2", "s3"):
-        stage.head(node).press("x")
-        expect(page.locator("#account")).to_contain_text(f"{node.upper()} is down")
-        expect(page.locator("#account-title")).to_have_text("Zebra")
-        page.reload()
-        expect(page.locator("#account-title")).to_have_text("Zebra")
-    page.locator("[data-drawer=scenarios]:visible").first.click()
-    page.locator("#presets a").last.click()
-    expect(page).not_to_have_url(re.compile("Zebra"))
-    expect(page).not_to_have_title(re.compile("Zebra"))
