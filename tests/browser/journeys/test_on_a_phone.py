@@ -150,6 +150,8 @@ def test_a_reader_goes_from_a_tour_to_its_scenarios_on_a_small_phone(person, acc
     expect(layers(page)).to_have_count(1)
     expect(page.locator("#presets a[aria-current]")).to_be_in_viewport(ratio=WHOLE)
     expect_to_fit(page)
+    # To axe, a link that is scrolled half out of sight is too small.
+    page.locator("#presets a").first.evaluate("one => one.scrollIntoView({ block: 'end' })")
     accessible(page)
 
     # With nothing left to close, Back leaves the scenario.
