@@ -149,10 +149,13 @@ def test_a_teacher_studies_figure_8_and_makes_a_tour_in_other_words(person, acce
     stage.until(lambda: drawn_messages(page) == messages_of(STEPS[2]))
     stage.until(lambda: "In my words" in read_notes(page.url).notes.values())
 
+    # The new tour must not overwrite the draft of another.
+    page.evaluate("localStorage.setItem('parley.lesson-draft', '# Mine')")
     open_share(page).get_by_role("button", name="Turn into a tour").click()
     expect(page.get_by_label("The tour in Markdown")).to_have_value(re.compile("In my words"))
     press(page, "Check")
     expect(page.get_by_text("No mistakes in 6 steps.")).to_be_visible()
+    assert page.evaluate("localStorage.getItem('parley.lesson-draft')") == "# Mine"
 
 
 def test_an_author_writes_steps_and_a_phone_reads_them(person, accessible):
