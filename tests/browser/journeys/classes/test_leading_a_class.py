@@ -177,7 +177,8 @@ def test_a_teacher_locks_the_class_removes_a_student_and_deletes_it(profile, acc
     expect(desk.locator("#room-people li")).to_have_count(2)
     assert [one.is_checked() for one in boxes.all()] == clicked
     switches.release()
-    expect(student.page.get_by_role("button", name="Explore")).to_be_disabled()
+    explore = student.page.get_by_role("button", name="Explore", disabled=True)
+    expect(explore).to_have_attribute("title", re.compile("locked exploring"))
     host.until(lambda: '"kind":"lock"' in "".join(lesson.frames[student.page]))
 
     # The lock keeps out newcomers, but not a student whose phone has slept.
