@@ -56,16 +56,16 @@ def test_a_teacher_draws_a_diagram_and_sets_it_as_a_question(person, accessible)
     drawing.after(page.get_by_role("checkbox", name="Answers").uncheck)
     expect(page).to_have_url(re.compile("answers=0.*name=a:"))
 
-    # Links and pictures have the names, but the server never gets them.
+    # Links and pictures have the names, but the server gets them only to draw a picture.
     page.locator("#share").click()
     page.get_by_role("button", name="Short link").click()
     expect(page.locator("#share-link")).to_have_value(re.compile(r"/s/\w+#.*name=a:.*label="))
     short = page.locator("#share-link").input_value()
+    assert not [one for one in sent if "Billing" in one]
     with page.expect_response(lambda one: ".svg" in one.url and "qr" not in one.url) as picture:
         page.get_by_role("tab", name="Picture").click()
     assert ">&lt;b&gt;Billing<" in picture.value.text()
-    assert "Billing" not in page.request.get(picture.value.url).text()
-    assert not [one for one in sent if "Billing" in one]
+    assert "Billing" not in picture.value.url + page.request.get(picture.value.url).text()
 
     phone = person(viewport=PHONE, has_touch=True)
     student = Drawing(phone).open(short)

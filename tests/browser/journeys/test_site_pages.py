@@ -118,7 +118,7 @@ def test_a_student_with_a_phone_finds_what_to_learn_next(person, accessible, wat
     demo.get_by_role("button", name="Drop").tap()
     expect(page.locator("#open-demo")).to_have_attribute("href", re.compile("do=drop:"))
 
-    page.get_by_role("link", name="Privacy").tap()
+    page.get_by_role("link", name="Privacy").press("Enter")
     expect(page.get_by_role("main")).to_contain_text("how far you have come in each tour")
     accessible(page)
     page.goto("/write/")

@@ -1,4 +1,4 @@
-"""Long searches for a counterexample, and the adversary with Python in the browser."""
+"""Long searches for a counterexample, and the adversary in a tour and in a published folder."""
 
 import re
 from collections.abc import Callable
@@ -81,3 +81,8 @@ def test_python_in_the_browser_plays_the_adversary(folder_page: Page) -> None:
     keep_it_undecided(folder_page)
     press(folder_page, "Next delay")
     visit_both_continuations(folder_page)
+
+
+def test_a_step_of_the_tour_offers_the_continuations(page: Page) -> None:
+    page.goto("/learn/flp/5")
+    visit_both_continuations(page)
