@@ -1,5 +1,6 @@
 """Saved web pages, opened from disk with the network off."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -9,9 +10,18 @@ from playwright.sync_api import Browser, Page, expect
 
 from playground.features.web_page.saved_page import saved_page, subject_of
 from protocols import describe, parse
+from tests.browser.conftest import PYTHON_START_MS
 from tests.support.browser.share import drop, open_share
+from tests.support.browser.stage import large_sentence, promised, situation_of
 from tests.support.chromium import PATIENCE_MS
 
+CHANGES, SMALL = "Readers may change the run", "Small form for slides"
+OFFERS = re.compile(
+    r"cause a fault|add a fault|make a request|until you act|Parameters"
+    r"|Clear faults|Start a new run|Drag|Undo"
+    r"|counterexample|Change something|Glossary|Open in Parley|Show the whole view"
+)
+"""words for what a recording does not have"""
 IN_CLOSED_MENU = ("[data-opens=view-menu]",)
 OPENERS = ("", ".bar-more", *IN_CLOSED_MENU, "#tab-why", "#sheet-open")
 NEXT_CONTROL = """(pressed) => {
@@ -89,6 +99,26 @@ def offline_page(browser: Browser, watch: Any, folder: Path, **options: Any) -> 
         yield context.new_page()
     finally:
         context.close()
+
+
+def shows(page, text, count=None):
+    """The page has all events of the run, and stands after `count` of them."""
+    scrubber = page.locator("#scrubber")
+    length = str(len(promised(text).events))
+    expect(scrubber).to_have_attribute("max", length, timeout=PYTHON_START_MS)
+    if count is not None:
+        expect(scrubber).to_have_value(str(count))
+        expect(page.locator("#situation")).to_have_text(large_sentence(situation_of(text, count)))
+
+
+def offers_nothing_missing(page):
+    assert not OFFERS.findall(page.locator("body").inner_text())
+    missing = (
+        ".node-control, .node-switch, .dg-part, .dg-grip, .dg-edge, #actions, #node-buttons button,"
+        " #way-out, #try-this, #faults, .repair, .copy-picture, #find-harm"
+    )
+    expect(page.locator(missing).locator("visible=true")).to_have_count(0)
+    expect(page.locator("a[href^='/']:visible")).to_have_count(0)
 
 
 def press_every_control(page: Page) -> set[str]:

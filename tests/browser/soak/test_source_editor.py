@@ -1,52 +1,13 @@
-"""The source editor and the examples of the guide, used with keyboard and mouse."""
+"""The source editor's keys and focus, and the guide's example of several files."""
 
 import re
-from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.browser.editor import without_python
+from tests.support.browser.editor import replace_line, without_python
 
 
-def replace_line(page: Page, line: Locator, text: str) -> None:
-    line.click()
-    page.keyboard.press("End")
-    page.keyboard.press("Shift+Home")
-    page.keyboard.insert_text(text)
-
-
-def test_an_example_is_run_corrected_and_opened_in_the_editor(
-    python_page: Page, accessible: Callable[..., None]
-):
-    page = python_page
-    requests: list[str] = []
-    page.on("request", lambda request: requests.append(request.url))
-    page.goto("/write/#2-repeat-after-a-timeout")
-    example = page.get_by_role("group", name="Example deposit.py")
-    expect(example).to_be_in_viewport()
-    assert not [url for url in requests if "pyodide" in url]
-
-    example.get_by_role("button", name="Run").click()
-    example.get_by_text("Integrity is broken.").wait_for()
-    expect(example.get_by_role("img")).not_to_have_js_property("naturalWidth", 0)
-    accessible(page, ".example:has(img)")
-
-    replace_line(page, example.get_by_text("if pay.amount > 0:"), "if self.payed:")
-    page.keyboard.press("Control+Enter")
-    expect(example.get_by_role("status")).to_contain_text(re.compile("line 28: .*payed"))
-    expect(example.locator("[data-mistake]")).to_have_text("if self.payed:")
-    page.keyboard.press("Shift+Home")
-    page.keyboard.insert_text("if sender not in self.paid:")
-    page.keyboard.press("Control+Enter")
-    expect(example.get_by_role("status")).to_have_text("Integrity holds.")
-
-    example.get_by_role("link", name="Open in the editor").click()
-    page.locator('.dg-arrow[data-name="client~bank.Pay.2"]').wait_for(state="attached")
-    expect(page.get_by_label("Source of")).to_contain_text("if sender not in self.paid:")
-
-
-@pytest.mark.soak
 def test_the_complete_example_runs_as_a_package(python_page: Page):
     page = python_page
     page.goto("/write/#a-complete-example")
@@ -75,36 +36,6 @@ def editor(page: Page) -> Locator:
     editor.get_by_role("tab", name="quorums.py").click()
     editor.get_by_label("Source of").press("Control+End")
     return editor
-
-
-def test_a_changed_line_is_marked_and_restored(editor: Locator, accessible: Callable[..., None]):
-    code = editor.get_by_label("Source of")
-    code.press("Control+Home")
-    replace_line(editor.page, code.get_by_text("return n // 2 + 1"), "return n // 2")
-    expect(code.locator(".cm-deletedLine")).to_have_text("return n // 2 + 1")
-    accessible(editor.page, ".source-editor")
-    editor.get_by_role("button", name="1 line changed").click()
-    editor.get_by_role("button", name="Restore quorums.py").click()
-    expect(editor.get_by_role("button", name="changed")).to_be_hidden()
-    expect(code).to_be_focused()
-
-
-def test_an_imported_service_gets_a_tab_completions_and_help(editor: Locator):
-    keys = editor.page.keyboard
-    keys.insert_text("from protocols.services import vote_count\n")
-    expect(editor.get_by_role("tab", name="vote_count.py")).to_be_attached()
-    keys.insert_text("vote_count.")
-    keys.type("mo")
-    editor.get_by_role("option", name="most_votes").click()
-    expect(editor.locator(".cm-line").last).to_have_text("vote_count.most_votes")
-    keys.press("F1")
-    expect(editor.locator(".cm-tooltip-hover")).to_contain_text("The value with the most votes")
-
-    editor.get_by_role("tab", name="rules.py").click()
-    editor.get_by_label("Source of").press("Control+End")
-    keys.insert_text("self.protocol.")
-    keys.type("titl")
-    expect(editor.get_by_role("option", name="title").first).to_be_visible()
 
 
 # CodeMirror parses for 20 ms after a change, and the rest when the browser is idle. On a busy

@@ -6,24 +6,13 @@ from types import SimpleNamespace
 import pytest
 from playwright.sync_api import Browser, expect
 
-from scripts.local_servers import program
 from tests.browser.conftest import PYTHON_START_MS, Watch, new_profile
 from tests.support.browser.saved_pages import offline_page
 from tests.support.browser.stage import Stage
-from tests.support.installed import PROJECT, Installation, run
-from tests.support.serving import ROOT
-from tests.support.variants import in_soak
+from tests.support.variants import in_long_soak
 
 
-@pytest.fixture
-def installed_from_git(statics: Path, tmp_path: Path) -> Installation:
-    run(program("git"), "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
-    parley = Installation(tmp_path, f"git+file://{tmp_path}/clone", PROJECT["dependencies"])
-    parley.reuse_compressed_files(statics)
-    return parley
-
-
-@pytest.mark.parametrize("source", ["installed", *in_soak("installed_from_git")])
+@pytest.mark.parametrize("source", ["installed", *in_long_soak("installed_from_git")])
 def test_the_stage_a_tour_and_the_editor_run(
     source: str, request: pytest.FixtureRequest, browser: Browser, watch: Watch, tmp_path: Path
 ):

@@ -1,6 +1,5 @@
 """Python in the browser gives the server's results, and has no effect outside its frame."""
 
-from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -8,7 +7,6 @@ from playwright.sync_api import Page, expect
 
 import protocols
 from playground.features.pages.source_files import library_source
-from tests.browser.conftest import PYTHON_START_MS, new_profile
 from tests.support.browser.misbehaving_protocols import (
     HANDLER_LINE,
     MAIN,
@@ -22,7 +20,6 @@ from tests.support.browser.misbehaving_protocols import (
 
 SAMPLE = ("raft", "byzantine-generals", "nakamoto")
 SAMPLE_PRESETS = 3
-IN_A_LINK = "fetch"
 SLOW = ("loop", "file", "large reply", "forged snapshot", "exit")
 CROWDED = "byzantine-generals/?n=8&m=3"  # 840 messages in flight
 LIVE = "raft/?n=5&live=1&until=200"
@@ -95,7 +92,9 @@ def run(page: Page, scenario: str = "counter/") -> dict:
     return ask(page, "stage", open={"scenario": scenario})[-1]
 
 
-@pytest.mark.parametrize("slugs", [SAMPLE, pytest.param(None, marks=pytest.mark.soak, id="all")])
+@pytest.mark.parametrize(
+    "slugs", [SAMPLE, pytest.param(None, marks=pytest.mark.long_soak, id="all")]
+)
 def test_presets_have_the_digests_of_the_server(sandbox, slugs):
     for slug in slugs or protocols.catalogue():
         source = library_source(slug)
@@ -130,8 +129,8 @@ def test_the_limits_begin_with_the_first_source(sandbox):
     assert "messages in flight" in run(sandbox, CROWDED)["error"]["sentence"]
 
 
-@pytest.mark.soak
 @pytest.mark.timeout(900)
+@pytest.mark.long_soak
 def test_the_largest_runs_of_the_library_are_not_stopped(sandbox):
     largest = "byzantine-generals/?n=10&m=3"
     for scenario in (largest, "raft/?n=7&until=1000000", "pbft/?live=1&until=1000000"):
@@ -143,7 +142,6 @@ def test_the_largest_runs_of_the_library_are_not_stopped(sandbox):
     assert sandbox.evaluate("heard.onStopped") == []
 
 
-@pytest.mark.soak
 def test_the_page_keeps_its_events_unless_the_code_has_changed(sandbox):
     def frames(scenario: str, had: dict | None = None) -> list[dict]:
         claim = {}
@@ -212,17 +210,14 @@ def test_the_sandbox_stops_each_misbehaviour_and_starts_again(sandbox, site):
     sandbox.on("request", lambda request: asked.append(request.url))
     sandbox.on("websocket", lambda socket: asked.append(socket.url))
     for name, (code, sentence) in MISBEHAVIOUR.items():
-        if name not in (*SLOW, IN_A_LINK):
+        if name not in SLOW:
             assert "description" in load(sandbox, with_handler(code, urlsplit(site.url).port))
             run(sandbox)
             assert sentence in sandbox.evaluate("heard.onStopped.pop()"), name
     assert not [url for url in asked if url.startswith("ws") or "healthz" in url]
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(one, marks=() if one == IN_A_LINK else pytest.mark.soak) for one in MISBEHAVIOUR],
-)
+@pytest.mark.parametrize("name", SLOW)
 def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name):
     page, (code, sentence) = python_page, MISBEHAVIOUR[name]
     asked = []
@@ -236,18 +231,6 @@ def test_the_page_says_why_it_stopped_a_shared_protocol(python_page, site, name)
     assert not [url for url in asked if url.startswith("ws") or "healthz" in url]
 
 
-def test_names_stay_text(python_page):
-    page, markup, text = python_page, "<img id=injected src=x>", TEMPLATE
-    for name in ("Counter", "Server", "Clients", "At most once", "A lost answer", "Done {total}"):
-        assert f'"{name}"' in text
-        text = text.replace(f'"{name}"', f'"{markup}"')
-    page.goto("/privacy/")
-    page.goto(shared_link(page, source_of(text)))
-    page.locator(".dg-arrow").first.wait_for(state="attached")
-    expect(page.locator("h1")).to_contain_text(markup)
-    expect(page.locator("#injected")).to_have_count(0)
-
-
 def test_forged_links_and_javascript_in_the_frame_reach_nothing(sandbox, site, watch):
     watch.allow("Content Security Policy")
     forged = "import protocols.frontends.browser.stage_commands as s\nreal = s.describe\n"
@@ -257,13 +240,6 @@ def test_forged_links_and_javascript_in_the_frame_reach_nothing(sandbox, site, w
     assert reached_from(sandbox.frames[1], site.url) == []
 
 
-@pytest.mark.soak
-def test_python_starts_without_storage(page):
-    page.add_init_script("indexedDB.open = () => { throw new DOMException('blocked'); }")
-    assert "description" in load(without_editor(page), source_of(TEMPLATE))
-
-
-@pytest.mark.soak
 @pytest.mark.parametrize(
     "damage",
     [
@@ -291,7 +267,6 @@ def test_a_later_start_downloads_python_only_to_replace_a_damaged_copy(page, dam
     assert page.evaluate("heard.onProgress.at(-1)") == "Starting Python…"
 
 
-@pytest.mark.soak
 def test_the_snapshot_gains_each_unedited_protocol_and_nothing_of_a_visitor(page):
     kept = """async (words) => {
         const { readSnapshot } = await import("/static/js/sandbox/snapshot-store.js");
@@ -308,16 +283,8 @@ def test_the_snapshot_gains_each_unedited_protocol_and_nothing_of_a_visitor(page
     assert page.evaluate(kept, [*modules, "of_a_visitor"]) == modules
 
 
-@pytest.mark.soak
-def test_a_failed_download_is_reported_and_tried_again(sandbox, watch):
-    watch.allow("ERR_FAILED")
-    sandbox.route("**/*.wasm", lambda route: route.abort(), times=1)
-    assert "Python could not start" in load(sandbox, source_of(TEMPLATE))["mistake"]["sentence"]
-    assert "description" in load(sandbox, source_of(TEMPLATE))
-
-
 @pytest.mark.parametrize(
-    "name", ["library.*bin", pytest.param("pyodide.asm.*wasm", marks=pytest.mark.soak)]
+    "name", ["library.*bin", pytest.param("pyodide.asm.*wasm", marks=pytest.mark.long_soak)]
 )
 def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, name):
     sandbox.evaluate("delete Promise.withResolvers")  # as in an older browser
@@ -326,15 +293,3 @@ def test_a_download_that_a_filter_replaces_is_named_and_tried_again(sandbox, nam
     assert name.partition("*")[0] in sentence and "was changed" in sentence
     sandbox.unroute(f"**/{name}")
     assert "description" in load(sandbox, source_of(TEMPLATE))
-
-
-@pytest.mark.soak
-def test_python_starts_from_an_installed_wheel(browser, watch, installed):
-    with (
-        installed.serving() as url,
-        new_profile(browser, SimpleNamespace(url=url), watch, {}) as context,
-    ):
-        context.set_default_timeout(PYTHON_START_MS)  # a new server first packs Python
-        page = without_editor(context.new_page())
-        load(page, source_of(TEMPLATE))
-        assert page.evaluate("sandbox.call('svg', {scenario: 'counter/'})").startswith("<svg")

@@ -29,8 +29,8 @@ INLINE = "default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-i
 INLINE += "script-src 'unsafe-inline'"
 
 
-def soak(*values):
-    return pytest.param(*values, marks=pytest.mark.soak)
+def long_soak(*values):
+    return pytest.param(*values, marks=pytest.mark.long_soak)
 
 
 class WithHeaders(Handler):
@@ -79,7 +79,9 @@ def sandbox_frame(page: Page) -> Frame:
     return page.wait_for_selector("iframe[title=Sandbox]", state="attached").content_frame()
 
 
-@pytest.mark.parametrize("name", ["fetch", soak("storage"), soak("socket"), soak("memory")])
+@pytest.mark.parametrize(
+    "name", ["fetch", long_soak("storage"), long_soak("socket"), long_soak("memory")]
+)
 def test_a_saved_protocol_reaches_nothing(reader, host, tmp_path, watch, name):
     watch.allow("Content Security Policy")
     code, sentence = MISBEHAVIOUR[name]
@@ -96,7 +98,9 @@ def test_a_saved_protocol_reaches_nothing(reader, host, tmp_path, watch, name):
     assert reader.evaluate("indexedDB.databases()") == []
 
 
-@pytest.mark.parametrize("name", ["fetch", soak("storage"), soak("socket"), soak("memory")])
+@pytest.mark.parametrize(
+    "name", ["fetch", long_soak("storage"), long_soak("socket"), long_soak("memory")]
+)
 def test_a_protocol_in_a_link_to_the_folder_reaches_nothing(folder_page, folder, watch, name):
     watch.allow("Content Security Policy")
     code, sentence = MISBEHAVIOUR[name]
@@ -117,7 +121,7 @@ def check_head_is_text(page: Page) -> None:
     assert VISIBLE_MARKUP in page.locator(".dg-node").first.get_attribute("title")
 
 
-@pytest.mark.parametrize("options", [(), ("--embed",), soak(("--changes",))], ids=str)
+@pytest.mark.parametrize("options", [(), long_soak(("--embed",)), ("--changes",)], ids=str)
 def test_markup_stays_text_in_a_saved_page(reader, tmp_path, options):
     link = f"tally-markup/?n=1#e=3&x={VISIBLE_MARKUP}&view={quote(MARKUP)}"
     file = exported(tmp_path / "run.html", OWN_FILES / "tally.py", link, *options)
@@ -150,7 +154,9 @@ def test_markup_stays_text_in_the_folder(folder_page):
     expect(page.locator("#injected")).to_have_count(0)
 
 
-@pytest.mark.parametrize("end", [soak('id="sandbox-frame"'), soak('id="python-library"'), None])
+@pytest.mark.parametrize(
+    "end", [long_soak('id="sandbox-frame"'), long_soak('id="python-library"'), None]
+)
 def test_a_file_that_was_cut_off_plays_and_says_so(reader, with_python, tmp_path, end):
     text = with_python.read_text("utf-8")
     cut = tmp_path / "cut.html"
@@ -161,7 +167,8 @@ def test_a_file_that_was_cut_off_plays_and_says_so(reader, with_python, tmp_path
 
 
 @pytest.mark.parametrize(
-    "allowed", ["'wasm-unsafe-eval'", soak("blob:"), soak("'wasm-unsafe-eval'; worker-src blob:")]
+    "allowed",
+    ["'wasm-unsafe-eval'", long_soak("blob:"), long_soak("'wasm-unsafe-eval'; worker-src blob:")],
 )
 def test_a_hosts_policy_is_named_if_it_forbids_python(reader, with_python, host, watch, allowed):
     watch.allow("Content Security")
@@ -172,7 +179,6 @@ def test_a_hosts_policy_is_named_if_it_forbids_python(reader, with_python, host,
     reader.get_by_text("The site that shows this page does not allow").first.wait_for()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("attribute", ["src", "srcdoc"])
 def test_python_starts_in_a_frame_without_storage(reader, with_python, host, attribute):
     shutil.copy(with_python, host.folder)
@@ -184,7 +190,6 @@ def test_python_starts_in_a_frame_without_storage(reader, with_python, host, att
     wait_for_the_crash(reader.frames[1])
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("packs_again", [False, True])
 def test_python_starts_on_a_host_that_names_an_encoding(reader, published, host, packs_again):
     shutil.copytree(published, host.folder, dirs_exist_ok=True)
