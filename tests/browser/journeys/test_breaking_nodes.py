@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
-from tests.support.browser.live import RAFT, changes, leader, play, reach_tick, tick
+from tests.support.browser.live import RAFT, changes, leader, play, tick
 from tests.support.browser.share import open_share
 from tests.support.browser.stage import Stage, account_of, line_texts, promised
 from tests.support.library.player import Player
@@ -89,7 +89,7 @@ def test_a_teacher_crashes_and_isolates_raft_servers_and_goes_through_the_faults
     expect(page.locator("#account-title")).to_have_text("Two leaders")
 
 
-def test_a_student_makes_the_leader_of_a_playing_run_lie_and_reloads(person):
+def test_a_student_makes_the_leader_of_a_playing_run_lie_and_takes_it_back(person):
     page = person(**LAPTOP)
     stage, place, situation = Stage(page), page.locator("#place"), page.locator("#situation")
     play(page, RAFT)
@@ -106,32 +106,28 @@ def test_a_student_makes_the_leader_of_a_playing_run_lie_and_reloads(person):
     words = {at: word for at, word, _ in Player(stage.text()).situations()}
     assert tick(page) == next(at for at, word in words.items() if word == "Broken")
 
-    # One Undo removes the lie and the request that Parley has added.
-    stage.until(lambda: len(changes(page)) == 2)
-    page.locator("#undo").click()
-    expect(stage.rows()).to_have_count(0)
-    expect(situation).not_to_contain_text("Broken")
-    stage.until(lambda: changes(page) == [])
-    page.keyboard.press("Control+Shift+Z")
-    expect(stage.rows()).to_have_count(2)
+    # The address has the moment of the harm, so another tab shows it too.
+    stage.until(lambda: stage.place()[1].startswith(f"e={stage.at()}&"))
+    now, lied, tab = tick(page), changes(page), page.context.new_page()
+    assert len(lied) == 2
+    tab.goto(page.url)
+    expect(tab.locator("#place")).to_have_text(f"Tick {now}, paused")
+    expect(tab.locator("#situation")).to_contain_text("Broken")
+    tab.close()
 
-    # Switching it off keeps the lies so far, so the run stays broken, also after a reload.
-    stage.settle()
-    page.keyboard.press("End")
-    expect(situation).to_contain_text("Broken")
-    expect(place).to_contain_text("paused")
-    now, lied = tick(page), stage.changes()
+    # Switching it off keeps the lies so far.
     stage.switch(liar).click()
     expect(stage.head(liar)).to_contain_text("stopped lying")
     expect(stage.switch(liar)).not_to_be_checked()
     stage.until(lambda: {*lied, f"traitor:{liar}:person@{now + 1}"} <= set(changes(page)))
-    page.keyboard.press("k")
-    reach_tick(page, now + 2)
-    page.reload()
-    expect(place).to_contain_text("paused")
-    expect(situation).to_contain_text("Broken")
-    expect(stage.head(liar)).to_contain_text("stopped lying")
-    assert set(lied) < set(changes(page))
+    page.locator("#undo").click()
+    stage.until(lambda: changes(page) == lied)
+
+    # One more Undo removes the lie and the request that Parley has added.
+    page.locator("#undo").click()
+    expect(stage.rows()).to_have_count(0)
+    expect(situation).not_to_contain_text("Broken")
+    stage.until(lambda: changes(page) == [])
 
 
 def test_a_student_runs_a_validator_as_two_copies_and_sees_its_guilt_proved(person, accessible):

@@ -112,8 +112,9 @@ def test_an_impatient_user_on_a_slow_connection_loses_no_action(person, site, wa
         connection.round_trip_s = 0
         connection.restore()
         page.reload()
-        expect(page.locator("#place")).to_contain_text("paused")
-        stage.settle().page.keyboard.press("End")
+        expect(stage.rows().first).to_be_attached()
+        expect(page.locator("#why-panel:not([aria-busy])")).to_be_attached()
+        page.keyboard.press("End")
         down = page.locator('.dg-node[data-status="down"]')
         expect(down).to_have_count(2)
 
@@ -121,6 +122,7 @@ def test_an_impatient_user_on_a_slow_connection_loses_no_action(person, site, wa
         restart = page.locator('#diagram [data-node="a2"]').get_by_text("Restart")
         double_click(page.locator("#diagram [data-control=crash][data-node=a2]"), restart.wait_for)
         stage.head("p2").press("x")
-        simulated("seed=125", ["a1", "a2", "a3", "p2"])
-        assert "recover:" not in stage.text()
+        expect(down).to_have_count(4)
+        expect(page).to_have_url(re.compile("seed=125"))
+        expect(page).not_to_have_url(re.compile("recover:"))
         page.close()

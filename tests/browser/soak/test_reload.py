@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 import protocols
-from tests.support.browser.live import RAFT, changes, leader, play, tick
+from tests.support.browser.live import RAFT, changes, leader, play, reach_tick, tick
 from tests.support.browser.stage import Stage
 from tests.support.library.player import Player
 from tests.support.variants import in_long_soak
@@ -135,3 +135,36 @@ def test_a_reload_does_not_bring_back_a_wait_that_has_ended(page: Page):
     stage.head(followers[0]).press("x")
     expect(page.locator("#situation")).not_to_contain_text("Waiting")
     assert reload_and_compare(stage) == {"word": "", "plays": True}
+
+
+def break_raft(page: Page) -> Stage:
+    stage = Stage(page)
+    play(page, RAFT)
+    stage.switch(leader(page)).click()
+    expect(page.locator("#situation")).to_contain_text("Broken")
+    expect(page.locator("#place")).to_contain_text("paused")
+    return stage
+
+
+def test_play_goes_on_after_a_break_and_a_reload_still_shows_it(page: Page):
+    stage = break_raft(page)
+    page.keyboard.press("k")
+    reach_tick(page, tick(page) + WATCHED_TICKS)
+    page.keyboard.press("r")
+    reach_tick(page, tick(page) + WATCHED_TICKS)
+    assert reload_and_compare(stage) == {"word": "Broken", "plays": True}
+
+
+def test_a_reload_of_a_run_that_plays_shows_the_last_fault_and_the_last_repair(page):
+    stage = Stage(page)
+    play(page, RAFT)
+    first = leader(page)
+    follower = next(one for one in ("s1", "s2") if one != first)
+    for node, told in ((follower, "is down"), (follower, "was down")):
+        stage.head(node).press("x")
+        expect(page.locator("#account")).to_contain_text(told)
+        reach_tick(page, tick(page) + 30)
+        page.reload()
+        expect(page.locator("#place")).to_contain_text("paused")
+        expect(page.locator("#account")).to_contain_text(told)
+        page.keyboard.type("k>>>")
