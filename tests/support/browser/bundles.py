@@ -2,6 +2,7 @@
 
 import json
 from collections import Counter
+from functools import cache
 
 from playwright.sync_api import Page
 
@@ -23,6 +24,7 @@ def requested_scripts(page: Page) -> list[str]:
     return names
 
 
+@cache
 def modules_by_bundle() -> dict[str, list[str]]:
     return json.loads(run_bundler("--modules"))
 
