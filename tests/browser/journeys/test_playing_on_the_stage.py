@@ -73,6 +73,7 @@ def test_an_impatient_user_on_a_slow_connection_loses_no_action(person, site, wa
         # The page writes its address twice in one task, and `page.url` may still be the first.
         assert "seed=123" in page.evaluate("location.href")
         connection.round_trip_s = 0.3
+        page.emulate_media(reduced_motion="reduce")
         stage.until(lambda: verdicts)
         verdicts.pop().continue_()
         page.unroute("**/parameters/*")
