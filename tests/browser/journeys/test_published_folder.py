@@ -53,6 +53,7 @@ def test_a_visitor_finds_a_protocol_changes_its_run_and_saves_it(folder_page, fo
     expect(page.locator(".versions")).to_be_visible()
     expect(page.locator("#python-wait")).to_be_hidden()
     page.locator("#diagram .node-control", has_text="Crash").last.click()
+    expect(page.locator("#python-wait")).to_be_visible()
     expect(page.locator("#python-wait")).to_contain_text("Loading Python")
     release()
     expect(page.locator("#python-wait")).to_be_hidden(**PYTHON)
